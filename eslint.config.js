@@ -25,30 +25,11 @@ const roles = [
 
 /** The same holds for the folders within a role. */
 const stepsOfRoles = [
-  [
-    ["state/health/", "state/history/"],
-    ["state/quorum/"],
-    ["state/ring/"],
-    ["state/cmap/"],
-  ],
-  [
-    ["alerting/delivery/"],
-    ["alerting/formats/"],
-    ["alerting/messages/"],
-    ["alerting/rules/"],
-  ],
-  [
-    ["why/text/"],
-    ["why/incidents/"],
-    ["why/causes/"],
-    ["why/timeline/"],
-    ["why/clocks/"],
-  ],
+  [["state/health/", "state/history/"], ["state/quorum/"], ["state/ring/"], ["state/cmap/"]],
+  [["alerting/delivery/"], ["alerting/formats/"], ["alerting/messages/"], ["alerting/rules/"]],
+  [["why/text/"], ["why/incidents/"], ["why/causes/"], ["why/timeline/"], ["why/clocks/"]],
   [["service/http/"], ["service/pages/"]],
-  [
-    ["commands/doctor/", "commands/help/", "commands/system-log/"],
-    ["commands/cluster/"],
-  ],
+  [["commands/doctor/", "commands/help/", "commands/system-log/"], ["commands/cluster/"]],
 ];
 
 /** Values in, values out: no files, no network, no timers. */
@@ -93,14 +74,8 @@ export default defineConfig(
     rules: {
       "@typescript-eslint/consistent-type-imports": "error",
       "@typescript-eslint/switch-exhaustiveness-check": "error",
-      "@typescript-eslint/restrict-template-expressions": [
-        "error",
-        { allowNumber: true },
-      ],
-      "@typescript-eslint/no-confusing-void-expression": [
-        "error",
-        { ignoreArrowShorthand: true },
-      ],
+      "@typescript-eslint/restrict-template-expressions": ["error", { allowNumber: true }],
+      "@typescript-eslint/no-confusing-void-expression": ["error", { ignoreArrowShorthand: true }],
     },
   },
   {
@@ -113,32 +88,20 @@ export default defineConfig(
       "no-restricted-syntax": [
         "error",
         {
-          selector:
-            "TSTypeAliasDeclaration TSTypeReference[typeName.name=ReturnType]",
+          selector: "TSTypeAliasDeclaration TSTypeReference[typeName.name=ReturnType]",
           message: "Declare the type, so that a reader finds it.",
         },
         {
-          selector:
-            "MemberExpression[property.name=/^to(Sorted|Reversed|Spliced)$/]",
+          selector: "MemberExpression[property.name=/^to(Sorted|Reversed|Spliced)$/]",
           message: "Node.js 18 lacks it, which Debian 12 has.",
         },
       ],
     },
   },
+  { files: ["demo/*.js", "scripts/*.js"], extends: [tseslint.configs.disableTypeChecked] },
   {
-    files: ["demo/*.js", "scripts/*.js"],
-    extends: [tseslint.configs.disableTypeChecked],
-  },
-  {
-    files: pureParts.map((part) =>
-      part.endsWith("/") ? `src/${part}**/*.ts` : `src/${part}`,
-    ),
-    rules: {
-      "no-restricted-globals": [
-        "error",
-        ...["process", "setTimeout", "setInterval", "fetch"],
-      ],
-    },
+    files: pureParts.map((part) => (part.endsWith("/") ? `src/${part}**/*.ts` : `src/${part}`)),
+    rules: { "no-restricted-globals": ["error", ...["process", "setTimeout", "setInterval", "fetch"]] },
   },
   {
     // node:test's functions return promises that the runner awaits.
@@ -148,11 +111,7 @@ export default defineConfig(
         "error",
         {
           allowForKnownSafeCalls: [
-            {
-              from: "package",
-              name: ["test", "describe", "it", "suite", "before", "after"],
-              package: "node:test",
-            },
+            { from: "package", name: ["test", "describe", "it", "suite", "before", "after"], package: "node:test" },
           ],
         },
       ],

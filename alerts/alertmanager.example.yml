@@ -52,16 +52,8 @@ route:
 # Each rule requires an equal severity, so that an alert that goes to the tickets never suppresses one that would page.
 inhibit_rules:
   # Prometheus' alert is not needed if the node has sent the same one itself.
-  - source_matchers:
-      [
-        'alertname=~"CorosyncQuorumLost|CorosyncMembershipStuck"',
-        'source="node"',
-      ]
-    target_matchers:
-      [
-        'alertname=~"CorosyncQuorumLost|CorosyncMembershipStuck"',
-        'source="rules"',
-      ]
+  - source_matchers: ['alertname=~"CorosyncQuorumLost|CorosyncMembershipStuck"', 'source="node"']
+    target_matchers: ['alertname=~"CorosyncQuorumLost|CorosyncMembershipStuck"', 'source="rules"']
     equal: [alertname, cluster_name, node_name, severity]
   # A node that has paged for its quorum loss does not page again when membership gets stuck, and neither does the rule.
   - source_matchers: ['alertname="CorosyncQuorumLost"', 'source="node"']
@@ -69,8 +61,7 @@ inhibit_rules:
     equal: [cluster_name, node_name, severity]
   # Single nodes do not page while the whole cluster is down or booting.
   - source_matchers: ['alertname="CorosyncClusterDown"']
-    target_matchers:
-      ['alertname=~"CorosyncQuorumLost|CorosyncQuorumAtRisk"', 'source!="node"']
+    target_matchers: ['alertname=~"CorosyncQuorumLost|CorosyncQuorumAtRisk"', 'source!="node"']
     equal: [cluster_name, severity]
   # A node that its peer reported at once gets no second ticket after 10 minutes.
   - source_matchers: ['alertname="CorosyncPeerVanished"']

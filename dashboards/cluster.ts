@@ -22,22 +22,12 @@ export function clusterDashboard(): Dashboard {
   return {
     uid: "votequorum-cluster",
     title: "Corosync cluster",
-    description:
-      "Quorum, missing nodes, votes, partitions and early warnings of one cluster.",
+    description: "Quorum, missing nodes, votes, partitions and early warnings of one cluster.",
     isOfOneCluster: true,
     rows: [
-      row(
-        3,
-        { panel: quorum, width: 10 },
-        { panel: failuresTolerated, width: 7 },
-        { panel: lastLoss, width: 7 },
-      ),
+      row(3, { panel: quorum, width: 10 }, { panel: failuresTolerated, width: 7 }, { panel: lastLoss, width: 7 }),
       row(9, { panel: nodes, width: 17 }, { panel: missingNodes, width: 7 }),
-      row(
-        7,
-        { panel: votes, width: 10 },
-        { panel: firingAlerts(THIS_CLUSTER), width: 14 },
-      ),
+      row(7, { panel: votes, width: 10 }, { panel: firingAlerts(THIS_CLUSTER), width: 14 }),
     ],
     sections: [...networkSections, ...setupSections],
   };
@@ -53,10 +43,7 @@ const quorum = stat({
   noValue: "Unknown",
 });
 
-const MEMBER = current(
-  "votequorum_node_state",
-  `${THIS_CLUSTER}, state="member"`,
-);
+const MEMBER = current("votequorum_node_state", `${THIS_CLUSTER}, state="member"`);
 
 /** 1 per node that all nodes with quorum see. If none has quorum, all that respond must see it. */
 const IS_PRESENT = `(
@@ -99,8 +86,7 @@ const failuresTolerated = stat({
 
 const lastLoss = stat({
   title: "Last quorum loss",
-  description:
-    "The last time that any node lost quorum. Booting without quorum is not a loss.",
+  description: "The last time that any node lost quorum. Booting without quorum is not a loss.",
   expr: lastLosses(THIS_CLUSTER),
   unit: "dateTimeFromNow",
   states: [{ value: 0, text: "None known", colour: colours.text }],
@@ -108,14 +94,8 @@ const lastLoss = stat({
 });
 
 const ALWAYS_QUORATE = lowest("votequorum_quorate");
-const ALWAYS_MEMBER = lowest(
-  "votequorum_node_state",
-  `${THIS_CLUSTER}, state="member"`,
-);
-const LOSSES = rise(
-  "votequorum_quorum_changes_total",
-  `${THIS_CLUSTER}, to="inquorate"`,
-);
+const ALWAYS_MEMBER = lowest("votequorum_node_state", `${THIS_CLUSTER}, state="member"`);
+const LOSSES = rise("votequorum_quorum_changes_total", `${THIS_CLUSTER}, to="inquorate"`);
 
 // The first line that has a node decides its state. What a node says about itself comes before what the others say.
 const nodes = timeline({

@@ -45,14 +45,10 @@ interface Row {
 }
 
 const TAG = "corosync";
-const RUNBOOKS =
-  "https://github.com/votequorum-exporter/votequorum-exporter/blob/main/docs/runbooks/";
+const RUNBOOKS = "https://github.com/votequorum-exporter/votequorum-exporter/blob/main/docs/runbooks/";
 
 /** For a column with names of alerts. */
-export const runbookLink = {
-  title: "Open the runbook",
-  url: `${RUNBOOKS}\${__value.text}.md`,
-};
+export const runbookLink = { title: "Open the runbook", url: `${RUNBOOKS}\${__value.text}.md` };
 
 export const clusterColumn: Column = {
   heading: "Cluster",
@@ -75,26 +71,10 @@ export function dashboardJson(dashboard: Dashboard): GrafanaDashboard {
     time: { from: "now-1h", to: "now" },
     graphTooltip: DashboardCursorSync.Crosshair,
     links: [
-      {
-        ...plainLink,
-        type: "dashboards",
-        title: "Corosync",
-        tags: [TAG],
-        includeVars: true,
-        keepTime: true,
-      },
-      {
-        ...plainLink,
-        type: "link",
-        title: "Runbooks",
-        icon: "doc",
-        url: `${RUNBOOKS}README.md`,
-        targetBlank: true,
-      },
+      { ...plainLink, type: "dashboards", title: "Corosync", tags: [TAG], includeVars: true, keepTime: true },
+      { ...plainLink, type: "link", title: "Runbooks", icon: "doc", url: `${RUNBOOKS}README.md`, targetBlank: true },
     ],
-    templating: {
-      list: [datasourceVariable, ...(isOfOneCluster ? [clusterVariable] : [])],
-    },
+    templating: { list: [datasourceVariable, ...(isOfOneCluster ? [clusterVariable] : [])] },
     annotations: {
       list: isOfOneCluster
         ? [
@@ -132,10 +112,7 @@ const clusterVariable: VariableModel = {
   name: "cluster_name",
   label: "Cluster",
   datasource,
-  query: {
-    query: 'label_values(votequorum_up{cluster_name!=""}, cluster_name)',
-    refId: "cluster_name",
-  },
+  query: { query: 'label_values(votequorum_up{cluster_name!=""}, cluster_name)', refId: "cluster_name" },
   // So that removed clusters can be selected as well.
   refresh: VariableRefresh.onTimeRangeChanged,
   sort: VariableSort.alphabeticalAsc,
@@ -153,11 +130,7 @@ interface PrometheusAnnotation extends AnnotationQuery {
  * An annotation at the time of the event, not of the scrape. One series per node, because Grafana needs values that never
  * fall, and the maximum of a cluster falls when a node is fenced.
  */
-function mark(
-  name: string,
-  event: string,
-  iconColor: string,
-): PrometheusAnnotation {
+function mark(name: string, event: string, iconColor: string): PrometheusAnnotation {
   const metric = `votequorum_last_${event}_timestamp_seconds`;
   return {
     name,

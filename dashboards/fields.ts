@@ -44,31 +44,18 @@ export interface State {
 interface Thresholds {
   /** The colour below the first step, and of a missing value. */
   readonly base: string;
-  readonly steps?: readonly {
-    readonly from: number;
-    readonly colour: string;
-  }[];
+  readonly steps?: readonly { readonly from: number; readonly colour: string }[];
 }
 
-export const zeroIsGood: Thresholds = {
-  base: colours.text,
-  steps: [{ from: 0.5, colour: colours.bad }],
-};
+export const zeroIsGood: Thresholds = { base: colours.text, steps: [{ from: 0.5, colour: colours.bad }] };
 
-export const zeroIsBad: Thresholds = {
-  base: colours.bad,
-  steps: [{ from: 0.5, colour: colours.text }],
-};
+export const zeroIsBad: Thresholds = { base: colours.bad, steps: [{ from: 0.5, colour: colours.text }] };
 
 /** Always sets thresholds, because Grafana's default is green, and red from 80. */
 export function colouredByValue(options: ValueOptions): StandardOptions {
   return {
     color: { mode: FieldColorModeId.Thresholds },
-    ...fieldOptions({
-      unit: "none",
-      thresholds: { base: colours.text },
-      ...options,
-    }),
+    ...fieldOptions({ unit: "none", thresholds: { base: colours.text }, ...options }),
   };
 }
 
@@ -85,10 +72,7 @@ export function fieldOptions(options: ValueOptions): StandardOptions {
 
 function valueMapping(states: readonly State[]): ValueMap {
   const options = Object.fromEntries(
-    states.map(({ value, text, colour }, index) => [
-      value,
-      { text, color: colour, index },
-    ]),
+    states.map(({ value, text, colour }, index) => [value, { text, color: colour, index }]),
   );
   return { type: MappingType.ValueToText, options };
 }
@@ -96,9 +80,6 @@ function valueMapping(states: readonly State[]): ValueMap {
 function thresholdSteps({ base, steps = [] }: Thresholds): ThresholdsConfig {
   return {
     mode: ThresholdsMode.Absolute,
-    steps: [
-      { value: null, color: base },
-      ...steps.map(({ from, colour }) => ({ value: from, color: colour })),
-    ],
+    steps: [{ value: null, color: base }, ...steps.map(({ from, colour }) => ({ value: from, color: colour }))],
   };
 }

@@ -32,18 +32,9 @@ export function fleetDashboard(): Dashboard {
     sections: [
       {
         title: "Early warnings",
-        rows: [
-          row(
-            8,
-            { panel: clustersByHeadroom, width: 9 },
-            { panel: clustersByLinkQuality, width: 15 },
-          ),
-        ],
+        rows: [row(8, { panel: clustersByHeadroom, width: 9 }, { panel: clustersByLinkQuality, width: 15 })],
       },
-      {
-        title: "Quorum devices",
-        rows: [row(6, { panel: quorumDevices, width: 24 })],
-      },
+      { title: "Quorum devices", rows: [row(6, { panel: quorumDevices, width: 24 })] },
     ],
   };
 }
@@ -97,11 +88,7 @@ const clusters = table({
       expr: `min by (cluster_name) (${current("votequorum_missing_voters", ALL_CLUSTERS)})`,
       thresholds: zeroIsGood,
     },
-    {
-      heading: "Failures tolerated",
-      expr: toleratedFailures(ALL_CLUSTERS),
-      thresholds: zeroIsBad,
-    },
+    { heading: "Failures tolerated", expr: toleratedFailures(ALL_CLUSTERS), thresholds: zeroIsBad },
     {
       heading: "Nodes not monitored",
       expr: `

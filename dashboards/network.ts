@@ -9,8 +9,7 @@ import { matrix, table } from "./tables.ts";
 
 const members = matrix({
   title: "Who sees whom",
-  description:
-    "The members that each node sees now, which shows partitions. Unreachable nodes have no row.",
+  description: "The members that each node sees now, which shows partitions. Unreachable nodes have no row.",
   expr: `max by (node_name, peer_name) (${current("votequorum_node_state", `${THIS_CLUSTER}, state="member"`)})`,
   rowLabel: "node_name",
   columnLabel: "peer_name",
@@ -86,20 +85,9 @@ const failures = table({
   by: "node_name",
   columns: [
     { heading: "Node", label: "node_name" },
-    {
-      ...count,
-      heading: "Left",
-      expr: ofPeers(LEAVES_SEEN_WITH_QUORUM),
-    },
-    counted(
-      "Quorum lost",
-      "votequorum_quorum_changes_total",
-      ', to="inquorate"',
-    ),
-    {
-      ...counted("Without quorum", "votequorum_inquorate_seconds_total"),
-      unit: "s",
-    },
+    { ...count, heading: "Left", expr: ofPeers(LEAVES_SEEN_WITH_QUORUM) },
+    counted("Quorum lost", "votequorum_quorum_changes_total", ', to="inquorate"'),
+    { ...counted("Without quorum", "votequorum_inquorate_seconds_total"), unit: "s" },
     counted("Token lost", "corosync_totem_token_losses_total"),
     counted("No consensus", "corosync_totem_consensus_timeouts_total"),
     counted("Retransmits", "corosync_totem_retransmits_total"),
@@ -112,25 +100,14 @@ const failures = table({
 export const networkSections: readonly Section[] = [
   {
     title: "Partitions and failures",
-    rows: [
-      row(7, { panel: members, width: 24 }),
-      row(7, { panel: failures, width: 24 }),
-    ],
+    rows: [row(7, { panel: members, width: 24 }), row(7, { panel: failures, width: 24 })],
   },
   {
     title: "Links and early warnings",
     rows: [
       row(9, { panel: links, width: 24 }),
-      row(
-        9,
-        { panel: tokenHeadroom, width: 8 },
-        { panel: packetLoss, width: 8 },
-        { panel: latency, width: 8 },
-      ),
+      row(9, { panel: tokenHeadroom, width: 8 }, { panel: packetLoss, width: 8 }, { panel: latency, width: 8 }),
     ],
   },
-  {
-    title: "Quorum device",
-    rows: [row(5, { panel: quorumDevice, width: 24 })],
-  },
+  { title: "Quorum device", rows: [row(5, { panel: quorumDevice, width: 24 })] },
 ];

@@ -54,10 +54,7 @@ interface TimelineOptions extends Heading, RangeQuery {
 
 interface Line extends RangeQuery {
   /** Tells lines apart that lie on top of each other. Needs a legend without labels. */
-  readonly look?: {
-    readonly colour: string;
-    readonly style: keyof typeof lineStyles;
-  };
+  readonly look?: { readonly colour: string; readonly style: keyof typeof lineStyles };
 }
 
 interface ChartOptions extends Heading {
@@ -100,9 +97,7 @@ export function stat(options: StatOptions): Panel {
     targets: [target(expr, { instant: true })],
     fieldConfig: { defaults: colouredByValue(options), overrides: [] },
     options: {
-      colorMode: isFilled
-        ? BigValueColorMode.BackgroundSolid
-        : BigValueColorMode.Value,
+      colorMode: isFilled ? BigValueColorMode.BackgroundSolid : BigValueColorMode.Value,
       graphMode: BigValueGraphMode.None,
       justifyMode: BigValueJustifyMode.Center,
       textMode: BigValueTextMode.Value,
@@ -128,11 +123,7 @@ export function timeline(options: TimelineOptions): Panel {
       },
       overrides: [],
     },
-    options: {
-      mergeValues: true,
-      rowHeight: 0.85,
-      legend: legendBelow,
-    } satisfies Partial<StateTimeline.Options>,
+    options: { mergeValues: true, rowHeight: 0.85, legend: legendBelow } satisfies Partial<StateTimeline.Options>,
   };
 }
 
@@ -151,9 +142,7 @@ export function chart(options: ChartOptions): Panel {
         color: { mode: FieldColorModeId.PaletteClassic },
         custom: {
           lineWidth: 2,
-          lineInterpolation: isCount
-            ? LineInterpolation.StepAfter
-            : LineInterpolation.Linear,
+          lineInterpolation: isCount ? LineInterpolation.StepAfter : LineInterpolation.Linear,
           showPoints: VisibilityMode.Never,
           axisSoftMin: 0,
           axisSoftMax: softMax,
@@ -171,40 +160,23 @@ export function chart(options: ChartOptions): Panel {
 function lineOverrides({ legend, look }: Line): readonly Override[] {
   if (look === undefined) return [];
   const color = { mode: FieldColorModeId.Fixed, fixedColor: look.colour };
-  return [
-    override(
-      { id: "byName", options: legend },
-      { color, custom: lineStyles[look.style] },
-    ),
-  ];
+  return [override({ id: "byName", options: legend }, { color, custom: lineStyles[look.style] })];
 }
 
 export function panel(type: string, { title, description }: Heading): Panel {
   return { type, title, description, datasource };
 }
 
-export function target(
-  expr: string,
-  settings: Partial<PrometheusQuery>,
-): NonNullable<Panel["targets"]>[number] {
+export function target(expr: string, settings: Partial<PrometheusQuery>): NonNullable<Panel["targets"]>[number] {
   return { refId: "A", datasource, expr: expr.trim(), ...settings };
 }
 
 /** @param options `custom` has those of the type of panel */
-export function override(
-  matcher: MatcherConfig,
-  options: StandardOptions & { readonly custom?: object },
-): Override {
+export function override(matcher: MatcherConfig, options: StandardOptions & { readonly custom?: object }): Override {
   const { custom = {}, ...standard } = options;
   const propertiesOf = (values: object, prefix = "") =>
-    Object.entries(values).map(([key, value]: [string, unknown]) => ({
-      id: `${prefix}${key}`,
-      value,
-    }));
-  return {
-    matcher,
-    properties: [...propertiesOf(standard), ...propertiesOf(custom, "custom.")],
-  };
+    Object.entries(values).map(([key, value]: [string, unknown]) => ({ id: `${prefix}${key}`, value }));
+  return { matcher, properties: [...propertiesOf(standard), ...propertiesOf(custom, "custom.")] };
 }
 
 export function refId(index: number): string {

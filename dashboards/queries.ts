@@ -77,10 +77,7 @@ export function lastLosses(clusters: string): string {
 }
 
 export function ofEachNode(heading: string, metric: string): Column {
-  return {
-    heading,
-    expr: `max by (node_name) (${current(metric, THIS_CLUSTER)})`,
-  };
+  return { heading, expr: `max by (node_name) (${current(metric, THIS_CLUSTER)})` };
 }
 
 /** What other nodes report about each node. */
@@ -91,11 +88,7 @@ export function ofPeers(expr: string): string {
 /** The increase of a counter per node in the selected time range. */
 export function counted(heading: string, metric: string, more = ""): Column {
   const series = `${metric}{${THIS_CLUSTER}${more}}`;
-  return {
-    ...count,
-    heading,
-    expr: `max by (node_name) (increase(${series}[$__range]))`,
-  };
+  return { ...count, heading, expr: `max by (node_name) (increase(${series}[$__range]))` };
 }
 
 /** Without decimals, because `increase()` extrapolates and 1 can become 1.02. */

@@ -1,13 +1,7 @@
 // The collapsed rows on configuration, exporters and receivers, in the dashboard of one cluster.
 import { row, type Section } from "./dashboard.ts";
 import { colours, zeroIsGood } from "./fields.ts";
-import {
-  counted,
-  current,
-  THIS_CLUSTER,
-  ofEachNode,
-  ofPeers,
-} from "./queries.ts";
+import { counted, current, THIS_CLUSTER, ofEachNode, ofPeers } from "./queries.ts";
 import { table } from "./tables.ts";
 
 const configuration = table({
@@ -17,21 +11,12 @@ const configuration = table({
   by: "node_name",
   columns: [
     { heading: "Node", label: "node_name" },
-    {
-      heading: "Own votes",
-      expr: ofPeers(current("votequorum_node_votes", THIS_CLUSTER)),
-    },
+    { heading: "Own votes", expr: ofPeers(current("votequorum_node_votes", THIS_CLUSTER)) },
     ofEachNode("Present", "votequorum_total_votes"),
     ofEachNode("Needed", "votequorum_quorum_votes"),
     ofEachNode("Expected", "votequorum_expected_votes"),
-    {
-      ...ofEachNode("Token timeout", "corosync_totem_token_timeout_seconds"),
-      unit: "s",
-    },
-    {
-      heading: "MTU",
-      expr: `min by (node_name) (${current("corosync_knet_link_mtu_bytes", THIS_CLUSTER)})`,
-    },
+    { ...ofEachNode("Token timeout", "corosync_totem_token_timeout_seconds"), unit: "s" },
+    { heading: "MTU", expr: `min by (node_name) (${current("corosync_knet_link_mtu_bytes", THIS_CLUSTER)})` },
     ofEachNode("Config version", "corosync_config_version"),
     { ...ofEachNode("Fingerprint", "corosync_config_hash"), width: 160 },
     {
@@ -70,10 +55,7 @@ or group by (node_name) (last_over_time(votequorum_up{${THIS_CLUSTER}}[$__range]
         { value: 0, text: "not responding", colour: colours.unknown },
       ],
     },
-    {
-      ...counted("Not monitored", "votequorum_unobserved_seconds_total"),
-      unit: "s",
-    },
+    { ...counted("Not monitored", "votequorum_unobserved_seconds_total"), unit: "s" },
     counted("Missed alerts", "votequorum_alerts_missed_total"),
     counted("Journal errors", "votequorum_journal_errors_total"),
     {
@@ -87,8 +69,7 @@ or group by (node_name) (last_over_time(votequorum_up{${THIS_CLUSTER}}[$__range]
 
 const alertmanagers = table({
   title: "Alertmanagers",
-  description:
-    "The Alertmanagers that the nodes send alerts to. Click one to see its alerts.",
+  description: "The Alertmanagers that the nodes send alerts to. Click one to see its alerts.",
   columns: [
     {
       heading: "Alertmanager",
@@ -122,19 +103,12 @@ const otherReceivers = table({
 });
 
 export const setupSections: readonly Section[] = [
-  {
-    title: "Configuration",
-    rows: [row(7, { panel: configuration, width: 24 })],
-  },
+  { title: "Configuration", rows: [row(7, { panel: configuration, width: 24 })] },
   {
     title: "Exporters and receivers",
     rows: [
       row(7, { panel: exporters, width: 24 }),
-      row(
-        5,
-        { panel: alertmanagers, width: 12 },
-        { panel: otherReceivers, width: 12 },
-      ),
+      row(5, { panel: alertmanagers, width: 12 }, { panel: otherReceivers, width: 12 }),
     ],
   },
 ];

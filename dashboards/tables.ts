@@ -9,21 +9,8 @@ import {
   type TableOptions as PanelOptions,
 } from "@grafana/schema";
 import type * as Table from "@grafana/schema/dist/esm/raw/composable/table/panelcfg/x/TablePanelCfg_types.gen";
-import {
-  colouredByValue,
-  colours,
-  fieldOptions,
-  type State,
-  type ValueOptions,
-} from "./fields.ts";
-import {
-  type Heading,
-  type Override,
-  override,
-  panel,
-  refId,
-  target,
-} from "./panels.ts";
+import { colouredByValue, colours, fieldOptions, type State, type ValueOptions } from "./fields.ts";
+import { type Heading, type Override, override, panel, refId, target } from "./panels.ts";
 
 export interface Column extends ValueOptions {
   readonly heading: string;
@@ -61,10 +48,7 @@ interface MatrixOptions extends Heading {
 /** Grafana's default of 150 pixels would push the last columns out of the panel. */
 const MIN_COLUMN_WIDTH = 75;
 
-const tableOptions = {
-  showHeader: true,
-  cellHeight: TableCellHeight.Sm,
-} satisfies Partial<PanelOptions>;
+const tableOptions = { showHeader: true, cellHeight: TableCellHeight.Sm } satisfies Partial<PanelOptions>;
 
 /** Without this, Grafana repeats the text for an empty table in each empty cell. */
 const blankIfEmpty = { noValue: "" };
@@ -72,15 +56,10 @@ const blankIfEmpty = { noValue: "" };
 type CellOptions = Partial<Table.FieldConfig>;
 
 const filledCells: CellOptions = {
-  cellOptions: {
-    type: TableCellDisplayMode.ColorBackground,
-    mode: TableCellBackgroundDisplayMode.Basic,
-  },
+  cellOptions: { type: TableCellDisplayMode.ColorBackground, mode: TableCellBackgroundDisplayMode.Basic },
 };
 
-const colouredText: CellOptions = {
-  cellOptions: { type: TableCellDisplayMode.ColorText },
-};
+const colouredText: CellOptions = { cellOptions: { type: TableCellDisplayMode.ColorText } };
 
 /** For filled cells whose value is none of the states. */
 const noFill = fieldOptions({ thresholds: { base: colours.transparent } });
@@ -91,18 +70,13 @@ export function table(options: TableOptions): Panel {
   const join = { id: "joinByField", options: { byField: by, mode: "outer" } };
   return {
     ...panel("table", options),
-    targets: queries.map((expr, index) =>
-      target(expr, { refId: refId(index), instant: true, format: "table" }),
-    ),
+    targets: queries.map((expr, index) => target(expr, { refId: refId(index), instant: true, format: "table" })),
     transformations: [
       ...(by === undefined ? [] : [join]),
       ...selectColumns(columns, queries),
       sort(sortBy, isDescending),
     ],
-    fieldConfig: {
-      defaults: tableDefaults(options),
-      overrides: columns.map(columnOverride),
-    },
+    fieldConfig: { defaults: tableDefaults(options), overrides: columns.map(columnOverride) },
     options: tableOptions,
   };
 }
@@ -116,32 +90,17 @@ export function matrix(options: MatrixOptions): Panel {
     targets: [target(expr, { instant: true, format: "table" })],
     transformations: [
       sort(columnLabel),
-      {
-        id: "groupingToMatrix",
-        options: {
-          rowField: rowLabel,
-          columnField: columnLabel,
-          valueField: "Value",
-        },
-      },
+      { id: "groupingToMatrix", options: { rowField: rowLabel, columnField: columnLabel, valueField: "Value" } },
       sort(firstColumn),
     ],
     fieldConfig: {
       defaults: tableDefaults({ noValue }),
       overrides: [
-        override(
-          { id: "byName", options: firstColumn },
-          { displayName: heading },
-        ),
+        override({ id: "byName", options: firstColumn }, { displayName: heading }),
         // Only for the cells: a node without a name is labelled "1", which is also a state.
         override(
           { id: "byType", options: "number" },
-          {
-            ...blankIfEmpty,
-            ...noFill,
-            ...fieldOptions({ states }),
-            custom: filledCells,
-          },
+          { ...blankIfEmpty, ...noFill, ...fieldOptions({ states }), custom: filledCells },
         ),
       ],
     },
@@ -149,10 +108,7 @@ export function matrix(options: MatrixOptions): Panel {
   };
 }
 
-function selectColumns(
-  columns: readonly Column[],
-  queries: readonly string[],
-): readonly DataTransformerConfig[] {
+function selectColumns(columns: readonly Column[], queries: readonly string[]): readonly DataTransformerConfig[] {
   const fieldOf = ({ label, expr = "" }: Column): string => {
     if (label !== undefined) return label;
     if (queries.length === 1) return "Value";
@@ -164,12 +120,8 @@ function selectColumns(
     {
       id: "organize",
       options: {
-        indexByName: Object.fromEntries(
-          names.map((name, index) => [name, index]),
-        ),
-        renameByName: Object.fromEntries(
-          columns.map((column) => [fieldOf(column), column.heading]),
-        ),
+        indexByName: Object.fromEntries(names.map((name, index) => [name, index])),
+        renameByName: Object.fromEntries(columns.map((column) => [fieldOf(column), column.heading])),
       },
     },
   ];
@@ -180,10 +132,7 @@ function sort(field: string, isDescending = false): DataTransformerConfig {
 }
 
 function tableDefaults(options: ValueOptions): FieldConfig {
-  return {
-    ...colouredByValue(options),
-    custom: { align: "left", minWidth: MIN_COLUMN_WIDTH } satisfies CellOptions,
-  };
+  return { ...colouredByValue(options), custom: { align: "left", minWidth: MIN_COLUMN_WIDTH } satisfies CellOptions };
 }
 
 function columnOverride(column: Column): Override {

@@ -28,13 +28,7 @@ try {
   const options = await readOptions(process.argv.slice(2));
   const lab = await startLab(options);
   const pages = await publish(lab, options);
-  say(
-    [
-      "\nA real corosync cluster is running, with an exporter on each node:",
-      ...pages,
-      TOUR,
-    ].join("\n"),
-  );
+  say(["\nA real corosync cluster is running, with an exporter on each node:", ...pages, TOUR].join("\n"));
   outside.report({ kind: "serving" });
   await prompt(COMMANDS, (line) => perform(lab, line));
 } catch (error) {
@@ -42,63 +36,36 @@ try {
 }
 
 async function startLab(options: Options): Promise<Lab> {
-  const cluster = await startCluster({
-    ...options.cluster,
-    clusterName: "demo",
-    resolveNames: true,
-  });
-  const monitoring = options.hasMonitoring
-    ? await startMonitoring(cluster)
-    : undefined;
+  const cluster = await startCluster({ ...options.cluster, clusterName: "demo", resolveNames: true });
+  const monitoring = options.hasMonitoring ? await startMonitoring(cluster) : undefined;
   await connectReceivers(cluster, options.config, outside);
-  const flags = [
-    await startPhone(cluster.hostAddress),
-    ...(monitoring?.flags ?? []),
-    ...options.flags,
-  ];
+  const flags = [await startPhone(cluster.hostAddress), ...(monitoring?.flags ?? []), ...options.flags];
   // The flags may ask for a certificate or a password that the lab does not have.
   const exporters = await startExporters(cluster, flags, { waitFor: "port" });
   return { cluster, exporters, monitoring };
 }
 
 /** Makes the pages available on this host. Resolves with a line for each. */
-async function publish(
-  { cluster, monitoring }: Lab,
-  { page, scheme }: Options,
-): Promise<readonly string[]> {
+async function publish({ cluster, monitoring }: Lab, { page, scheme }: Options): Promise<readonly string[]> {
   const lines: string[] = [];
   const links = new Map<string, string>();
   function relink(html: string): string {
-    return html.replace(
-      /(?<=href=")http:\/\/[^/"]+/g,
-      (url) => links.get(url) ?? url,
-    );
+    return html.replace(/(?<=href=")http:\/\/[^/"]+/g, (url) => links.get(url) ?? url);
   }
-  async function add(
-    name: string,
-    target: string,
-    port: number,
-  ): Promise<string> {
+  async function add(name: string, target: string, port: number): Promise<string> {
     const server = await outside.listen({ ...page, port });
     forward(server, target, relink);
-    const url = urlOf(target.replace(/:.*/, ""), {
-      ...page,
-      port: portOf(server),
-    });
+    const url = urlOf(target.replace(/:.*/, ""), { ...page, port: portOf(server) });
     lines.push(`  ${name.padEnd(14)}${url}`);
     return url;
   }
   for (const [index, { name, address }] of cluster.nodes.entries()) {
     const port = page.port === 0 ? 0 : page.port + index;
-    links.set(
-      `http://${name}:10064`,
-      await add(name, `${scheme}://${address}:10064`, port),
-    );
+    links.set(`http://${name}:10064`, await add(name, `${scheme}://${address}:10064`, port));
   }
   if (monitoring !== undefined) {
     await add("Prometheus", monitoring.prometheus.url, 9090);
-    for (const [index, { url }] of monitoring.alertmanagers.entries())
-      await add("Alertmanager", url, 9093 + index);
+    for (const [index, { url }] of monitoring.alertmanagers.entries()) await add("Alertmanager", url, 9093 + index);
   }
   return lines;
 }

@@ -1,10 +1,5 @@
 // Makes the pages of the lab available on localhost, where a browser or an SSH tunnel can reach them.
-import {
-  createServer,
-  type IncomingMessage,
-  request,
-  type ServerResponse,
-} from "node:http";
+import { createServer, type IncomingMessage, request, type ServerResponse } from "node:http";
 import { connect, type Server } from "node:net";
 import { text } from "node:stream/consumers";
 import { pipeline } from "node:stream/promises";
@@ -17,18 +12,13 @@ type EditHtml = (html: string) => string;
 export function forward(server: Server, target: string, edit: EditHtml): void {
   const { protocol, hostname, port } = new URL(target);
   if (protocol === "https:") {
-    server.on("connection", (socket) =>
-      splice(socket, connect(Number(port), hostname)),
-    );
+    server.on("connection", (socket) => splice(socket, connect(Number(port), hostname)));
     return;
   }
   const proxy = createServer((incoming, response) => {
     relay(target, incoming, response, edit).catch((error: unknown) => {
       if (response.headersSent) response.destroy();
-      else
-        response
-          .writeHead(502)
-          .end(`This host of the demo is down: ${errorText(error)}\n`);
+      else response.writeHead(502).end(`This host of the demo is down: ${errorText(error)}\n`);
     });
   });
   server.on("connection", (socket) => proxy.emit("connection", socket));

@@ -21,11 +21,7 @@ const TOUR = `Open the page, then type these commands one at a time.
 Metrics are at /metrics. "exit" or Ctrl-C stops the demo.
 `;
 
-export async function runLoopback({
-  flags,
-  page,
-  scheme,
-}: Options): Promise<void> {
+export async function runLoopback({ flags, page, scheme }: Options): Promise<void> {
   const host = { name: "this host", spawn };
   const folder = temporaryFolder();
   const env = { STATE_DIRECTORY: folder, RUNTIME_DIRECTORY: folder };
@@ -55,18 +51,13 @@ export async function runLoopback({
     }
     throw error;
   }
-  say(
-    `\nA real corosync is running, with an exporter at ${urlOf(scheme, address)}\n\n${TOUR}`,
-  );
+  say(`\nA real corosync is running, with an exporter at ${urlOf(scheme, address)}\n\n${TOUR}`);
 
   void prompt(TOUR, async (line) => {
-    const words = line
-      .replace(/^(sudo\s+)?votequorum-exporter\s+/, "")
-      .split(/\s+/);
+    const words = line.replace(/^(sudo\s+)?votequorum-exporter\s+/, "").split(/\s+/);
     const [command = "", argument = ""] = words;
     if (command === "expect") return expectVotes(argument, folder);
-    if (!PROGRAM_COMMANDS.includes(command))
-      return `Unknown command "${command}".\n\n${TOUR}`;
+    if (!PROGRAM_COMMANDS.includes(command)) return `Unknown command "${command}".\n\n${TOUR}`;
     const { stdout, stderr } = await outcomeOf(spawn([...program, ...words]));
     return stdout + stderr;
   });

@@ -4,13 +4,7 @@ import { UsageError } from "../src/config/usage-error.ts";
 import { errorText } from "../src/text.ts";
 import { watchHost } from "./host.ts";
 import { runLoopback } from "./loopback.ts";
-import {
-  asksForHelp,
-  HELP,
-  type ModeName,
-  type Options,
-  readOptions,
-} from "./options.ts";
+import { asksForHelp, HELP, type ModeName, type Options, readOptions } from "./options.ts";
 import { runInNamespaces } from "./outside.ts";
 import { say } from "./prompt.ts";
 import { playRecording } from "./recording.ts";
@@ -25,30 +19,15 @@ interface Mode {
 
 /** The best comes first. */
 const MODES: readonly Mode[] = [
-  {
-    name: "host",
-    title: "monitoring this host",
-    needs: ["host", "addon"],
-    start: watchHost,
-  },
-  {
-    name: "cluster",
-    title: "running a real cluster",
-    needs: ["lab"],
-    start: runInNamespaces,
-  },
+  { name: "host", title: "monitoring this host", needs: ["host", "addon"], start: watchHost },
+  { name: "cluster", title: "running a real cluster", needs: ["lab"], start: runInNamespaces },
   {
     name: "loopback",
     title: "running one real corosync on loopback",
     needs: ["loopback", "corosync"],
     start: runLoopback,
   },
-  {
-    name: "recording",
-    title: "playing a recorded incident",
-    needs: [],
-    start: playRecording,
-  },
+  { name: "recording", title: "playing a recorded incident", needs: [], start: playRecording },
 ];
 
 async function main(): Promise<void> {
@@ -88,8 +67,7 @@ async function main(): Promise<void> {
 }
 
 // Unlike the default, this runs the listeners for "exit".
-for (const signal of ["SIGINT", "SIGTERM", "SIGHUP"])
-  process.on(signal, () => process.exit());
+for (const signal of ["SIGINT", "SIGTERM", "SIGHUP"]) process.on(signal, () => process.exit());
 
 try {
   await main();

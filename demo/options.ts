@@ -62,25 +62,15 @@ export function asksForHelp(argv: readonly string[]): boolean {
 export async function readOptions(argv: readonly string[]): Promise<Options> {
   const words = joinValues(argv.filter((word) => word !== "--"));
   const exporterFlags = words.filter((word) => /^--[\w-]+\./.test(word));
-  const own = readOwnFlags(
-    words.filter((word) => !exporterFlags.includes(word)),
-  );
-  const listenFlags = exporterFlags.filter((flag) =>
-    flag.startsWith("--web.listen-address"),
-  );
+  const own = readOwnFlags(words.filter((word) => !exporterFlags.includes(word)));
+  const listenFlags = exporterFlags.filter((flag) => flag.startsWith("--web.listen-address"));
   const config = await readExporterConfig(exporterFlags, process.env);
   const [first] = listenFlags.length > 0 ? config.listen : [];
-  const web =
-    config.webConfigFile === undefined
-      ? undefined
-      : await readWebConfig(config.webConfigFile);
+  const web = config.webConfigFile === undefined ? undefined : await readWebConfig(config.webConfigFile);
   return {
     argv,
     mode: own.mode === undefined ? undefined : modeCalled(own.mode),
-    cluster:
-      own.profile === undefined
-        ? customCluster(own)
-        : profileCluster(own.profile),
+    cluster: own.profile === undefined ? customCluster(own) : profileCluster(own.profile),
     hasMonitoring: own.monitoring,
     flags: exporterFlags.filter((flag) => !listenFlags.includes(flag)),
     listenFlags,
@@ -94,8 +84,7 @@ export async function readOptions(argv: readonly string[]): Promise<Options> {
 function joinValues(argv: readonly string[]): readonly string[] {
   const words: string[] = [];
   for (const word of argv) {
-    const isValue =
-      !word.startsWith("-") && /^--[^=]+$/.test(words.at(-1) ?? "");
+    const isValue = !word.startsWith("-") && /^--[^=]+$/.test(words.at(-1) ?? "");
     words.push(isValue ? `${words.pop()}=${word}` : word);
   }
   return words;
@@ -122,9 +111,7 @@ function readOwnFlags(args: string[]): OwnFlags {
 function modeCalled(word: string): ModeName {
   const name = MODE_NAMES.find((each) => each === word);
   if (name !== undefined) return name;
-  throw new UsageError(
-    `--mode=${word}: expected one of ${MODE_NAMES.join(", ")}`,
-  );
+  throw new UsageError(`--mode=${word}: expected one of ${MODE_NAMES.join(", ")}`);
 }
 
 function customCluster(flags: OwnFlags): ClusterOptions {
@@ -143,7 +130,5 @@ function customCluster(flags: OwnFlags): ClusterOptions {
 function profileCluster(name: string): ClusterOptions {
   const profile = new Map(Object.entries(PROFILES)).get(name);
   if (profile !== undefined) return profile;
-  throw new UsageError(
-    `--profile=${name}: expected one of ${Object.keys(PROFILES).join(", ")}`,
-  );
+  throw new UsageError(`--profile=${name}: expected one of ${Object.keys(PROFILES).join(", ")}`);
 }

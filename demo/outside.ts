@@ -16,9 +16,7 @@ export interface Outside {
   readonly report: (outcome: Outcome) => void;
 }
 
-type Outcome =
-  | { readonly kind: "serving" }
-  | { readonly kind: "failed"; readonly error: string };
+type Outcome = { readonly kind: "serving" } | { readonly kind: "failed"; readonly error: string };
 
 interface Request {
   readonly kind: "listen" | "connect";
@@ -36,13 +34,9 @@ const CLUSTER = fileURLToPath(new URL("cluster.ts", import.meta.url));
 
 /** Resolves when the cluster serves. From then on, either process ends with the other. */
 export async function runInNamespaces({ argv }: Options): Promise<void> {
-  const child = spawn(
-    "sh",
-    [PRIVILEGED, process.execPath, ...process.execArgv, CLUSTER, ...argv],
-    {
-      stdio: ["inherit", "inherit", "inherit", "ipc"],
-    },
-  );
+  const child = spawn("sh", [PRIVILEGED, process.execPath, ...process.execArgv, CLUSTER, ...argv], {
+    stdio: ["inherit", "inherit", "inherit", "ipc"],
+  });
   async function reply({ kind, id, address }: Request): Promise<void> {
     try {
       if (kind === "listen") {
@@ -60,9 +54,7 @@ export async function runInNamespaces({ argv }: Options): Promise<void> {
   }
   await new Promise<void>((resolve, reject) => {
     child.on("error", reject);
-    child.on("exit", (code, signal) =>
-      reject(new Error(`it ended with ${signal ?? code}`)),
-    );
+    child.on("exit", (code, signal) => reject(new Error(`it ended with ${signal ?? code}`)));
     child.on("message", (message: Request | Outcome) => {
       if (message.kind === "serving") resolve();
       else if (message.kind === "failed") {
@@ -83,10 +75,7 @@ export function reachOutside(): Outside {
     pending.get(reply.id)?.(reply, handle);
     pending.delete(reply.id);
   });
-  function ask<Handle>(
-    kind: Request["kind"],
-    address: Address,
-  ): Promise<Handle> {
+  function ask<Handle>(kind: Request["kind"], address: Address): Promise<Handle> {
     const id = (lastId += 1);
     return new Promise((resolve, reject) => {
       pending.set(id, ({ error }, handle) => {

@@ -7,11 +7,7 @@ import { printable } from "../src/text.ts";
 import { portOf } from "./ports.ts";
 import { say } from "./prompt.ts";
 
-const Message = v.object({
-  title: v.string(),
-  message: v.string(),
-  priority: v.number(),
-});
+const Message = v.object({ title: v.string(), message: v.string(), priority: v.number() });
 
 /** Resolves with the flag that makes an exporter notify it. */
 export async function startPhone(host: string): Promise<string> {
@@ -27,15 +23,9 @@ export async function startPhone(host: string): Promise<string> {
   return `--notify.url=gotify+http://${host}:${portOf(server)}/?token=demo`;
 }
 
-function screen({
-  title,
-  message,
-  priority,
-}: v.InferOutput<typeof Message>): string {
+function screen({ title, message, priority }: v.InferOutput<typeof Message>): string {
   const time = new Date().toTimeString().slice(0, 8);
-  const lines = [title, ...message.split("\n")].map(
-    (line) => `│ ${printable(line)}`,
-  );
+  const lines = [title, ...message.split("\n")].map((line) => `│ ${printable(line)}`);
   return [`╭ Phone, ${time}, ${urgency(priority)}`, ...lines, "╰"].join("\n");
 }
 

@@ -1,11 +1,6 @@
 // TCP for the demo: a busy port is no reason to give up.
 import { once } from "node:events";
-import {
-  type AddressInfo,
-  createServer,
-  type Server,
-  type Socket,
-} from "node:net";
+import { type AddressInfo, createServer, type Server, type Socket } from "node:net";
 import { pipeline } from "node:stream";
 import { formatListenAddress } from "../src/config/flags/listen-address.ts";
 import { UsageError } from "../src/config/usage-error.ts";
@@ -26,14 +21,10 @@ export async function listen({ host, port }: Address): Promise<Server> {
     return server;
   } catch (error) {
     if (errorCodeOf(error) !== "EADDRINUSE" || port === 0) {
-      throw new UsageError(
-        `${errorText(error)}: choose another --web.listen-address`,
-      );
+      throw new UsageError(`${errorText(error)}: choose another --web.listen-address`);
     }
     const other = await listen({ host, port: 0 });
-    say(
-      `Port ${port} is in use, so this takes ${portOf(other)}. To choose one: --web.listen-address=localhost:PORT`,
-    );
+    say(`Port ${port} is in use, so this takes ${portOf(other)}. To choose one: --web.listen-address=localhost:PORT`);
     return other;
   }
 }

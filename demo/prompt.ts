@@ -18,10 +18,7 @@ export function say(text: string): void {
  * Runs commands until "exit". The end of an input that is not a terminal only ends the prompt.
  * @param perform resolves with what to print
  */
-export async function prompt(
-  help: string,
-  perform: (line: string) => Promise<string>,
-): Promise<void> {
+export async function prompt(help: string, perform: (line: string) => Promise<string>): Promise<void> {
   const lines = createInterface({ input, output, prompt: "lab> " });
   function ask(): void {
     waiting = input.isTTY ? lines : undefined;

@@ -14,12 +14,7 @@ import { type Address, listen, portOf, splice } from "./ports.ts";
 import { say } from "./prompt.ts";
 
 const RELAY = fileURLToPath(new URL("relay.js", import.meta.url));
-const DEFAULT_PORTS: Readonly<Record<string, number>> = {
-  "http:": 80,
-  "https:": 443,
-  "smtp:": 25,
-  "smtps:": 465,
-};
+const DEFAULT_PORTS: Readonly<Record<string, number>> = { "http:": 80, "https:": 443, "smtp:": 25, "smtps:": 465 };
 
 export async function connectReceivers(
   { nodes, hostAddress }: Cluster,
@@ -32,30 +27,16 @@ export async function connectReceivers(
     const gateway = await startGateway(hostAddress, receiver, outside);
     await Promise.all(
       nodes.map(async (node) => {
-        const host = await makeLocal(
-          node,
-          receiver.host,
-          hosts.indexOf(receiver.host),
-        );
+        const host = await makeLocal(node, receiver.host, hosts.indexOf(receiver.host));
         await startRelay(node, { ...receiver, host }, gateway);
       }),
     );
   }
 }
 
-function addressesOf({
-  notifiers,
-  webhooks,
-  heartbeats,
-  alertmanagers,
-}: Config): readonly Address[] {
+function addressesOf({ notifiers, webhooks, heartbeats, alertmanagers }: Config): readonly Address[] {
   const addresses = new Map<string, Address>();
-  for (const { url } of [
-    ...notifiers,
-    ...webhooks,
-    ...heartbeats,
-    ...alertmanagers,
-  ]) {
+  for (const { url } of [...notifiers, ...webhooks, ...heartbeats, ...alertmanagers]) {
     const { protocol, hostname, port: given } = new URL(url);
     const host = hostname.replace(/^\[|\]$/g, "");
     const port = Number(given || DEFAULT_PORTS[protocol]);
@@ -64,11 +45,7 @@ function addressesOf({
   return [...addresses.values()];
 }
 
-async function startGateway(
-  host: string,
-  receiver: Address,
-  outside: Outside,
-): Promise<Address> {
+async function startGateway(host: string, receiver: Address, outside: Outside): Promise<Address> {
   const server = await listen({ host, port: 0 });
   let hasFailed = false;
   server.on("connection", (socket) => {
@@ -81,9 +58,7 @@ async function startGateway(
       },
       (error: unknown) => {
         if (!hasFailed)
-          say(
-            `Cannot reach ${receiver.host} on port ${receiver.port} from this host: ${errorText(error)}`,
-          );
+          say(`Cannot reach ${receiver.host} on port ${receiver.port} from this host: ${errorText(error)}`);
         hasFailed = true;
         socket.destroy();
       },
@@ -93,11 +68,7 @@ async function startGateway(
 }
 
 /** Resolves with the address on the node's loopback interface that `host` leads to from now on. */
-async function makeLocal(
-  node: ClusterNode,
-  host: string,
-  index: number,
-): Promise<string> {
+async function makeLocal(node: ClusterNode, host: string, index: number): Promise<string> {
   if (host === "localhost") return "127.0.0.1";
   if (isIP(host) !== 0) {
     await node.run(`ip address replace ${host} dev lo`);
@@ -108,18 +79,11 @@ async function makeLocal(
   return address;
 }
 
-async function startRelay(
-  node: ClusterNode,
-  from: Address,
-  to: Address,
-): Promise<void> {
+async function startRelay(node: ClusterNode, from: Address, to: Address): Promise<void> {
   // Not `node.spawn()`, which ends with a loss of power.
   const enter = ["nsenter", `--target=${node.pid}`, "--net"];
   const addresses = [from.host, from.port, to.host, to.port].map(String);
   const relay = spawn([...enter, process.execPath, RELAY, ...addresses]);
   const output = collect(relay.stdout);
-  await until(
-    `the relay on ${node.name} listens`,
-    () => output() !== "" || relay.exitCode !== null,
-  );
+  await until(`the relay on ${node.name} listens`, () => output() !== "" || relay.exitCode !== null);
 }

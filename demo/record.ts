@@ -12,16 +12,9 @@ import { createLog } from "../src/runtime/log.ts";
 import type { Batch } from "./recording.ts";
 
 async function recordIncident(): Promise<void> {
-  await using cluster = await startCluster({
-    nodes: 3,
-    clusterName: "recording",
-    timers: "default",
-  });
+  await using cluster = await startCluster({ nodes: 3, clusterName: "recording", timers: "default" });
   const node = cluster.node(1);
-  const recorded = collect(
-    node.spawn([process.execPath, "--import=tsx", "demo/record.ts", "on-node"])
-      .stdout,
-  );
+  const recorded = collect(node.spawn([process.execPath, "--import=tsx", "demo/record.ts", "on-node"]).stdout);
   await until("the first event", () => recorded() !== "");
   await sleep(15_000);
   await node.cut();
@@ -30,27 +23,15 @@ async function recordIncident(): Promise<void> {
   await cluster.untilComplete();
   await sleep(10_000);
   // The part from the last reading of cmap on is repeated, and needs polls.
-  await until(
-    "a calm end",
-    () =>
-      (recorded().split('"kind":"cmap"').at(-1) ?? "").split('"kind":"poll"')
-        .length > 3,
-  );
+  await until("a calm end", () => (recorded().split('"kind":"cmap"').at(-1) ?? "").split('"kind":"poll"').length > 3);
   // Where it is played, the lab's addresses may belong to somebody. These are reserved for documentation.
-  await writeFile(
-    "demo/recording.jsonl",
-    recorded().replaceAll("10.0.0.", "192.0.2."),
-  );
+  await writeFile("demo/recording.jsonl", recorded().replaceAll("10.0.0.", "192.0.2."));
 }
 
 async function printEvents(): Promise<void> {
   const config = await readExporterConfig([], {});
   watchCorosync(
-    {
-      ...config,
-      addonDirectory: resolve("native/build/Release"),
-      bootId: "recording",
-    },
+    { ...config, addonDirectory: resolve("native/build/Release"), bootId: "recording" },
     {
       now,
       log: createLog(config).log,

@@ -24,24 +24,17 @@ export interface Batch {
 
 const STORY =
   "This is a recording, not a live cluster: node1 is cut off 15 seconds after the start, and is back 20 seconds later.";
-const HELP =
-  'Metrics are at /metrics. A recording takes no commands; "exit" or Ctrl-C stops it.';
+const HELP = 'Metrics are at /metrics. A recording takes no commands; "exit" or Ctrl-C stops it.';
 
-export async function playRecording({
-  flags,
-  page,
-  scheme,
-}: Options): Promise<void> {
+export async function playRecording({ flags, page, scheme }: Options): Promise<void> {
   const server = await listen(page);
   const address = await freeAddress({ host: "127.0.0.1", port: 0 });
-  const config = await readExporterConfig(
-    [listenFlag(address), await startPhone(address.host), ...flags],
-    { ...process.env, STATE_DIRECTORY: temporaryFolder() },
-  );
+  const config = await readExporterConfig([listenFlag(address), await startPhone(address.host), ...flags], {
+    ...process.env,
+    STATE_DIRECTORY: temporaryFolder(),
+  });
   const { log } = createLog({ ...config, logLevel: "error" });
-  const { version } = JSON.parse(read("../package.json")) as {
-    readonly version: string;
-  };
+  const { version } = JSON.parse(read("../package.json")) as { readonly version: string };
   // Only the compiled program has the manual and the runbooks.
   const compiled = new URL("../dist/service/exporter.js", import.meta.url);
   const { startExporter } = (await import(compiled.href)) as typeof Exporter;
@@ -51,10 +44,7 @@ export async function playRecording({
     bootId: "recording",
     hostname: "node1",
     controlSocket: undefined,
-    journal: openJournal(
-      { path: config.journalPath },
-      { log, now, lock: () => true },
-    ),
+    journal: openJournal({ path: config.journalPath }, { log, now, lock: () => true }),
     log,
     now,
     // Its peers exist only in the recording.
@@ -64,23 +54,15 @@ export async function playRecording({
       return { pump: () => undefined, close: () => Promise.resolve() };
     },
   });
-  forward(server, urlOf(scheme, address), (html) =>
-    html.replace("<main>", `<main><p><strong>${STORY}</strong></p>`),
-  );
-  say(
-    `\n${STORY}\nWatch it at ${urlOf(scheme, { ...page, port: portOf(server) })}\n${HELP}\n`,
-  );
+  forward(server, urlOf(scheme, address), (html) => html.replace("<main>", `<main><p><strong>${STORY}</strong></p>`));
+  say(`\n${STORY}\nWatch it at ${urlOf(scheme, { ...page, port: portOf(server) })}\n${HELP}\n`);
   void prompt(HELP, () => Promise.resolve(HELP));
 }
 
 async function play(apply: CorosyncDeps["apply"]): Promise<never> {
   const all = read("recording.jsonl").trim().split("\n");
   // The calm end repeats. It has a single reading of cmap, so that no counter goes backwards.
-  const end = all.slice(
-    all.findLastIndex((line) =>
-      parseBatch(line).events.some(({ kind }) => kind === "cmap"),
-    ),
-  );
+  const end = all.slice(all.findLastIndex((line) => parseBatch(line).events.some(({ kind }) => kind === "cmap")));
   for (let lines = all; ; lines = end) {
     const [first = ""] = lines;
     const shiftMs = now().monotonicMs - parseBatch(first).at.monotonicMs;
@@ -96,9 +78,7 @@ async function play(apply: CorosyncDeps["apply"]): Promise<never> {
 function parseBatch(line: string, shiftMs = 0): Batch {
   const present = now();
   return JSON.parse(line, (_key, value: Partial<Instant> | null) =>
-    value?.monotonicMs === undefined
-      ? value
-      : subtractMs(present, present.monotonicMs - value.monotonicMs - shiftMs),
+    value?.monotonicMs === undefined ? value : subtractMs(present, present.monotonicMs - value.monotonicMs - shiftMs),
   ) as Batch;
 }
 

@@ -14,10 +14,7 @@ export interface Authority {
    * Issues a certificate that is valid for servers and clients.
    * @param altNames such as `["DNS:node1", "IP:10.0.0.1"]`
    */
-  readonly issue: (
-    name: string,
-    altNames: readonly string[],
-  ) => Promise<KeyPair>;
+  readonly issue: (name: string, altNames: readonly string[]) => Promise<KeyPair>;
 }
 
 export async function createAuthority(): Promise<Authority> {

@@ -31,9 +31,7 @@ export async function installClock(machine: Machine): Promise<Clock> {
   let realtimeMs = 0;
   let monotonicMs = 0;
   function publish(flag = "r+"): void {
-    const offsets = BigInt64Array.from([realtimeMs, monotonicMs], (ms) =>
-      BigInt(Math.round(ms * 1e6)),
-    );
+    const offsets = BigInt64Array.from([realtimeMs, monotonicMs], (ms) => BigInt(Math.round(ms * 1e6)));
     writeFileSync(machine.path("/etc/clock-offsets"), offsets, { flag });
   }
   publish("w");
@@ -46,8 +44,7 @@ export async function installClock(machine: Machine): Promise<Clock> {
       publish();
     },
     restart() {
-      monotonicMs =
-        UPTIME_AFTER_BOOT_MS - Number(process.hrtime.bigint()) / 1e6;
+      monotonicMs = UPTIME_AFTER_BOOT_MS - Number(process.hrtime.bigint()) / 1e6;
       publish();
     },
     async stop() {

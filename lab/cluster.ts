@@ -2,20 +2,9 @@
 import { randomBytes } from "node:crypto";
 import { appendFile, writeFile } from "node:fs/promises";
 import { fileURLToPath } from "node:url";
-import {
-  corosyncCommand,
-  corosyncConf,
-  type CorosyncOptions,
-  parseQuorumtool,
-  type QuorumStatus,
-} from "./corosync.ts";
+import { corosyncCommand, corosyncConf, type CorosyncOptions, parseQuorumtool, type QuorumStatus } from "./corosync.ts";
 import { type Machine, startMachine } from "./machine.ts";
-import {
-  type Cables,
-  type Network,
-  type NetworkName,
-  startNetwork,
-} from "./network.ts";
+import { type Cables, type Network, type NetworkName, startNetwork } from "./network.ts";
 import { createQdevice, type Qdevice } from "./qdevice.ts";
 import { createService, type Service } from "./service.ts";
 import { until } from "./until.ts";
@@ -69,25 +58,19 @@ export async function startCluster(options: ClusterOptions): Promise<Cluster> {
   const network = await startNetwork(twoRings ? ["ring0", "ring1"] : ["ring0"]);
   const { hub } = network;
   const nodes = await Promise.all(
-    Array.from({ length: options.nodes }, (_, index) =>
-      createNode(network, index + 1, options),
-    ),
+    Array.from({ length: options.nodes }, (_, index) => createNode(network, index + 1, options)),
   );
   const conf = corosyncConf(
     options,
     nodes.map(({ ringAddresses }) => ringAddresses),
     network.hubAddressIn(options.qnetdNetwork ?? "management"),
   );
-  const hosts = nodes.map(
-    ({ address, name }) => `${address} ${name}.lab.test ${name}\n`,
-  );
+  const hosts = nodes.map(({ address, name }) => `${address} ${name}.lab.test ${name}\n`);
   // corosync 2 encrypts by default, and so do the versions after 3.1.10.
   const authkey = randomBytes(256);
   for (const node of nodes) {
     await writeFile(node.configFile, conf);
-    await writeFile(node.path("/etc/corosync/authkey"), authkey, {
-      mode: 0o600,
-    });
+    await writeFile(node.path("/etc/corosync/authkey"), authkey, { mode: 0o600 });
     if (options.resolveNames === true) {
       await appendFile(node.path("/etc/hosts"), hosts.join(""));
     }
@@ -111,8 +94,7 @@ export async function startCluster(options: ClusterOptions): Promise<Cluster> {
     await Promise.all(nodes.map((node) => node.end()));
     await hub.end();
     const failures = nodes.flatMap(({ corosync }) => corosync.failures);
-    if (failures.length > 0 && options.mayFail !== true)
-      throw new Error(failures.join("\n"));
+    if (failures.length > 0 && options.mayFail !== true) throw new Error(failures.join("\n"));
   }
   if (qdevice !== false) {
     await hub.run("mkdir /run/corosync-qnetd");
@@ -127,13 +109,9 @@ export async function startCluster(options: ClusterOptions): Promise<Cluster> {
     ...network,
     nodes,
     node(idOrName) {
-      const node =
-        nodes[Number(idOrName) - 1] ??
-        nodes.find(({ name }) => name === idOrName);
+      const node = nodes[Number(idOrName) - 1] ?? nodes.find(({ name }) => name === idOrName);
       if (node !== undefined) return node;
-      throw new Error(
-        `Unknown node "${idOrName}": expected node1 to node${nodes.length}, or 1 to ${nodes.length}`,
-      );
+      throw new Error(`Unknown node "${idOrName}": expected node1 to node${nodes.length}, or 1 to ${nodes.length}`);
     },
     qnetd,
     untilComplete,
@@ -187,8 +165,7 @@ async function createNode(
       await machine.powerOff();
     },
     async boot(): Promise<void> {
-      if (corosync.pid !== undefined)
-        throw new Error(`${machine.name} is already on`);
+      if (corosync.pid !== undefined) throw new Error(`${machine.name} is already on`);
       await machine.reset();
       await cables.heal();
       if (qdevice !== false) device.enable();

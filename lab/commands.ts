@@ -30,13 +30,7 @@ Break and repair (NODE is node2 or just 2; you can name several):
 The last two lines also accept qnetd, prometheus and alertmanagers.`;
 
 const PROGRAM = "votequorum-exporter";
-export const PROGRAM_COMMANDS = [
-  "status",
-  "why",
-  "ok-to-stop",
-  "doctor",
-  "test-alert",
-];
+export const PROGRAM_COMMANDS = ["status", "why", "ok-to-stop", "doctor", "test-alert"];
 const SHELL_TIMEOUT = "60s";
 
 export interface Lab {
@@ -55,8 +49,7 @@ export async function perform(lab: Lab, line: string): Promise<string> {
   const [command = "", ...args] = words;
   if (command === PROGRAM || PROGRAM_COMMANDS.includes(command)) {
     const node = lab.cluster.nodes.find((each) => isUp(lab, each));
-    if (node === undefined)
-      throw new Error('No node is up: use "boot" or "resume"');
+    if (node === undefined) throw new Error('No node is up: use "boot" or "resume"');
     return runInShell(node, words);
   }
   if (command === "on") return runOnNode(lab, args);
@@ -85,29 +78,21 @@ function isUp(lab: Lab, node: ClusterNode): boolean {
   return exporterOf(lab, node)?.pid !== undefined && !node.isPaused();
 }
 
-function runOnNode(
-  lab: Lab,
-  [name, ...words]: readonly string[],
-): Promise<string> {
+function runOnNode(lab: Lab, [name, ...words]: readonly string[]): Promise<string> {
   if (name === undefined || words.length === 0) {
     throw new Error("Name a node and a command, for example: on node1 status");
   }
   return runInShell(lab.cluster.node(name), words);
 }
 
-async function runInShell(
-  node: ClusterNode,
-  words: readonly string[],
-): Promise<string> {
+async function runInShell(node: ClusterNode, words: readonly string[]): Promise<string> {
   const prefix = PROGRAM_COMMANDS.includes(words[0] ?? "") ? PROGRAM : "";
   const script = `exec 2>&1
     alias ${PROGRAM}='"$@"'
     ${prefix} ${words.join(" ")}`;
   const shell = ["timeout", SHELL_TIMEOUT, "sh", "-c", script, node.name];
   const { stdout, exitCode } = await outcomeOf(
-    node.spawn([...shell, ...launchCommand()], {
-      stdio: ["ignore", "pipe", "ignore"],
-    }),
+    node.spawn([...shell, ...launchCommand()], { stdio: ["ignore", "pipe", "ignore"] }),
   );
   return exitCode === 0 ? stdout : `${stdout}(exit code ${exitCode})\n`;
 }
@@ -120,24 +105,9 @@ interface ImpairmentCommand {
 }
 
 const IMPAIRMENTS = {
-  loss: {
-    unit: "%",
-    min: 0,
-    max: 100,
-    impairment: (percent) => ({ lossRatio: percent / 100 }),
-  },
-  delay: {
-    unit: "ms",
-    min: 0,
-    max: 10_000,
-    impairment: (delayMs) => ({ delayMs }),
-  },
-  mtu: {
-    unit: "",
-    min: 576,
-    max: 1500,
-    impairment: (bytes) => ({ switchMtuBytes: Math.floor(bytes) }),
-  },
+  loss: { unit: "%", min: 0, max: 100, impairment: (percent) => ({ lossRatio: percent / 100 }) },
+  delay: { unit: "ms", min: 0, max: 10_000, impairment: (delayMs) => ({ delayMs }) },
+  mtu: { unit: "", min: 576, max: 1500, impairment: (bytes) => ({ switchMtuBytes: Math.floor(bytes) }) },
 } satisfies Record<string, ImpairmentCommand>;
 
 async function impair(
@@ -148,20 +118,13 @@ async function impair(
   const { unit, min, max, impairment } = IMPAIRMENTS[command];
   const amount = Number.parseFloat(value);
   if (value !== `${amount}${unit}` || !(amount >= min && amount <= max)) {
-    throw new Error(
-      `${command} "${value}": expected ${min}${unit} to ${max}${unit}`,
-    );
+    throw new Error(`${command} "${value}": expected ${min}${unit} to ${max}${unit}`);
   }
   const rings = cluster.rings.filter((ring) => targets.includes(ring));
-  const nodes = targets
-    .filter((target) => !rings.some((ring) => ring === target))
-    .map(cluster.node);
+  const nodes = targets.filter((target) => !rings.some((ring) => ring === target)).map(cluster.node);
   if (nodes.length === 0) throw missingNode(`${command} ${value}`);
   for (const node of nodes) {
-    await node.impair(
-      impairment(amount),
-      rings.length > 0 ? rings : cluster.rings,
-    );
+    await node.impair(impairment(amount), rings.length > 0 ? rings : cluster.rings);
   }
 }
 
@@ -176,8 +139,7 @@ function actions(lab: Lab): Readonly<Record<string, Action>> {
     ["alertmanagers", alertmanagers?.map(({ service }) => service)],
   ]);
   function onServices(act: (service: Service) => unknown): Action {
-    return async (target) =>
-      Promise.all((services.get(target) ?? [node(target).corosync]).map(act));
+    return async (target) => Promise.all((services.get(target) ?? [node(target).corosync]).map(act));
   }
   function onNode(act: (target: ClusterNode) => unknown): Action {
     return async (name) => await act(node(name));
@@ -199,8 +161,7 @@ function actions(lab: Lab): Readonly<Record<string, Action>> {
     }),
     boot: onNode(async (target) => {
       const exporter = exporterOf(lab, target);
-      if (exporter?.pid !== undefined)
-        throw new Error(`${target.name} is already on`);
+      if (exporter?.pid !== undefined) throw new Error(`${target.name} is already on`);
       await target.boot();
       await exporter?.start();
     }),

@@ -61,13 +61,7 @@ export function corosyncConf(
   nodes: readonly (readonly string[])[],
   qnetdAddress: string,
 ): string {
-  const {
-    clusterName = "lab",
-    timers = "short",
-    names = true,
-    nodeList = "ids",
-    qdevice = false,
-  } = options;
+  const { clusterName = "lab", timers = "short", names = true, nodeList = "ids", qdevice = false } = options;
   const isVersion2 = isCorosync2();
   const isMulticast = nodeList === "none";
   const rings = nodes[0] ?? [];
@@ -91,11 +85,7 @@ export function corosyncConf(
       ring1_addr: addresses[1],
     }),
   );
-  const system = section("system", {
-    sched_rr: "no",
-    priority: NICENESS,
-    allow_knet_handle_fallback: "yes",
-  });
+  const system = section("system", { sched_rr: "no", priority: NICENESS, allow_knet_handle_fallback: "yes" });
   const lines = [
     ...section(
       "totem",
@@ -121,11 +111,7 @@ export function corosyncConf(
     }),
     ...section(
       "quorum",
-      {
-        provider: "corosync_votequorum",
-        expected_votes: isMulticast ? nodes.length : undefined,
-        ...options.quorum,
-      },
+      { provider: "corosync_votequorum", expected_votes: isMulticast ? nodes.length : undefined, ...options.quorum },
       qdevice === false ? [] : device,
     ),
     ...(isMulticast ? [] : section("nodelist", {}, nodeSections)),
@@ -142,11 +128,7 @@ function multicastInterface(address: string, ring: number): readonly string[] {
   });
 }
 
-function section(
-  name: string,
-  keys: Keys,
-  subsections: readonly string[] = [],
-): readonly string[] {
+function section(name: string, keys: Keys, subsections: readonly string[] = []): readonly string[] {
   const settings = Object.entries(keys)
     .filter(([, value]) => value !== undefined)
     .map(([key, value]) => `${key}: ${value}`);
@@ -182,9 +164,7 @@ export function parseQuorumtool(text: string): QuorumStatus {
     throw new Error(`corosync-quorumtool printed no "${name}": ${text}`);
   };
   // Node ID, votes, state of the quorum device if there is one, name. The quorum device has node ID 0 and no name.
-  const members = text.matchAll(
-    /^ +([1-9]\d*) +(\d+) +(?:(NR|\S+MW) +)?([^\s(]*)/gm,
-  );
+  const members = text.matchAll(/^ +([1-9]\d*) +(\d+) +(?:(NR|\S+MW) +)?([^\s(]*)/gm);
   return {
     quorate: field("Quorate") === "Yes",
     expectedVotes: Number(field("Expected votes")),

@@ -17,10 +17,7 @@ export interface ExporterOptions extends LaunchOptions {
   readonly port?: number;
   /** Default: the node's address in the management network. */
   readonly address?: string;
-  readonly tls?: Pick<
-    https.RequestOptions,
-    "ca" | "cert" | "key" | "servername"
-  >;
+  readonly tls?: Pick<https.RequestOptions, "ca" | "cert" | "key" | "servername">;
   readonly login?: { readonly username: string; readonly password: string };
 }
 
@@ -31,10 +28,7 @@ export interface Exporter {
   readonly get: (path: string) => Promise<Response>;
   readonly scrape: () => Promise<Scrape>;
   /** Resolves with the first scrape that matches. */
-  readonly shows: (
-    what: string,
-    isShown: (scrape: Scrape) => boolean,
-  ) => Promise<Scrape>;
+  readonly shows: (what: string, isShown: (scrape: Scrape) => boolean) => Promise<Scrape>;
 }
 
 /** Resolves when it answers. Ends with its node. */
@@ -52,10 +46,7 @@ export async function startExporter(
   const service = createService(
     node,
     [...launchCommand(options), journal, ...flags],
-    async () =>
-      options.waitFor === "port"
-        ? accepts(address, port)
-        : (await get("/-/healthy")).ok,
+    async () => (options.waitFor === "port" ? accepts(address, port) : (await get("/-/healthy")).ok),
     "votequorum-exporter",
   );
   async function scrape(): Promise<Scrape> {
@@ -89,10 +80,7 @@ export async function startExporters(
 
 /** An exporter shows quorum before it has read names and settings from cmap. */
 export async function untilConfigured({ shows }: Exporter): Promise<void> {
-  await shows(
-    "the configuration",
-    (scrape) => scrape.value("corosync_config_hash") !== undefined,
-  );
+  await shows("the configuration", (scrape) => scrape.value("corosync_config_hash") !== undefined);
 }
 
 async function accepts(host: string, port: number): Promise<true> {
@@ -103,10 +91,7 @@ async function accepts(host: string, port: number): Promise<true> {
 }
 
 /** Like `fetch()`, which accepts no certificates. */
-export async function request(
-  url: string,
-  { tls, login }: ExporterOptions,
-): Promise<Response> {
+export async function request(url: string, { tls, login }: ExporterOptions): Promise<Response> {
   const options = {
     ...tls,
     auth: login && `${login.username}:${login.password}`,
@@ -120,9 +105,6 @@ export async function request(
   );
   return new Response(Readable.toWeb(response), {
     status: Number(response.statusCode),
-    headers: Object.entries(response.headers).map(([name, value]) => [
-      name,
-      String(value),
-    ]),
+    headers: Object.entries(response.headers).map(([name, value]) => [name, String(value)]),
   });
 }

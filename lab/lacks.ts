@@ -28,42 +28,21 @@ export type Need =
 export const PRIVILEGED = pathOf("../scripts/privileged.sh");
 
 const probes: Readonly<Record<Need, () => string | undefined>> = {
-  root: () =>
-    isRoot() && succeeds(["setpriv", "--reuid=65534", "true"])
-      ? undefined
-      : "root",
+  root: () => (isRoot() && succeeds(["setpriv", "--reuid=65534", "true"]) ? undefined : "root"),
   addon: () => missingProgram("g++", "make", "python3") ?? missingAddon(),
   lab: () =>
     missingNamespaces() ??
-    missingProgram(
-      "corosync",
-      "corosync-qnetd",
-      "corosync-qdevice",
-      "ip",
-      "nft",
-    ) ??
+    missingProgram("corosync", "corosync-qnetd", "corosync-qdevice", "ip", "nft") ??
     lacks(["addon"]),
   host: missingHostCorosync,
   loopback() {
     if (!isRoot()) return "root";
     return hasOwnCluster() ? "a host without a cluster of its own" : undefined;
   },
-  corosync: () =>
-    lacks(["lab"]) &&
-    (lacks(["loopback"]) ?? missingProgram("corosync") ?? lacks(["addon"])),
-  prometheus: () =>
-    missingProgram(
-      "prometheus",
-      "promtool",
-      "prometheus-alertmanager",
-      "amtool",
-    ),
-  "journal-remote": () =>
-    missingProgram("journalctl", "systemd-journal-remote"),
-  aiosmtpd: () =>
-    succeeds([PYTHON, "-c", "import aiosmtpd"])
-      ? undefined
-      : "python3-aiosmtpd",
+  corosync: () => lacks(["lab"]) && (lacks(["loopback"]) ?? missingProgram("corosync") ?? lacks(["addon"])),
+  prometheus: () => missingProgram("prometheus", "promtool", "prometheus-alertmanager", "amtool"),
+  "journal-remote": () => missingProgram("journalctl", "systemd-journal-remote"),
+  aiosmtpd: () => (succeeds([PYTHON, "-c", "import aiosmtpd"]) ? undefined : "python3-aiosmtpd"),
   openssl: () => missingProgram("openssl"),
 };
 
@@ -81,14 +60,11 @@ export function lacks(needs: readonly Need[]): string | undefined {
 
 function missingProgram(...names: readonly string[]): string | undefined {
   const folders = [...SEARCH_PATH.split(":"), "/lib/systemd"];
-  return names.find(
-    (name) => !folders.some((folder) => existsSync(`${folder}/${name}`)),
-  );
+  return names.find((name) => !folders.some((folder) => existsSync(`${folder}/${name}`)));
 }
 
 function missingAddon(): string | undefined {
-  if (!existsSync("/usr/include/corosync/votequorum.h"))
-    return "corosync's headers";
+  if (!existsSync("/usr/include/corosync/votequorum.h")) return "corosync's headers";
   const isBuilt = ["votequorum", "cmap", "process"].every((name) =>
     existsSync(pathOf(`../native/build/Release/${name}.node`)),
   );
@@ -98,28 +74,20 @@ function missingAddon(): string | undefined {
 function missingNamespaces(): string | undefined {
   const unshare = ["unshare", "--net", "--mount"];
   const mount = ["mount", "-t", "tmpfs", "tmpfs", "/run"];
-  return succeeds(["sh", PRIVILEGED, ...unshare, ...mount])
-    ? undefined
-    : "namespaces";
+  return succeeds(["sh", PRIVILEGED, ...unshare, ...mount]) ? undefined : "namespaces";
 }
 
 function missingHostCorosync(): string | undefined {
   if (!hasAbstractSocket("votequorum")) return "a running corosync";
   if (isRoot()) return undefined;
-  const { stderr, stdout } = spawnSync(
-    "corosync-cmapctl",
-    ["-g", "totem.version"],
-    {
-      env: { PATH: SEARCH_PATH },
-      encoding: "utf8",
-      // A frozen corosync never answers.
-      timeout: 1_000,
-      killSignal: "SIGKILL",
-    },
-  );
-  return `${stdout}${stderr}`.includes("CS_ERR_ACCESS")
-    ? "root, or access to its corosync"
-    : undefined;
+  const { stderr, stdout } = spawnSync("corosync-cmapctl", ["-g", "totem.version"], {
+    env: { PATH: SEARCH_PATH },
+    encoding: "utf8",
+    // A frozen corosync never answers.
+    timeout: 1_000,
+    killSignal: "SIGKILL",
+  });
+  return `${stdout}${stderr}`.includes("CS_ERR_ACCESS") ? "root, or access to its corosync" : undefined;
 }
 
 /** Running or not. Pacemaker and pmxcfs would connect to any corosync that appears, and trust its quorum. */

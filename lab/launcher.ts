@@ -7,11 +7,9 @@ import { type Outcome, outcomeOf, SEARCH_PATH } from "./process.ts";
 
 const ROOT = fileURLToPath(new URL("..", import.meta.url));
 
-const changedSources = execFileSync(
-  "find",
-  [`${ROOT}src`, "-type", "f", "-newer", `${ROOT}dist/main.js`],
-  { encoding: "utf8" },
-);
+const changedSources = execFileSync("find", [`${ROOT}src`, "-type", "f", "-newer", `${ROOT}dist/main.js`], {
+  encoding: "utf8",
+});
 if (changedSources !== "") {
   throw new Error("dist/ is older than src/: run `npm run build:ts`");
 }
@@ -36,22 +34,14 @@ export function launchCommand({
   const PATH = `${dirname(nodeBinary)}:${env["PATH"] ?? SEARCH_PATH}`;
   // If this host has the package, a test or the demo would otherwise notify its receivers.
   const CONFIGURATION_DIRECTORY = "/nonexistent";
-  const variables = Object.entries({
-    CONFIGURATION_DIRECTORY,
-    ...env,
-    PATH,
-  }).map(([name, value]) => `${name}=${value}`);
+  const variables = Object.entries({ CONFIGURATION_DIRECTORY, ...env, PATH }).map(
+    ([name, value]) => `${name}=${value}`,
+  );
   return [...wrapper, "env", ...variables, launcher];
 }
 
 /** Runs a command such as `["why", "--json"]`. Resolves whatever its exit code. */
-export function runCommand(
-  machine: Machine,
-  args: readonly string[],
-  options: LaunchOptions = {},
-): Promise<Outcome> {
+export function runCommand(machine: Machine, args: readonly string[], options: LaunchOptions = {}): Promise<Outcome> {
   const command = [...launchCommand(options), ...args];
-  return outcomeOf(
-    machine.spawn(command, { stdio: ["ignore", "pipe", "pipe"] }),
-  );
+  return outcomeOf(machine.spawn(command, { stdio: ["ignore", "pipe", "pipe"] }));
 }

@@ -37,9 +37,7 @@ interface LinkOptions {
 
 export async function createLink(options: LinkOptions): Promise<Link> {
   const { hub, node, network, port, address } = options;
-  await hub.run(
-    `ip link add ${port} up master ${network} type veth peer ${network} netns ${node.pid}`,
-  );
+  await hub.run(`ip link add ${port} up master ${network} type veth peer ${network} netns ${node.pid}`);
   await node.run(`ip addr add ${address}/24 dev ${network}
     ip link set ${network} up`);
 
@@ -59,13 +57,7 @@ export async function createLink(options: LinkOptions): Promise<Link> {
       relay = undefined;
     }
     if (delayMs === 0) return;
-    const command = [
-      "python3",
-      DELAY_SCRIPT,
-      nearTap,
-      farTap,
-      `${delayMs / 2}`,
-    ];
+    const command = ["python3", DELAY_SCRIPT, nearTap, farTap, `${delayMs / 2}`];
     relay = createService(
       hub,
       // Other work on this host must not add to the delay.
@@ -103,17 +95,12 @@ export async function createLink(options: LinkOptions): Promise<Link> {
       if (differs("lossRatio")) await setLoss(wanted.lossRatio);
       if (differs("delayMs")) await setDelay(wanted.delayMs);
       if (differs("mtuBytes")) await setMtu(node, network, wanted.mtuBytes);
-      if (differs("switchMtuBytes"))
-        await setMtu(hub, port, wanted.switchMtuBytes);
+      if (differs("switchMtuBytes")) await setMtu(hub, port, wanted.switchMtuBytes);
       current = wanted;
     },
   };
 }
 
-async function setMtu(
-  machine: Machine,
-  device: string,
-  bytes = ETHERNET_MTU_BYTES,
-): Promise<void> {
+async function setMtu(machine: Machine, device: string, bytes = ETHERNET_MTU_BYTES): Promise<void> {
   await machine.run(`ip link set ${device} mtu ${bytes}`);
 }

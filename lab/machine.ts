@@ -52,10 +52,7 @@ export interface Machine {
   readonly writeFile: (inside: string, content: string) => Promise<void>;
   /** Runs a shell script, and resolves with its standard output. */
   readonly run: (script: string) => Promise<string>;
-  readonly spawn: (
-    command: readonly string[],
-    options?: SpawnOptions,
-  ) => ChildProcess;
+  readonly spawn: (command: readonly string[], options?: SpawnOptions) => ChildProcess;
   /** Freezes everything that `spawn()` started, like a paused virtual machine. */
   readonly pause: () => void;
   readonly resume: () => void;
@@ -69,25 +66,15 @@ export interface Machine {
 
 export async function startMachine(name: string): Promise<Machine> {
   const namespaces = ["--net", "--mount", "--uts", "--propagation=private"];
-  const holder = spawn(["unshare", ...namespaces, "sh", "-ec", SET_UP, name], {
-    stdio: ["ignore", "pipe", "pipe"],
-  });
+  const holder = spawn(["unshare", ...namespaces, "sh", "-ec", SET_UP, name], { stdio: ["ignore", "pipe", "pipe"] });
   const stdout = collect(holder.stdout);
   const stderr = collect(holder.stderr);
-  await Promise.race([
-    once(holder.stdout ?? holder, "data"),
-    once(holder, "exit"),
-  ]);
+  await Promise.race([once(holder.stdout ?? holder, "data"), once(holder, "exit")]);
   if (stdout() === "") {
-    throw new Error(
-      `Cannot create network namespaces, which needs root and the right to mount: ${stderr().trim()}`,
-    );
+    throw new Error(`Cannot create network namespaces, which needs root and the right to mount: ${stderr().trim()}`);
   }
   const pid = Number(holder.pid);
-  const enter = [
-    ...["nsenter", `--target=${pid}`, "--net", "--mount", "--uts"],
-    `--wdns=${process.cwd()}`,
-  ];
+  const enter = [...["nsenter", `--target=${pid}`, "--net", "--mount", "--uts"], `--wdns=${process.cwd()}`];
   const processes = new Set<ChildProcess>();
   let isPaused = false;
   const powerOff = async (): Promise<void> => {
@@ -137,8 +124,5 @@ export async function startMachine(name: string): Promise<Machine> {
 export function asUser(uid: number): readonly string[] {
   const ids = [`--reuid=${uid}`, `--regid=${uid}`, "--clear-groups"];
   const access = "+dac_read_search";
-  return [
-    ...["setpriv", ...ids, `--inh-caps=${access}`, `--ambient-caps=${access}`],
-    "--pdeathsig=KILL",
-  ];
+  return [...["setpriv", ...ids, `--inh-caps=${access}`, `--ambient-caps=${access}`], "--pdeathsig=KILL"];
 }

@@ -35,21 +35,14 @@ export interface Webhook {
  * @param speed divides all durations
  * @param count number of Alertmanagers
  */
-export async function startMonitoring(
-  cluster: Cluster,
-  speed = 1,
-  count = 2,
-): Promise<Monitoring> {
+export async function startMonitoring(cluster: Cluster, speed = 1, count = 2): Promise<Monitoring> {
   const { hub, hubAddress, hostAddress, nodes } = cluster;
   const shipped = (name: string) => {
     const file = new URL(`../alerts/${name}`, import.meta.url);
     return shorten(readFileSync(file, "utf8"), speed);
   };
   const webhook = await startWebhook(hostAddress);
-  const routes = shipped("alertmanager.example.yml").replaceAll(
-    "http://127.0.0.1:5001/",
-    webhook.url,
-  );
+  const routes = shipped("alertmanager.example.yml").replaceAll("http://127.0.0.1:5001/", webhook.url);
   const ports = [9093, 9094, 9095].slice(0, count);
   const peers = ports.map((port) => `${hubAddress}:1${port}`);
   const alertmanagers = await Promise.all(
@@ -71,22 +64,9 @@ export async function startMonitoring(
       global: { scrape_interval: interval },
       rule_files: ["rules.yml"],
       scrape_configs: [
-        {
-          job_name: "corosync",
-          static_configs: [
-            { targets: nodes.map(({ address }) => `${address}:10064`) },
-          ],
-        },
+        { job_name: "corosync", static_configs: [{ targets: nodes.map(({ address }) => `${address}:10064`) }] },
       ],
-      alerting: {
-        alertmanagers: [
-          {
-            static_configs: [
-              { targets: ports.map((port) => `${hubAddress}:${port}`) },
-            ],
-          },
-        ],
-      },
+      alerting: { alertmanagers: [{ static_configs: [{ targets: ports.map((port) => `${hubAddress}:${port}`) }] }] },
     },
     [`--rules.alert.resend-delay=${60_000 / speed}ms`],
   );
@@ -98,9 +78,7 @@ export async function startMonitoring(
 /** Until then it holds back notifications, so the next in line would repeat the first. */
 async function untilSettled(url: string, peers: number): Promise<void> {
   await until(`the gossip of ${url} has settled`, async () => {
-    const { cluster } = (await (
-      await fetch(`${url}/api/v2/status`)
-    ).json()) as {
+    const { cluster } = (await (await fetch(`${url}/api/v2/status`)).json()) as {
       readonly cluster: { readonly status: string; readonly peers: unknown[] };
     };
     return cluster.status === "ready" && cluster.peers.length === peers;
@@ -112,8 +90,7 @@ function shorten(text: string, speed: number): string {
   const seconds = { s: 1, m: 60, h: 3600, d: 86_400 };
   return text.replace(
     /\b(\d+)([smhd])\b/g,
-    (_, count: string, unit: keyof typeof seconds) =>
-      `${Math.ceil((Number(count) * seconds[unit] * 1000) / speed)}ms`,
+    (_, count: string, unit: keyof typeof seconds) => `${Math.ceil((Number(count) * seconds[unit] * 1000) / speed)}ms`,
   );
 }
 
@@ -155,10 +132,7 @@ export async function startAlertmanager(
   flags: readonly string[] = ["--cluster.listen-address="],
 ): Promise<Server> {
   const folder = `/run/alertmanager-${port}`;
-  return startServer(network, "prometheus-alertmanager", config, port, [
-    `--storage.path=${folder}`,
-    ...flags,
-  ]);
+  return startServer(network, "prometheus-alertmanager", config, port, [`--storage.path=${folder}`, ...flags]);
 }
 
 export interface Prometheus extends Server {
@@ -211,13 +185,7 @@ async function startServer(
   const url = `http://${hubAddress}:${port}`;
   const service = createService(
     hub,
-    [
-      command,
-      `--config.file=${file}`,
-      `--web.listen-address=:${port}`,
-      "--log.level=warn",
-      ...flags,
-    ],
+    [command, `--config.file=${file}`, `--web.listen-address=:${port}`, "--log.level=warn", ...flags],
     async () => (await fetch(`${url}/-/ready`)).ok,
   );
   await service.start();

@@ -15,10 +15,7 @@ const TYPE_A = 1;
 const NO_SUCH_NAME = 3;
 
 /** Becomes the only name server of all nodes. */
-export async function startNameServer({
-  nodes,
-  hostAddress,
-}: Cluster): Promise<NameServer> {
+export async function startNameServer({ nodes, hostAddress }: Cluster): Promise<NameServer> {
   const records = new Map<string, string>();
   let isSilent = false;
   const socket = createSocket({ type: "udp4", reuseAddr: true });
@@ -42,10 +39,7 @@ export async function startNameServer({
 }
 
 /** RFC 1035 describes the format in section 4.1. */
-function responseTo(
-  query: Buffer,
-  records: ReadonlyMap<string, string>,
-): Buffer {
+function responseTo(query: Buffer, records: ReadonlyMap<string, string>): Buffer {
   const labels: string[] = [];
   let offset = HEADER_BYTES;
   while (query.readUInt8(offset) > 0) {
@@ -60,13 +54,7 @@ function responseTo(
   const flags = [0x81, 0x80 | (address === undefined ? NO_SUCH_NAME : 0)];
   const counts = [0, 1, 0, answers.length, 0, 0, 0, 0];
   const question = query.subarray(HEADER_BYTES, offset + 5);
-  return Buffer.from([
-    ...id,
-    ...flags,
-    ...counts,
-    ...question,
-    ...answers.flat(),
-  ]);
+  return Buffer.from([...id, ...flags, ...counts, ...question, ...answers.flat()]);
 }
 
 function recordOf(address: string): readonly number[] {

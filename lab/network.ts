@@ -35,27 +35,15 @@ export interface Cables {
   /** Undoes `cut()`, `unplug()` and `separate()`. */
   readonly heal: () => Promise<void>;
   /** Adds loss, delay or a small MTU, until `impair({})`. */
-  readonly impair: (
-    impairment: Impairment,
-    names?: readonly NetworkName[],
-  ) => Promise<void>;
+  readonly impair: (impairment: Impairment, names?: readonly NetworkName[]) => Promise<void>;
 }
 
-export async function startNetwork(
-  rings: readonly NetworkName[] = [],
-): Promise<Network> {
+export async function startNetwork(rings: readonly NetworkName[] = []): Promise<Network> {
   const all = [...rings, "management"] as const;
   const hub = await startMachine("hub");
   // The second bridge is for `separate()`. Without a fixed address, a bridge takes that of a changing port.
   const bridges = all.flatMap((name) => [name, `${name}-b`]);
-  await hub.run(
-    bridges
-      .map(
-        (name) =>
-          `ip link add ${name} up address 02:00:00:00:00:01 type bridge`,
-      )
-      .join("\n"),
-  );
+  await hub.run(bridges.map((name) => `ip link add ${name} up address 02:00:00:00:00:01 type bridge`).join("\n"));
   const subnet = await connectHost(hub);
   await hub.run("ip link set host up master management");
 
@@ -70,10 +58,7 @@ export async function startNetwork(
     for (const network of all) {
       const port = `${network}-${number}`;
       const address = addressIn(network, number);
-      links.set(
-        network,
-        await createLink({ hub, node, network, port, address }),
-      );
+      links.set(network, await createLink({ hub, node, network, port, address }));
     }
     async function change(
       names: readonly NetworkName[],
@@ -89,8 +74,7 @@ export async function startNetwork(
       unplug: () => change(all, (link) => link.unplug()),
       separate: () => change(rings, (link, name) => link.plugInto(`${name}-b`)),
       heal: () => change(all, (link, name) => link.plugInto(name)),
-      impair: (impairment, names = rings) =>
-        change(names, (link) => link.impair(impairment)),
+      impair: (impairment, names = rings) => change(names, (link) => link.impair(impairment)),
     };
   }
   return {

@@ -43,8 +43,7 @@ export async function startNtfy({ hub, hubAddress }: Cluster): Promise<Ntfy> {
     async nextUrgent() {
       const { body } = await fetch(`${url}/raw?priority=5`);
       // Empty lines keep the connection alive.
-      for await (const text of body?.pipeThrough(new TextDecoderStream()) ?? [])
-        if (text.trim() !== "") return;
+      for await (const text of body?.pipeThrough(new TextDecoderStream()) ?? []) if (text.trim() !== "") return;
       throw new Error("ntfy has ended the subscription");
     },
     async messages() {

@@ -38,10 +38,7 @@ const ENVIRONMENT = [
 ];
 
 /** Call it before corosync starts. A fenced node stays off until its `boot()`. */
-export async function installPacemaker(
-  cluster: Cluster,
-  node: ClusterNode,
-): Promise<void> {
+export async function installPacemaker(cluster: Cluster, node: ClusterNode): Promise<void> {
   await node.run(SET_UP);
   await node.writeFile(CIB_FILE, initialCib(cluster));
   await node.run(`chown hacluster:haclient ${CIB_FILE}`);
@@ -90,20 +87,10 @@ export async function startPacemaker(node: ClusterNode): Promise<void> {
       "--bounding-set=-sys_boot",
       "--inh-caps=-all",
     ];
-    node.spawn(
-      [
-        "setpriv",
-        ...rights,
-        "--pdeathsig=KILL",
-        "env",
-        ...ENVIRONMENT,
-        `pacemaker-${name}`,
-      ],
-      { stdio: "ignore" },
-    );
-    await until(`pacemaker-${name} on ${node.name} listens`, () =>
-      node.run(`grep -a '@${socket}' /proc/net/unix`),
-    );
+    node.spawn(["setpriv", ...rights, "--pdeathsig=KILL", "env", ...ENVIRONMENT, `pacemaker-${name}`], {
+      stdio: "ignore",
+    });
+    await until(`pacemaker-${name} on ${node.name} listens`, () => node.run(`grep -a '@${socket}' /proc/net/unix`));
   }
 }
 
@@ -112,9 +99,7 @@ export async function untilSettled(cluster: Cluster): Promise<ClusterNode> {
   const first = cluster.node(1);
   for (const { name } of cluster.nodes) {
     await until(`${name} has joined Pacemaker`, () =>
-      first.run(
-        `cibadmin --query --xpath '//node_state[@uname="${name}"][@join="member"]'`,
-      ),
+      first.run(`cibadmin --query --xpath '//node_state[@uname="${name}"][@join="member"]'`),
     );
   }
   await first.run("crm_resource --wait --timeout 100s");

@@ -24,24 +24,9 @@ export const PROFILES: Readonly<Record<ProfileName, Profile>> = {
       max_messages: 20,
     },
   },
-  B: {
-    ...PRODUCTION,
-    description: "3 nodes, token 30 s",
-    nodes: 3,
-    totem: { token: 30_000 },
-  },
-  C: {
-    ...PRODUCTION,
-    description: "12 nodes, two links, default token (Proxmox VE)",
-    nodes: 12,
-    twoRings: true,
-  },
-  D: {
-    ...PRODUCTION,
-    description: "2 nodes, two_node, default token (RHEL)",
-    nodes: 2,
-    quorum: { two_node: 1 },
-  },
+  B: { ...PRODUCTION, description: "3 nodes, token 30 s", nodes: 3, totem: { token: 30_000 } },
+  C: { ...PRODUCTION, description: "12 nodes, two links, default token (Proxmox VE)", nodes: 12, twoRings: true },
+  D: { ...PRODUCTION, description: "2 nodes, two_node, default token (RHEL)", nodes: 2, quorum: { two_node: 1 } },
   E: {
     ...PRODUCTION,
     description: "2 nodes and a quorum device on the ring network, token 10 s",

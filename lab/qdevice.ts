@@ -25,10 +25,7 @@ export function createQdevice(machine: Machine, nodes: number): Qdevice {
       timeout 10 tail --pid=$pid --sleep-interval=0.01 -f /dev/null || kill -KILL $pid`);
   }
   return {
-    enable: () =>
-      void machine.spawn(["sh", "-c", supervisorScript(nodes)], {
-        stdio: "ignore",
-      }),
+    enable: () => void machine.spawn(["sh", "-c", supervisorScript(nodes)], { stdio: "ignore" }),
     stop: () => end("TERM"),
     kill: () => end("KILL"),
     async start() {

@@ -11,16 +11,11 @@ export interface Layout {
 }
 
 /** Writes corosync.conf, with default options, on all nodes. It takes effect with `corosync-cfgtool -R` or a restart. */
-export async function writeLayout(
-  cluster: Cluster,
-  { extraNodes, links }: Layout,
-): Promise<void> {
+export async function writeLayout(cluster: Cluster, { extraNodes, links }: Layout): Promise<void> {
   const { nodes, hubAddress } = cluster;
   const rings = cluster.node(1).ringAddresses.slice(0, links);
-  const addresses = Array.from(
-    { length: nodes.length + extraNodes },
-    (_, index) =>
-      rings.map((address) => address.replace(/\d+$/, String(index + 1))),
+  const addresses = Array.from({ length: nodes.length + extraNodes }, (_, index) =>
+    rings.map((address) => address.replace(/\d+$/, String(index + 1))),
   );
   const votes = addresses.map((_, index) => Number(index < nodes.length));
   const conf = corosyncConf({ votes }, addresses, hubAddress);

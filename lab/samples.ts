@@ -19,24 +19,18 @@ export interface Scrape {
 
 export function parseSamples(text: string): Scrape {
   const lines = text.matchAll(/^(\w+)(?:\{(.*)\})? (\S+)$/gm);
-  const samples = [...lines].map(
-    ([, name = "", labels = "", value]): Sample => {
-      const pairs = labels.matchAll(/(\w+)="([^"]*)"/g);
-      return {
-        name,
-        labels: Object.fromEntries(
-          [...pairs].map(([, key = "", label = ""]) => [key, label]),
-        ),
-        value: Number(value),
-      };
-    },
-  );
+  const samples = [...lines].map(([, name = "", labels = "", value]): Sample => {
+    const pairs = labels.matchAll(/(\w+)="([^"]*)"/g);
+    return {
+      name,
+      labels: Object.fromEntries([...pairs].map(([, key = "", label = ""]) => [key, label])),
+      value: Number(value),
+    };
+  });
   function all(name: string, labels: Labels = {}): readonly Sample[] {
     const wanted = Object.entries(labels);
     return samples.filter((sample) => {
-      const hasLabels = wanted.every(
-        ([key, value]) => sample.labels[key] === value,
-      );
+      const hasLabels = wanted.every(([key, value]) => sample.labels[key] === value);
       return sample.name === name && hasLabels;
     });
   }

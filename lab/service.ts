@@ -57,8 +57,7 @@ export function createService(
     },
     failures,
     async start(): Promise<void> {
-      if (running() !== undefined)
-        throw new Error(`${title} is already running`);
+      if (running() !== undefined) throw new Error(`${title} is already running`);
       child = machine.spawn(command, { stdio: ["ignore", "ignore", "pipe"] });
       stderr = collect(child.stderr);
       let hasAnswered = false;

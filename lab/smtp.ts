@@ -40,19 +40,13 @@ export async function startMailServer(
   options: MailServerOptions = {},
   machine: Pick<Machine, "spawn"> = { spawn },
 ): Promise<MailServer> {
-  const child = machine.spawn([PYTHON, SERVER, JSON.stringify(options)], {
-    stdio: ["ignore", "pipe", "pipe"],
-  });
+  const child = machine.spawn([PYTHON, SERVER, JSON.stringify(options)], { stdio: ["ignore", "pipe", "pipe"] });
   const stdout = collect(child.stdout);
   const stderr = collect(child.stderr);
   const lines = () => stdout().split("\n").slice(0, -1);
-  await until(
-    "the mail server listens",
-    () => lines().length > 0 || child.exitCode !== null,
-  );
+  await until("the mail server listens", () => lines().length > 0 || child.exitCode !== null);
   const [port] = lines();
-  if (port === undefined)
-    throw new Error(`The mail server exited: ${stderr()}`);
+  if (port === undefined) throw new Error(`The mail server exited: ${stderr()}`);
   return {
     port: Number(port),
     mails: () =>

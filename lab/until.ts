@@ -3,9 +3,7 @@ import { setTimeout as sleep } from "node:timers/promises";
 
 /** The test runner lists the unit tests here. Other tests and the demo wait for clusters, which can take much longer. */
 const shortWaits = process.env["TEST_SHORT_WAITS"]?.split(delimiter) ?? [];
-const TIMEOUT_MS = shortWaits.some((file) => file === process.argv[1])
-  ? 15_000
-  : 120_000;
+const TIMEOUT_MS = shortWaits.some((file) => file === process.argv[1]) ? 15_000 : 120_000;
 
 /**
  * Calls `probe` until it returns something other than `undefined` and `false`, and resolves with that. A probe that

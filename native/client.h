@@ -78,8 +78,7 @@ class Channel {
     bool was_unread = false;
     auto watched_began_at = began_at_;
     auto looked_at = began_at_;
-    while (!changed_.wait_until(lock, looked_at + patience / 2,
-                                [this] { return !is_busy_; })) {
+    while (!changed_.wait_until(lock, looked_at + patience / 2, [this] { return !is_busy_; })) {
       // Each call gets the whole patience.
       if (began_at_ != watched_began_at) {
         looked_at = watched_began_at = began_at_;
@@ -116,9 +115,7 @@ class Channel {
   using Clock = std::chrono::steady_clock;
 
   Handle handle() { return std::atomic_ref(handle_).load(); }
-  bool HasHandle() {
-    return is_initialized_ || (library_.sets_handle_early && handle() != 0);
-  }
+  bool HasHandle() { return is_initialized_ || (library_.sets_handle_early && handle() != 0); }
 
   // libqb announces each request in shared memory with one byte on the socket.
   bool HasUnreadRequest() {
@@ -146,8 +143,7 @@ class Channel {
   bool RunCalls() {
     std::unique_lock lock(mutex_);
     // Not wait(), which needs libstdc++ 12. RHEL 9 has 11.
-    changed_.wait_until(lock, Clock::time_point::max(),
-                        [this] { return is_busy_ || is_closing_; });
+    changed_.wait_until(lock, Clock::time_point::max(), [this] { return is_busy_ || is_closing_; });
     if (!is_busy_) return false;
     while (code_ == CS_OK && !calls_.empty()) {
       const Call call = std::move(calls_.front());
@@ -202,15 +198,12 @@ class Client {
   // Appends the answer to each question, up to the first that fails. `call(handle, question, &answer)` runs on another
   // thread, and can outlive this function.
   template <typename Questions, typename Answer, typename Call>
-  std::optional<Failure> Ask(const char* name, const Questions& questions,
-                             std::vector<Answer>& answers, Call call) {
+  std::optional<Failure> Ask(const char* name, const Questions& questions, std::vector<Answer>& answers, Call call) {
     if (const auto failure = Connect()) return failure;
     const auto shared = std::make_shared<std::vector<Answer>>(questions.size());
     std::deque<Channel::Call> calls;
     for (const auto& question : questions) {
-      calls.push_back([=, index = calls.size()](Handle handle) {
-        return call(handle, question, &shared->at(index));
-      });
+      calls.push_back([=, index = calls.size()](Handle handle) { return call(handle, question, &shared->at(index)); });
     }
     const auto [succeeded, code] = Run(std::move(calls));
     std::copy_n(shared->begin(), succeeded, std::back_inserter(answers));
@@ -232,15 +225,12 @@ class Client {
 
   Result Run(std::deque<Channel::Call> calls) {
     const double now_ms = Now().monotonic_ms;
-    std::erase_if(withdrawals_ms_,
-                  [now_ms](double ms) { return now_ms - ms > kRecentMs; });
-    const auto patience =
-        kPatience * (1 << std::min(withdrawals_ms_.size(), kMaxDoublings));
+    std::erase_if(withdrawals_ms_, [now_ms](double ms) { return now_ms - ms > kRecentMs; });
+    const auto patience = kPatience * (1 << std::min(withdrawals_ms_.size(), kMaxDoublings));
     const auto [succeeded, code] = channel_->Run(std::move(calls), patience);
     // Only after an answer, because then corosync is there to remove their shared memory.
     if (code == CS_OK) {
-      std::erase_if(withdrawn_,
-                    [](const auto& each) { return each->IsIdle(); });
+      std::erase_if(withdrawn_, [](const auto& each) { return each->IsIdle(); });
     }
     if (code) return {succeeded, *code};
     withdrawn_.push_back(std::move(channel_));

@@ -42,17 +42,14 @@ constexpr std::chrono::milliseconds kTryAgainAfter{50};
 // corosync 2 has only one map. Its library lacks cmap_initialize_map, and its daemon does not know that request.
 cs_error_t InitializeStats(Handle* handle) {
   const auto initialize_map =
-      reinterpret_cast<cs_error_t (*)(cmap_handle_t*, MapId)>(
-          dlsym(RTLD_DEFAULT, "cmap_initialize_map"));
-  return initialize_map == nullptr ? CS_ERR_NOT_SUPPORTED
-                                   : initialize_map(handle, kStats);
+      reinterpret_cast<cs_error_t (*)(cmap_handle_t*, MapId)>(dlsym(RTLD_DEFAULT, "cmap_initialize_map"));
+  return initialize_map == nullptr ? CS_ERR_NOT_SUPPORTED : initialize_map(handle, kStats);
 }
 
 // By MapId.
-constexpr std::array kLibraries{
-    Library{"cmap_initialize", cmap_initialize, cmap_fd_get, cmap_finalize},
-    Library{"cmap_initialize_map", InitializeStats, cmap_fd_get, cmap_finalize,
-            /*sets_handle_early=*/true}};
+constexpr std::array kLibraries{Library{"cmap_initialize", cmap_initialize, cmap_fd_get, cmap_finalize},
+                                Library{"cmap_initialize_map", InitializeStats, cmap_fd_get, cmap_finalize,
+                                        /*sets_handle_early=*/true}};
 
 // One of corosync's maps. Reads block while corosync is frozen, and while `is_paused`.
 class Map {
@@ -63,8 +60,7 @@ class Map {
   int Fd() { return client_.Fd(); }
 
   // Appends to `values`. Skips keys that do not exist.
-  std::optional<Failure> Read(std::span<const std::string> names,
-                              Values& values) {
+  std::optional<Failure> Read(std::span<const std::string> names, Values& values) {
     // In a row without an answer.
     int attempts = 0;
     while (!names.empty()) {
@@ -78,8 +74,7 @@ class Map {
       names = names.subspan(answers.size());
       if (!failure) break;
       attempts = answers.empty() ? attempts + 1 : 1;
-      if (failure->code != CS_ERR_TRY_AGAIN || attempts == kAttempts)
-        return failure;
+      if (failure->code != CS_ERR_TRY_AGAIN || attempts == kAttempts) return failure;
       if (!is_paused_) std::this_thread::sleep_for(kTryAgainAfter);
     }
     return std::nullopt;
@@ -89,11 +84,8 @@ class Map {
   using Answers = std::vector<std::optional<Value>>;
 
   // A pause takes effect before the next key.
-  std::optional<Failure> Ask(std::span<const std::string> names,
-                             Answers& answers) {
-    const auto get = [&is_paused = is_paused_](Handle handle,
-                                               const std::string& key,
-                                               std::optional<Value>* answer) {
+  std::optional<Failure> Ask(std::span<const std::string> names, Answers& answers) {
+    const auto get = [&is_paused = is_paused_](Handle handle, const std::string& key, std::optional<Value>* answer) {
       return is_paused ? CS_ERR_TRY_AGAIN : GetValue(handle, key, *answer);
     };
     return client_.Ask("cmap_get", names, answers, get);
@@ -106,23 +98,19 @@ class Map {
     thread_.Wake();
   }
 
-  static cs_error_t GetValue(Handle handle, const std::string& key,
-                             std::optional<Value>& value) {
+  static cs_error_t GetValue(Handle handle, const std::string& key, std::optional<Value>& value) {
     std::array<char, kMaxValueBytes + 1> bytes{};
     std::size_t size = kMaxValueBytes;
     cmap_value_types_t type{};
-    const cs_error_t code =
-        cmap_get(handle, key.c_str(), bytes.data(), &size, &type);
+    const cs_error_t code = cmap_get(handle, key.c_str(), bytes.data(), &size, &type);
     if (code == CS_OK) value = ToValue(type, bytes.data());
     // CS_ERR_INVALID_PARAM means that the value is too long.
-    const bool is_absent =
-        code == CS_ERR_NOT_EXIST || code == CS_ERR_INVALID_PARAM;
+    const bool is_absent = code == CS_ERR_NOT_EXIST || code == CS_ERR_INVALID_PARAM;
     return is_absent ? CS_OK : code;
   }
 
   // Returns nothing for types other than numbers and text.
-  static std::optional<Value> ToValue(cmap_value_types_t type,
-                                      const char* bytes) {
+  static std::optional<Value> ToValue(cmap_value_types_t type, const char* bytes) {
     const auto number = [bytes](auto value) {
       std::memcpy(&value, bytes, sizeof value);
       return static_cast<double>(value);
@@ -163,8 +151,7 @@ class Map {
 Napi::Object ToObject(Napi::Env env, const Values& values) {
   auto object = Napi::Object::New(env);
   for (const auto& entry : values) {
-    std::visit([&](const auto& value) { object[entry.first] = value; },
-               entry.second);
+    std::visit([&](const auto& value) { object[entry.first] = value; }, entry.second);
   }
   return object;
 }
@@ -190,14 +177,11 @@ class Sampler {
     const Instant at = Now();
     due_ms_ = at.monotonic_ms + sampling_.interval_ms;
     // The next regular read reports a failure.
-    if (failure || values.empty() || values.size() != names.size())
-      return std::nullopt;
+    if (failure || values.empty() || values.size() != names.size()) return std::nullopt;
 
     const bool is_first = last_.size() != values.size();
     const bool has_moved = is_first || values[0] != last_[0];
-    const bool have_others_changed =
-        is_first ||
-        !std::equal(values.begin() + 1, values.end(), last_.begin() + 1);
+    const bool have_others_changed = is_first || !std::equal(values.begin() + 1, values.end(), last_.begin() + 1);
     const Instant moved_at = is_first ? at : moved_at_;
     const double still_ms = has_moved ? 0 : asked_ms - moved_at.monotonic_ms;
     const bool is_stalled = still_ms > sampling_.rest_ms;
@@ -286,8 +270,7 @@ void Run(Thread& thread, Orders& orders) {
       sampler->Configure(*sampling);
     }
     if (sampler && sampler->WaitMs() == 0) {
-      if (auto event = sampler->Sample(*maps.at(sampler->map())))
-        thread.Push(*std::move(event));
+      if (auto event = sampler->Sample(*maps.at(sampler->map()))) thread.Push(*std::move(event));
     }
 
     const auto request = orders.read.Take();
@@ -299,10 +282,9 @@ void Run(Thread& thread, Orders& orders) {
       thread.Push(ToEvent("failed", *failure));
       close();
     } else {
-      thread.Push(
-          {"read", Now(), [values = std::move(values)](Napi::Object& event) {
-             event["values"] = ToObject(event.Env(), values);
-           }});
+      thread.Push({"read", Now(), [values = std::move(values)](Napi::Object& event) {
+                     event["values"] = ToObject(event.Env(), values);
+                   }});
     }
   }
 }
@@ -321,29 +303,22 @@ Request ToRequest(const Napi::Value& map, const Napi::Value& names) {
 Napi::Value Open(const Napi::CallbackInfo& info) {
   const Napi::Env env = info.Env();
   const auto orders = std::make_shared<Orders>();
-  const auto thread =
-      Thread::Start(env, info[0].As<Napi::Function>(),
-                    [orders](Thread& self) { Run(self, *orders); });
+  const auto thread = Thread::Start(env, info[0].As<Napi::Function>(), [orders](Thread& self) { Run(self, *orders); });
   auto object = Thread::ToObject(env, thread);
-  object["read"] = Napi::Function::New(
-      env, [thread, orders](const Napi::CallbackInfo& call) {
-        orders->read.Put(ToRequest(call[0], call[1]));
-        thread->Wake();
-      });
-  object["sample"] = Napi::Function::New(
-      env, [thread, orders](const Napi::CallbackInfo& call) {
-        const auto given = call[0].As<Napi::Object>();
-        orders->sampling.Put({ToRequest(given.Get("map"), given.Get("names")),
-                              given.Get("signal").As<Napi::String>(),
-                              given.Get("intervalMs").As<Napi::Number>(),
-                              given.Get("restMs").As<Napi::Number>()});
-        thread->Wake();
-      });
-  object["setPaused"] = Napi::Function::New(
-      env, [thread, orders](const Napi::CallbackInfo& call) {
-        orders->is_paused = call[0].As<Napi::Boolean>().Value();
-        thread->Wake();
-      });
+  object["read"] = Napi::Function::New(env, [thread, orders](const Napi::CallbackInfo& call) {
+    orders->read.Put(ToRequest(call[0], call[1]));
+    thread->Wake();
+  });
+  object["sample"] = Napi::Function::New(env, [thread, orders](const Napi::CallbackInfo& call) {
+    const auto given = call[0].As<Napi::Object>();
+    orders->sampling.Put({ToRequest(given.Get("map"), given.Get("names")), given.Get("signal").As<Napi::String>(),
+                          given.Get("intervalMs").As<Napi::Number>(), given.Get("restMs").As<Napi::Number>()});
+    thread->Wake();
+  });
+  object["setPaused"] = Napi::Function::New(env, [thread, orders](const Napi::CallbackInfo& call) {
+    orders->is_paused = call[0].As<Napi::Boolean>().Value();
+    thread->Wake();
+  });
   return object;
 }
 

@@ -18,15 +18,12 @@ Napi::Value Flock(const Napi::CallbackInfo& info) {
   const int fd = info[0].As<Napi::Number>();
   if (flock(fd, LOCK_EX | LOCK_NB) == 0) return Napi::Boolean::New(env, true);
   if (errno == EWOULDBLOCK) return Napi::Boolean::New(env, false);
-  Napi::Error::New(env, std::string("flock: ") + strerror(errno))
-      .ThrowAsJavaScriptException();
+  Napi::Error::New(env, std::string("flock: ") + strerror(errno)).ThrowAsJavaScriptException();
   return env.Undefined();
 }
 
 // exit(code). process.exit() would wait for threads that are blocked by a stuck disk.
-Napi::Value Exit(const Napi::CallbackInfo& info) {
-  _exit(info[0].As<Napi::Number>().Int32Value());
-}
+Napi::Value Exit(const Napi::CallbackInfo& info) { _exit(info[0].As<Napi::Number>().Int32Value()); }
 
 // notify(address, text) sends a datagram like sd_notify(3), without blocking. Returns the error, if any.
 Napi::Value Notify(const Napi::CallbackInfo& info) {
@@ -40,13 +37,11 @@ Napi::Value Notify(const Napi::CallbackInfo& info) {
   std::memcpy(to.sun_path, address.data(), address.size());
   // The name of an abstract socket begins with a zero byte.
   if (to.sun_path[0] == '@') to.sun_path[0] = '\0';
-  const auto length =
-      static_cast<socklen_t>(offsetof(sockaddr_un, sun_path) + address.size());
+  const auto length = static_cast<socklen_t>(offsetof(sockaddr_un, sun_path) + address.size());
 
   const int fd = socket(AF_UNIX, SOCK_DGRAM | SOCK_CLOEXEC, 0);
   const ssize_t sent =
-      sendto(fd, text.data(), text.size(), MSG_DONTWAIT | MSG_NOSIGNAL,
-             reinterpret_cast<const sockaddr*>(&to), length);
+      sendto(fd, text.data(), text.size(), MSG_DONTWAIT | MSG_NOSIGNAL, reinterpret_cast<const sockaddr*>(&to), length);
   const int error = sent < 0 ? errno : 0;
   close(fd);
   if (error == 0) return info.Env().Undefined();

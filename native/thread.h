@@ -35,13 +35,10 @@ struct Instant {
 inline double ClockMs(clockid_t clock) {
   timespec time{};
   clock_gettime(clock, &time);
-  return static_cast<double>(time.tv_sec) * 1e3 +
-         static_cast<double>(time.tv_nsec) / 1e6;
+  return static_cast<double>(time.tv_sec) * 1e3 + static_cast<double>(time.tv_nsec) / 1e6;
 }
 
-inline Instant Now() {
-  return {ClockMs(CLOCK_REALTIME), ClockMs(CLOCK_MONOTONIC)};
-}
+inline Instant Now() { return {ClockMs(CLOCK_REALTIME), ClockMs(CLOCK_MONOTONIC)}; }
 
 // `fill` adds the other fields on the JavaScript thread.
 struct Event {
@@ -92,13 +89,11 @@ class Thread {
  public:
   // Runs `run` on a new thread. Calls `notify` on the JavaScript thread when there are events. Does not keep the
   // process running.
-  static std::shared_ptr<Thread> Start(Napi::Env env, Napi::Function notify,
-                                       std::function<void(Thread&)> run) {
+  static std::shared_ptr<Thread> Start(Napi::Env env, Napi::Function notify, std::function<void(Thread&)> run) {
     auto thread = std::make_shared<Thread>();
     auto* const share = new std::shared_ptr<Thread>(thread);
-    napi_create_threadsafe_function(
-        env, notify, nullptr, Napi::String::New(env, "corosync"), 1, 1, share,
-        OnNotifyReleased, nullptr, nullptr, &thread->notify_);
+    napi_create_threadsafe_function(env, notify, nullptr, Napi::String::New(env, "corosync"), 1, 1, share,
+                                    OnNotifyReleased, nullptr, nullptr, &thread->notify_);
     napi_unref_threadsafe_function(env, thread->notify_);
     napi_add_env_cleanup_hook(env, OnEnvironmentExit, share);
     std::thread([thread, run = std::move(run)] {
@@ -109,25 +104,19 @@ class Thread {
   }
 
   // Returns { take(), stop(), isRunning(), hasOverflowed() }.
-  static Napi::Object ToObject(Napi::Env env,
-                               const std::shared_ptr<Thread>& thread) {
+  static Napi::Object ToObject(Napi::Env env, const std::shared_ptr<Thread>& thread) {
     auto object = Napi::Object::New(env);
     object["take"] = Napi::Function::New(
-        env, [thread](const Napi::CallbackInfo& info) -> Napi::Value {
-          return thread->Take(info.Env());
-        });
-    object["stop"] = Napi::Function::New(
-        env, [thread](const Napi::CallbackInfo&) { thread->Stop(); });
-    object["isRunning"] = Napi::Function::New(
-        env, [thread](const Napi::CallbackInfo& info) -> Napi::Value {
-          const std::lock_guard lock(thread->mutex_);
-          return Napi::Boolean::New(info.Env(), thread->is_running_);
-        });
-    object["hasOverflowed"] = Napi::Function::New(
-        env, [thread](const Napi::CallbackInfo& info) -> Napi::Value {
-          const std::lock_guard lock(thread->mutex_);
-          return Napi::Boolean::New(info.Env(), thread->has_overflowed_);
-        });
+        env, [thread](const Napi::CallbackInfo& info) -> Napi::Value { return thread->Take(info.Env()); });
+    object["stop"] = Napi::Function::New(env, [thread](const Napi::CallbackInfo&) { thread->Stop(); });
+    object["isRunning"] = Napi::Function::New(env, [thread](const Napi::CallbackInfo& info) -> Napi::Value {
+      const std::lock_guard lock(thread->mutex_);
+      return Napi::Boolean::New(info.Env(), thread->is_running_);
+    });
+    object["hasOverflowed"] = Napi::Function::New(env, [thread](const Napi::CallbackInfo& info) -> Napi::Value {
+      const std::lock_guard lock(thread->mutex_);
+      return Napi::Boolean::New(info.Env(), thread->has_overflowed_);
+    });
     return object;
   }
 
@@ -208,13 +197,11 @@ class Thread {
 
   // Afterwards Node.js releases `notify_` itself.
   static void OnEnvironmentExit(void* share) {
-    const std::shared_ptr<Thread> thread =
-        *static_cast<std::shared_ptr<Thread>*>(share);
+    const std::shared_ptr<Thread> thread = *static_cast<std::shared_ptr<Thread>*>(share);
     thread->Stop();
     std::unique_lock lock(thread->mutex_);
     thread->notify_ = nullptr;
-    thread->changed_.wait_for(lock, kExitPatience,
-                              [&] { return !thread->is_running_; });
+    thread->changed_.wait_for(lock, kExitPatience, [&] { return !thread->is_running_; });
   }
 
   static void OnNotifyReleased(napi_env env, void* share, void* /*context*/) {
@@ -244,8 +231,7 @@ inline std::set<std::string> ShmFolders(const std::string& service) {
   for (std::string line; std::getline(maps, line);) {
     const auto start = line.find(kShmPrefix);
     const auto end = line.rfind('/');
-    if (start != std::string::npos &&
-        line.find(service, end) != std::string::npos) {
+    if (start != std::string::npos && line.find(service, end) != std::string::npos) {
       folders.insert(line.substr(start, end - start));
     }
   }

@@ -30,10 +30,9 @@ constexpr int kMaxUnknownMessages = 1'000;
 // After 3.1.10, libvotequorum does not accept a null pointer instead.
 votequorum_callbacks_t no_callbacks{};
 
-constexpr Library kWithoutCallbacks{
-    "votequorum_initialize",
-    [](Handle* handle) { return votequorum_initialize(handle, &no_callbacks); },
-    votequorum_fd_get, votequorum_finalize};
+constexpr Library kWithoutCallbacks{"votequorum_initialize",
+                                    [](Handle* handle) { return votequorum_initialize(handle, &no_callbacks); },
+                                    votequorum_fd_get, votequorum_finalize};
 
 Napi::Object ToObject(Napi::Env env, const votequorum_info& info) {
   auto node = Napi::Object::New(env);
@@ -55,8 +54,7 @@ bool AreEqual(const votequorum_info& a, const votequorum_info& b) {
 
 // A configured device has votes even while corosync-qdevice is not running.
 bool HasQdevice(const votequorum_info& info) {
-  return info.qdevice_votes > 0 ||
-         (info.flags & VOTEQUORUM_INFO_QDEVICE_REGISTERED) != 0;
+  return info.qdevice_votes > 0 || (info.flags & VOTEQUORUM_INFO_QDEVICE_REGISTERED) != 0;
 }
 
 // The answers of a poll, and of those that follow it without a change.
@@ -67,8 +65,7 @@ struct Answers {
 };
 
 // Only the first event that JavaScript takes has `nodes`, because converting them is costly.
-Event ToPollEvent(Instant asked_at, Instant at,
-                  const std::shared_ptr<Answers>& answers) {
+Event ToPollEvent(Instant asked_at, Instant at, const std::shared_ptr<Answers>& answers) {
   return {"poll", at, [asked_at, answers](Napi::Object& event) {
             event["askedAt"] = InstantToObject(event.Env(), asked_at);
             if (std::exchange(answers->is_delivered, true)) return;
@@ -80,10 +77,7 @@ Event ToPollEvent(Instant asked_at, Instant at,
 // except dispatch and finalize can block if corosync is frozen.
 class Connection {
  public:
-  Connection(Thread& thread, const Options& options)
-      : thread_(thread), options_(options) {
-    current = this;
-  }
+  Connection(Thread& thread, const Options& options) : thread_(thread), options_(options) { current = this; }
   ~Connection() {
     if (is_open_) votequorum_finalize(handle_);
   }
@@ -121,26 +115,19 @@ class Connection {
     is_open_ = true;
     code = votequorum_fd_get(handle_, &fd_);
     if (code != CS_OK) return Failure{"votequorum_fd_get", code};
-    code =
-        votequorum_trackstart(handle_, 0, CS_TRACK_CURRENT | CS_TRACK_CHANGES);
+    code = votequorum_trackstart(handle_, 0, CS_TRACK_CURRENT | CS_TRACK_CHANGES);
     if (code != CS_OK) return Failure{"votequorum_trackstart", code};
     if (const auto failure = polls_.Connect()) return failure;
     // The first callbacks are already queued. Poll after them.
     next_poll_ms_ = Now().monotonic_ms + options_.poll_interval_ms;
-    thread_.Push(
-        {"connected", Now(),
-         [life = Life()](Napi::Object& event) { event["life"] = life; }},
-        true);
+    thread_.Push({"connected", Now(), [life = Life()](Napi::Object& event) { event["life"] = life; }}, true);
     return std::nullopt;
   }
 
   // Boot ID and process ID of corosync. Also works in a container, which cannot see the process.
   std::string Life() const {
     const auto folders = ShmFolders("votequorum");
-    const int process_id =
-        folders.empty()
-            ? 0
-            : std::atoi(folders.begin()->c_str() + sizeof kShmPrefix - 1);
+    const int process_id = folders.empty() ? 0 : std::atoi(folders.begin()->c_str() + sizeof kShmPrefix - 1);
     return options_.boot_id + "/" + std::to_string(process_id);
   }
 
@@ -156,15 +143,13 @@ class Connection {
   }
 
   // The library calls these inside votequorum_dispatch().
-  static void OnQuorum(votequorum_handle_t, std::uint64_t,
-                       std::uint32_t quorate, std::uint32_t count,
+  static void OnQuorum(votequorum_handle_t, std::uint64_t, std::uint32_t quorate, std::uint32_t count,
                        votequorum_node_t list[]) {
     // During a sync, new members are listed as dead or not at all.
     auto unheard = current->members_;
     for (std::uint32_t i = 0; i < count; i++) {
       current->node_ids_.insert(list[i].nodeid);
-      if (list[i].state != VOTEQUORUM_NODESTATE_DEAD)
-        unheard.erase(list[i].nodeid);
+      if (list[i].state != VOTEQUORUM_NODESTATE_DEAD) unheard.erase(list[i].nodeid);
     }
     // Only the answer to trackstart can come during a sync.
     const bool is_first = !std::exchange(current->has_called_back_, true);
@@ -174,8 +159,7 @@ class Connection {
       event["isProvisional"] = is_provisional;
     });
   }
-  static void OnNodeList(votequorum_handle_t, std::uint64_t,
-                         votequorum_ring_id_t ring, std::uint32_t count,
+  static void OnNodeList(votequorum_handle_t, std::uint64_t, votequorum_ring_id_t ring, std::uint32_t count,
                          std::uint32_t list[]) {
     const std::vector<std::uint32_t> members(list, list + count);
     current->node_ids_.insert(members.begin(), members.end());
@@ -183,15 +167,11 @@ class Connection {
     current->Report("nodelist", [ring, members](Napi::Object& event) {
       event["ringNodeId"] = ring.nodeid;
       event["ringSequence"] = static_cast<double>(ring.seq);
-      event["members"] =
-          ToArray(event.Env(), members, [](Napi::Env, auto id) { return id; });
+      event["members"] = ToArray(event.Env(), members, [](Napi::Env, auto id) { return id; });
     });
   }
   // With expected_votes_tracking the number can be wrong, so poll for the right one.
-  static void OnExpectedVotes(votequorum_handle_t, std::uint64_t,
-                              std::uint32_t) {
-    current->PollNow();
-  }
+  static void OnExpectedVotes(votequorum_handle_t, std::uint64_t, std::uint32_t) { current->PollNow(); }
   void Report(const char* kind, std::function<void(Napi::Object&)> fill) {
     PollNow();
     thread_.Push({kind, Now(), std::move(fill)}, true);
@@ -209,8 +189,7 @@ class Connection {
     for (const std::uint32_t node_id : node_ids_) {
       if (!infos.empty() && node_id == infos[0].node_id) continue;
       const bool is_first = infos.empty();
-      const auto failure = polls_.Ask("votequorum_getinfo", std::array{node_id},
-                                      infos, votequorum_getinfo);
+      const auto failure = polls_.Ask("votequorum_getinfo", std::array{node_id}, infos, votequorum_getinfo);
       const cs_error_t code = failure ? failure->code : CS_OK;
       if (is_first) at = Now();
       // The node is just joining.
@@ -223,16 +202,12 @@ class Connection {
       if (infos.back().node_id == kThisNode) {
         return Failure{"votequorum_getinfo", CS_ERR_NOT_SUPPORTED};
       }
-      if (is_first && !AreOthersDue(infos[0], asked_at))
-        return ReportPoll(asked_at, at);
+      if (is_first && !AreOthersDue(infos[0], asked_at)) return ReportPoll(asked_at, at);
     }
     others_asked_ms_ = asked_at.monotonic_ms;
     const bool is_same =
-        answers_ &&
-        std::equal(infos.begin(), infos.end(), answers_->infos.begin(),
-                   answers_->infos.end(), AreEqual);
-    if (!is_same)
-      answers_ = std::make_shared<Answers>(Answers{std::move(infos)});
+        answers_ && std::equal(infos.begin(), infos.end(), answers_->infos.begin(), answers_->infos.end(), AreEqual);
+    if (!is_same) answers_ = std::make_shared<Answers>(Answers{std::move(infos)});
     return ReportPoll(asked_at, at);
   }
 
@@ -242,8 +217,7 @@ class Connection {
   bool AreOthersDue(const votequorum_info& own, Instant now) const {
     if (!answers_) return true;
     const auto& last = answers_->infos;
-    return !AreEqual(own, last[0]) ||
-           std::any_of(last.begin(), last.end(), HasQdevice) ||
+    return !AreEqual(own, last[0]) || std::any_of(last.begin(), last.end(), HasQdevice) ||
            now.monotonic_ms - others_asked_ms_ >= kOthersIntervalMs;
   }
 
@@ -287,9 +261,7 @@ thread_local Connection* Connection::current = nullptr;
 // grant access just after corosync has started. Later rarely, because corosync logs each refused connection.
 // CS_ERR_LIBRARY means that nothing listens, and a corosync that runs for only a few seconds must not be missed.
 double RetryMs(cs_error_t code, double failing_ms) {
-  const double longest_ms = code == CS_ERR_ACCESS    ? 10'000
-                            : code == CS_ERR_LIBRARY ? 1'000
-                                                     : 3'000;
+  const double longest_ms = code == CS_ERR_ACCESS ? 10'000 : code == CS_ERR_LIBRARY ? 1'000 : 3'000;
   return std::clamp(failing_ms / 20, 250.0, longest_ms);
 }
 
@@ -319,11 +291,9 @@ void Run(Thread& thread, const Options& options) {
 // watch({ pollIntervalMs, bootId }, notify)
 Napi::Value Watch(const Napi::CallbackInfo& info) {
   const auto given = info[0].As<Napi::Object>();
-  const Options options{given.Get("pollIntervalMs").As<Napi::Number>(),
-                        given.Get("bootId").As<Napi::String>()};
+  const Options options{given.Get("pollIntervalMs").As<Napi::Number>(), given.Get("bootId").As<Napi::String>()};
   const auto thread =
-      Thread::Start(info.Env(), info[1].As<Napi::Function>(),
-                    [options](Thread& self) { Run(self, options); });
+      Thread::Start(info.Env(), info[1].As<Napi::Function>(), [options](Thread& self) { Run(self, options); });
   return Thread::ToObject(info.Env(), thread);
 }
 

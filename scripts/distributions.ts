@@ -57,9 +57,7 @@ function describe({ addon, family, version }: Requirement): string {
 }
 
 function isDebian12(): boolean {
-  return readFileSync("/etc/os-release", "utf8").includes(
-    "VERSION_CODENAME=bookworm",
-  );
+  return readFileSync("/etc/os-release", "utf8").includes("VERSION_CODENAME=bookworm");
 }
 
 const requirements = process.argv.slice(2).flatMap(requirementsOf);
@@ -67,8 +65,7 @@ const served = DISTRIBUTIONS.filter((distribution) =>
   requirements.every((requirement) => isMet(requirement, distribution)),
 );
 const unserved = DISTRIBUTIONS.filter((each) => !served.includes(each));
-const names = (distributions: typeof DISTRIBUTIONS) =>
-  distributions.map(({ name }) => name).join(", ");
+const names = (distributions: typeof DISTRIBUTIONS) => distributions.map(({ name }) => name).join(", ");
 
 if (unserved.length === 0) {
   console.log(`The packages are for ${names(served)}.`);
@@ -76,9 +73,7 @@ if (unserved.length === 0) {
   const unmet = requirements.filter((requirement) =>
     unserved.some((distribution) => !isMet(requirement, distribution)),
   );
-  console.error(
-    `error: the packages would not install on ${names(unserved)}. Do without these symbols in native/:`,
-  );
+  console.error(`error: the packages would not install on ${names(unserved)}. Do without these symbols in native/:`);
   for (const requirement of unmet) console.error(`  ${describe(requirement)}`);
   process.exitCode = 1;
 } else {

@@ -10,10 +10,7 @@ const files = readdirSync("docs", { recursive: true, encoding: "utf8" })
   .map((path) => `docs/${path}`)
   .sort();
 /** The routes by source file. All are one folder deep, so that relative links work behind a reverse proxy as well. */
-const routes = new Map([
-  ["README.md", "/docs/"],
-  ...files.map((file): [string, string] => [file, routeOf(file)]),
-]);
+const routes = new Map([["README.md", "/docs/"], ...files.map((file): [string, string] => [file, routeOf(file)])]);
 
 const pages = [...routes].map(([file, route]) => [route, render(file)]);
 writeFileSync("dist/docs.json", JSON.stringify(Object.fromEntries(pages)));
@@ -34,23 +31,15 @@ function render(file: string): string {
       link({ href, tokens }) {
         const content = this.parser.parseInline(tokens);
         const target = resolveLink(file, href);
-        return target === undefined
-          ? content
-          : html`<a href="${target}">${new Html(content)}</a>`.text;
+        return target === undefined ? content : html`<a href="${target}">${new Html(content)}</a>`.text;
       },
       // Each cell names its column, for the layout on phones.
       table({ header, rows }) {
-        const content = ({ tokens }: Tokens.TableCell) =>
-          this.parser.parseInline(tokens);
+        const content = ({ tokens }: Tokens.TableCell) => this.parser.parseInline(tokens);
         const headings = header.map((cell) => `<th>${content(cell)}</th>`);
-        const names = header.map(
-          ({ text }) => html`${text.replaceAll("`", "")}`.text,
-        );
+        const names = header.map(({ text }) => html`${text.replaceAll("`", "")}`.text);
         const body = rows.map((row) => {
-          const cells = row.map(
-            (cell, column) =>
-              `<td data-heading="${names[column]}">${content(cell)}</td>`,
-          );
+          const cells = row.map((cell, column) => `<td data-heading="${names[column]}">${content(cell)}</td>`);
           return `<tr>${cells.join("")}</tr>`;
         });
         return `<table><thead><tr>${headings.join("")}</tr></thead><tbody>${body.join("")}</tbody></table>\n`;

@@ -11,22 +11,17 @@ import { openapiDocument } from "./openapi.ts";
 import { prometheusRule } from "./prometheus-rule.ts";
 import { runbookIndex } from "./runbook-index.ts";
 
-const NOTE =
-  '<!-- Written by "npm run generate" (scripts/generate.ts); do not edit. -->';
+const NOTE = '<!-- Written by "npm run generate" (scripts/generate.ts); do not edit. -->';
 
 const pages: Readonly<Record<string, () => string>> = {
   "docs/reference/commands.md": () => `${NOTE}\n\n${referencePage()}`,
   "docs/openapi.yaml": openapiDocument,
   "docs/reference/metrics.md": metricsPage,
   "docs/runbooks/README.md": () => `${NOTE}\n\n${runbookIndex()}`,
-  "alerts/prometheusrule.yml": () =>
-    prometheusRule("votequorum-exporter", ["votequorum", "qnetd"]),
-  "alerts/prometheusrule-push.yml": () =>
-    prometheusRule("votequorum-exporter-push", ["push"]),
-  "dashboards/votequorum-cluster.json": () =>
-    JSON.stringify(dashboardJson(clusterDashboard())),
-  "dashboards/votequorum-fleet.json": () =>
-    JSON.stringify(dashboardJson(fleetDashboard())),
+  "alerts/prometheusrule.yml": () => prometheusRule("votequorum-exporter", ["votequorum", "qnetd"]),
+  "alerts/prometheusrule-push.yml": () => prometheusRule("votequorum-exporter-push", ["push"]),
+  "dashboards/votequorum-cluster.json": () => JSON.stringify(dashboardJson(clusterDashboard())),
+  "dashboards/votequorum-fleet.json": () => JSON.stringify(dashboardJson(fleetDashboard())),
 };
 
 const isCheck = process.argv.includes("--check");
@@ -73,10 +68,7 @@ ${Object.entries(metrics).map(metricRow).join("\n")}
   .join("\n")}`;
 }
 
-function metricRow([name, { help, labelNames = [] }]: [
-  string,
-  MetricDefinition,
-]): string {
+function metricRow([name, { help, labelNames = [] }]: [string, MetricDefinition]): string {
   const type = name.endsWith("_total") ? "counter" : "gauge";
   const labels = labelNames.map((label) => `\`${label}\``).join(", ");
   return `| \`${name}\` | ${type} | ${labels} | ${help} |`;

@@ -10,9 +10,7 @@ export function importBorders({ root, rankings, pureParts, pureLibraries }) {
 
   function objection(from, name) {
     if (!name.startsWith(".")) {
-      return isPure(from) && !pureLibraries.includes(name)
-        ? `${from} is pure, and cannot import ${name}.`
-        : undefined;
+      return isPure(from) && !pureLibraries.includes(name) ? `${from} is pure, and cannot import ${name}.` : undefined;
     }
     const to = relative(root, resolve(root, dirname(from), name));
     if (to.startsWith("..")) return `${to} is not in src/.`;
@@ -23,9 +21,7 @@ export function importBorders({ root, rankings, pureParts, pureLibraries }) {
       if (imported.row <= importer.row)
         return `${importer.part} cannot import ${imported.part}, which is not below it.`;
     }
-    return isPure(from) && !isPure(to)
-      ? `${from} is pure, and ${to} is not.`
-      : undefined;
+    return isPure(from) && !isPure(to) ? `${from} is pure, and ${to} is not.` : undefined;
   }
 
   return {
@@ -48,9 +44,7 @@ export function importBorders({ root, rankings, pureParts, pureLibraries }) {
 }
 
 function placeOf(path, rows) {
-  return rows
-    .flatMap((parts, row) => parts.map((part) => ({ part, row })))
-    .find(({ part }) => isIn(path, part));
+  return rows.flatMap((parts, row) => parts.map((part) => ({ part, row }))).find(({ part }) => isIn(path, part));
 }
 
 function isIn(path, part) {

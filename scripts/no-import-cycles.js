@@ -12,9 +12,7 @@ export const noImportCycles = {
       const imported = resolve(dirname(filename), source.value);
       const chain = importChain(imported, filename, new Set());
       if (chain === undefined) return;
-      const files = [filename, ...chain]
-        .map((file) => relative(cwd, file))
-        .join(" → ");
+      const files = [filename, ...chain].map((file) => relative(cwd, file)).join(" → ");
       context.report({ node: source, messageId: "cycle", data: { files } });
     }
     return {

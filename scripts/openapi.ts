@@ -16,16 +16,10 @@ export function openapiDocument(): string {
       Status: v.looseObject({
         ...statusSchema.entries,
         messages: v.optional(
-          described(
-            "For the other exporters: what each `--notify.url` has been told.",
-            receiverReportsSchema,
-          ),
+          described("For the other exporters: what each `--notify.url` has been told.", receiverReportsSchema),
         ),
       }),
-      Messages: v.object({
-        ...identitySchema.entries,
-        messages: receiverReportsSchema,
-      }),
+      Messages: v.object({ ...identitySchema.entries, messages: receiverReportsSchema }),
       Quorum: quorumSchema,
       Kind: v.picklist(changeKinds),
       Event: v.union(Object.values(eventSchemas)),
@@ -40,8 +34,7 @@ export function openapiDocument(): string {
   const path = new URL("../docs/openapi.yaml", import.meta.url);
   const document = parseDocument(readFileSync(path, "utf8"));
   const node = document.createNode(schemas, { aliasDuplicateObjects: false });
-  node.commentBefore =
-    ' Written by "npm run generate" from src/api; do not edit.';
+  node.commentBefore = ' Written by "npm run generate" from src/api; do not edit.';
   document.setIn(["components", "schemas"], node);
   return document.toString({ lineWidth: 0 });
 }

@@ -6,16 +6,9 @@ import { parse, stringify } from "yaml";
 const ruleFileSchema = v.object({ groups: v.array(v.unknown()) });
 
 /** @param sources such as "qnetd" for alerts/qnetd.rules.yml */
-export function prometheusRule(
-  name: string,
-  sources: readonly string[],
-): string {
+export function prometheusRule(name: string, sources: readonly string[]): string {
   const files = sources.map((source) => `${source}.rules.yml`);
-  const groups = files.flatMap(
-    (file) =>
-      v.parse(ruleFileSchema, parse(readFileSync(`alerts/${file}`, "utf8")))
-        .groups,
-  );
+  const groups = files.flatMap((file) => v.parse(ruleFileSchema, parse(readFileSync(`alerts/${file}`, "utf8"))).groups);
   const resource = {
     apiVersion: "monitoring.coreos.com/v1",
     kind: "PrometheusRule",

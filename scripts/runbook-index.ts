@@ -10,11 +10,7 @@ interface IndexedAlert {
 }
 
 const sentOnlyByNodes: readonly IndexedAlert[] = [
-  {
-    name: "CorosyncNodeReset",
-    severity: "warning",
-    summary: "A cluster node is back after a reset.",
-  },
+  { name: "CorosyncNodeReset", severity: "warning", summary: "A cluster node is back after a reset." },
   {
     name: "CorosyncPeerVanished",
     severity: "warning",
@@ -31,9 +27,7 @@ const ruleSchema = v.union([
   }),
 ]);
 
-const ruleFileSchema = v.object({
-  groups: v.array(v.object({ rules: v.array(ruleSchema) })),
-});
+const ruleFileSchema = v.object({ groups: v.array(v.object({ rules: v.array(ruleSchema) })) });
 
 /** Lists instead of a table, which would be too wide for a phone. */
 export function runbookIndex(): string {
@@ -69,9 +63,7 @@ function indexedAlerts(): readonly IndexedAlert[] {
   const fromRules = readdirSync("alerts")
     .filter((file) => file.endsWith(".rules.yml"))
     .flatMap((file) => alertsIn(`alerts/${file}`));
-  return [...fromRules, ...sentOnlyByNodes].sort((a, b) =>
-    a.name.localeCompare(b.name, "en"),
-  );
+  return [...fromRules, ...sentOnlyByNodes].sort((a, b) => a.name.localeCompare(b.name, "en"));
 }
 
 function listOf(severity: IndexedAlert["severity"]): string {

@@ -31,14 +31,8 @@ function component(path: string, entry: unknown): object {
   };
 }
 
-const [folder, version] = v.parse(
-  v.tuple([v.string(), v.string()]),
-  process.argv.slice(2),
-);
-const { packages } = v.parse(
-  LockFile,
-  JSON.parse(readFileSync("package-lock.json", "utf8")),
-);
+const [folder, version] = v.parse(v.tuple([v.string(), v.string()]), process.argv.slice(2));
+const { packages } = v.parse(LockFile, JSON.parse(readFileSync("package-lock.json", "utf8")));
 const { "": project, ...dependencies } = packages;
 const { name, license } = v.parse(Project, project);
 
@@ -46,14 +40,7 @@ const sbom = {
   bomFormat: "CycloneDX",
   specVersion: "1.5",
   version: 1,
-  metadata: {
-    component: {
-      type: "application",
-      name,
-      version,
-      licenses: [{ expression: license }],
-    },
-  },
+  metadata: { component: { type: "application", name, version, licenses: [{ expression: license }] } },
   components: Object.entries(dependencies)
     .filter(([path]) => path === COMPILED_IN || existsSync(join(folder, path)))
     .map(([path, entry]) => component(path, entry)),

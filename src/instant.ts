@@ -17,9 +17,6 @@ export function instantAt(realtimeMs: number, now: Instant): Instant {
   return { realtimeMs, monotonicMs };
 }
 
-export function subtractMs(
-  { realtimeMs, monotonicMs }: Instant,
-  ms: number,
-): Instant {
+export function subtractMs({ realtimeMs, monotonicMs }: Instant, ms: number): Instant {
   return { realtimeMs: realtimeMs - ms, monotonicMs: monotonicMs - ms };
 }

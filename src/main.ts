@@ -5,10 +5,7 @@ import { existsSync, readFileSync } from "node:fs";
 import { fileURLToPath } from "node:url";
 import type { Command, CommandDeps } from "./runtime/command.ts";
 import { createOutput } from "./commands/output.ts";
-import {
-  readCommandLine,
-  withoutSecrets,
-} from "./config/flags/command-line.ts";
+import { readCommandLine, withoutSecrets } from "./config/flags/command-line.ts";
 import { type CommandName, commandNames } from "./config/flags/flag-table.ts";
 import { UsageError } from "./config/usage-error.ts";
 import { loadAddon } from "./corosync/addon.ts";
@@ -19,9 +16,7 @@ const EXIT_FAILURE = 1;
 const EXIT_USAGE = 2;
 const EXIT_UNKNOWN = 3;
 
-const commandLoaders: {
-  readonly [Name in CommandName]: () => Promise<{ command: Command<Name> }>;
-} = {
+const commandLoaders: { readonly [Name in CommandName]: () => Promise<{ command: Command<Name> }> } = {
   status: () => import("./commands/status.ts"),
   why: () => import("./commands/why.ts"),
   "ok-to-stop": () => import("./commands/ok-to-stop.ts"),
@@ -33,14 +28,12 @@ const commandLoaders: {
 
 /** The parent of src/ in a checkout and of dist/ in a package. */
 const packageRoot = new URL("..", import.meta.url);
-const { version } = JSON.parse(
-  readFileSync(new URL("package.json", packageRoot), "utf8"),
-) as { readonly version: string };
+const { version } = JSON.parse(readFileSync(new URL("package.json", packageRoot), "utf8")) as {
+  readonly version: string;
+};
 /** This file is written by the build. */
 const revisionFile = new URL("revision", import.meta.url);
-const revision = existsSync(revisionFile)
-  ? readFileSync(revisionFile, "utf8").trim()
-  : "unknown";
+const revision = existsSync(revisionFile) ? readFileSync(revisionFile, "utf8").trim() : "unknown";
 
 const VERSION_TEXT = `votequorum-exporter, version ${version} (revision: ${revision})
   node version:     ${process.version}
@@ -92,13 +85,9 @@ async function run(argv: readonly string[]): Promise<number> {
  * because it can be that flag's value.
  */
 function refuseMisplacedCommand(argv: readonly string[]): void {
-  const name = commandNames.find((each) =>
-    argv[argv.indexOf(each) - 1]?.includes("="),
-  );
+  const name = commandNames.find((each) => argv[argv.indexOf(each) - 1]?.includes("="));
   if (name === undefined) return;
-  throw new UsageError(
-    `The command comes first: votequorum-exporter ${name} [FLAGS]`,
-  );
+  throw new UsageError(`The command comes first: votequorum-exporter ${name} [FLAGS]`);
 }
 
 function parseCommandName(word: string): CommandName {
@@ -110,17 +99,13 @@ function parseCommandName(word: string): CommandName {
 }
 
 async function printHelp(name: CommandName | undefined): Promise<number> {
-  const { commandHelp, overviewHelp } =
-    await import("./commands/help/terminal.ts");
+  const { commandHelp, overviewHelp } = await import("./commands/help/terminal.ts");
   stdout.print(name === undefined ? overviewHelp() : commandHelp(name));
   return 0;
 }
 
 // eslint-disable-next-line @typescript-eslint/no-unnecessary-type-parameters -- it ties the flags to their command
-async function runCommand<Name extends CommandName>(
-  name: Name,
-  argv: readonly string[],
-): Promise<number> {
+async function runCommand<Name extends CommandName>(name: Name, argv: readonly string[]): Promise<number> {
   const { command } = await commandLoaders[name]();
   try {
     const line = readCommandLine(argv, command.flags);
@@ -137,9 +122,7 @@ async function runCommand<Name extends CommandName>(
 }
 
 function reportError(error: unknown): number {
-  const prefix = isConnectedToJournald(2, process.env)
-    ? priorityPrefix.ERROR
-    : "";
+  const prefix = isConnectedToJournald(2, process.env) ? priorityPrefix.ERROR : "";
   stderr.print(`${prefix}votequorum-exporter: ${describeError(error)}`);
   return error instanceof UsageError ? EXIT_USAGE : EXIT_FAILURE;
 }
@@ -152,14 +135,10 @@ function describeError(error: unknown): string {
 async function flushAndExit(code: number): Promise<never> {
   const failure = await stdout.flush();
   if (failure !== undefined) {
-    stderr.print(
-      `votequorum-exporter: Cannot write to standard output: ${failure.message}`,
-    );
+    stderr.print(`votequorum-exporter: Cannot write to standard output: ${failure.message}`);
   }
   await stderr.flush();
   const isFalseSuccess = code === 0 && failure !== undefined;
   // process.exit() would wait for threads that are blocked by a stuck disk, a name server or a frozen corosync.
-  return loadAddon(deps.addonDirectory, "process").exit(
-    isFalseSuccess ? EXIT_UNKNOWN : code,
-  );
+  return loadAddon(deps.addonDirectory, "process").exit(isFalseSuccess ? EXIT_UNKNOWN : code);
 }

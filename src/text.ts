@@ -39,19 +39,13 @@ export function printable(text: string): string {
 }
 
 /** Joins items, as in "a, b and c". */
-export function listText(
-  items: readonly string[],
-  conjunction: "and" | "or" = "and",
-): string {
+export function listText(items: readonly string[], conjunction: "and" | "or" = "and"): string {
   if (items.length < 2) return items.join();
   return `${items.slice(0, -1).join(", ")} ${conjunction} ${items.at(-1)}`;
 }
 
 /** Joins names, as in "node1, node2 and node3". */
-export function listNames(
-  nodes: readonly { readonly name: string }[],
-  conjunction: "and" | "or" = "and",
-): string {
+export function listNames(nodes: readonly { readonly name: string }[], conjunction: "and" | "or" = "and"): string {
   return listText(
     nodes.map(({ name }) => name),
     conjunction,

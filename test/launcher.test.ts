@@ -11,11 +11,7 @@ import { folderOf, serve } from "./service/http/serve.ts";
 /** In the script, "$@" is the program. */
 function shell(script: string): Promise<Outcome> {
   return outcomeOf(
-    spawn(
-      "bash",
-      ["-o", "pipefail", "-c", script, "bash", ...launchCommand()],
-      { stdio: ["ignore", "pipe", "pipe"] },
-    ),
+    spawn("bash", ["-o", "pipefail", "-c", script, "bash", ...launchCommand()], { stdio: ["ignore", "pipe", "pipe"] }),
   );
 }
 
@@ -29,19 +25,13 @@ async function longOutput(t: TestContext): Promise<string> {
 
 test("output that is piped to a slow reader is not truncated at exit", async (t) => {
   // The shell reads a pipe one byte at a time.
-  const { stdout, exitCode } = await shell(
-    `${await longOutput(t)} | { read -r line; printf %s "$line"; }`,
-  );
+  const { stdout, exitCode } = await shell(`${await longOutput(t)} | { read -r line; printf %s "$line"; }`);
   assert.deepEqual(JSON.parse(stdout), longStatus);
   assert.equal(exitCode, 2);
 });
 
 test("piping the output to head causes no error message, and does not change the exit code", async (t) => {
-  assert.deepEqual(await shell(`${await longOutput(t)} | head -c 1`), {
-    exitCode: 2,
-    stdout: "{",
-    stderr: "",
-  });
+  assert.deepEqual(await shell(`${await longOutput(t)} | head -c 1`), { exitCode: 2, stdout: "{", stderr: "" });
 });
 
 test("output that cannot be written is reported in one line, with a failing exit code", async () => {
@@ -52,39 +42,28 @@ test("output that cannot be written is reported in one line, with a failing exit
 
 test("an unexpected error is reported in one line without a stack trace, with a failing exit code", async (t) => {
   const folder = folderOf(t, {
-    "broken.cjs":
-      'require("os").hostname = () => { throw new Error("no host name"); };',
+    "broken.cjs": 'require("os").hostname = () => { throw new Error("no host name"); };',
     "client.yml": "peers: { node1: 127.0.0.1 }",
   });
   const program = `NODE_OPTIONS=--require=${join(folder, "broken.cjs")} "$@"`;
-  assert.deepEqual(
-    await shell(
-      `${program} doctor --http.config.file=${join(folder, "client.yml")}`,
-    ),
-    {
-      exitCode: 1,
-      stdout: "",
-      stderr: "votequorum-exporter: internal error: no host name\n",
-    },
-  );
+  assert.deepEqual(await shell(`${program} doctor --http.config.file=${join(folder, "client.yml")}`), {
+    exitCode: 1,
+    stdout: "",
+    stderr: "votequorum-exporter: internal error: no host name\n",
+  });
 });
 
 test("the launcher sets a small heap limit for the exporter and qnetd, but not for commands", async (t) => {
   const folder = folderOf(t, {
-    "heap.cjs":
-      'console.log(require("v8").getHeapStatistics().heap_size_limit); process.exit();',
+    "heap.cjs": 'console.log(require("v8").getHeapStatistics().heap_size_limit); process.exit();',
   });
   async function heapMiB(args: string) {
-    const { stdout } = await shell(
-      `NODE_OPTIONS=--require=${join(folder, "heap.cjs")} "$@" ${args}`,
-    );
+    const { stdout } = await shell(`NODE_OPTIONS=--require=${join(folder, "heap.cjs")} "$@" ${args}`);
     return Number.parseFloat(stdout) / 2 ** 20;
   }
   // Leaves 32 MiB of the units' MemoryMax for the rest of Node.js.
-  for (const args of ["", "--log.level=warn", "qnetd"])
-    assert.ok((await heapMiB(args)) < 96, args);
-  for (const args of ["why", "status --cluster"])
-    assert.ok((await heapMiB(args)) > 200, args);
+  for (const args of ["", "--log.level=warn", "qnetd"]) assert.ok((await heapMiB(args)) < 96, args);
+  for (const args of ["why", "status --cluster"]) assert.ok((await heapMiB(args)) > 200, args);
 });
 
 test("--help, -h and help with a command name print that command's usage", async () => {
@@ -103,9 +82,7 @@ test("a command name after a flag is refused with a hint to put the command firs
 
 test("--config.check warns if nobody will be paged, and lists receivers without their secrets", async (t) => {
   const empty = join(folderOf(t, { empty: "" }), "empty");
-  const nobody = await shell(
-    `"$@" --config.check --alertmanager.config.file=${empty}`,
-  );
+  const nobody = await shell(`"$@" --config.check --alertmanager.config.file=${empty}`);
   assert.match(nobody.stdout, /^Warning: .*page nobody/m);
   assert.equal(nobody.exitCode, 0);
   const { stdout } = await shell(
@@ -117,9 +94,7 @@ test("--config.check warns if nobody will be paged, and lists receivers without 
 
 test("a misplaced argument is quoted without secrets and escape sequences", async () => {
   for (const before of ["", "--config.check ", "status ", "--webhook.url:"]) {
-    const { stdout, stderr } = await shell(
-      `"$@" ${before}'\x1bhttps://me:secret@hook.test/secret?secret'`,
-    );
+    const { stdout, stderr } = await shell(`"$@" ${before}'\x1bhttps://me:secret@hook.test/secret?secret'`);
     assert.match(stdout + stderr, /Unknown .*\\u001bhttps:/);
     assert.doesNotMatch(stdout + stderr, /secret/);
   }

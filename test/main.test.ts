@@ -15,11 +15,7 @@ const HANG_GUARD = { timeout: 120_000 };
 
 function start(t: TestContext, folder: string, ...args: string[]) {
   const program = ["--import=tsx", "src/main.ts", ...args];
-  const env = {
-    ...process.env,
-    RUNTIME_DIRECTORY: folder,
-    CONFIGURATION_DIRECTORY: folder,
-  };
+  const env = { ...process.env, RUNTIME_DIRECTORY: folder, CONFIGURATION_DIRECTORY: folder };
   const child = spawn(process.execPath, program, { env });
   t.after(() => child.kill("SIGKILL"));
   return child;
@@ -44,10 +40,7 @@ test(
       [listen, `--journal.path=${notes}`],
     ]) {
       const child = start(t, folder, "--log.level=error", ...args);
-      const [code, said] = await Promise.all([
-        ended(child),
-        text(child.stderr),
-      ]);
+      const [code, said] = await Promise.all([ended(child), text(child.stderr)]);
       assert.equal(code, 2, said);
       assert.match(said, /^.+\n$/);
       assert.ok(said.includes(args.at(-1)?.split("=")[1] ?? ""), said);
@@ -61,11 +54,7 @@ test(
   async (t) => {
     const run = async (...args: string[]) => {
       const child = start(t, folderOf(t), ...args);
-      const [code, out, said] = await Promise.all([
-        ended(child),
-        text(child.stdout),
-        text(child.stderr),
-      ]);
+      const [code, out, said] = await Promise.all([ended(child), text(child.stdout), text(child.stderr)]);
       return { code, out, said };
     };
     assert.deepEqual(await run("status", "--clustr"), {
@@ -82,60 +71,52 @@ test(
   },
 );
 
-test(
-  "the exporter answers commands, reloads on SIGHUP, and exits with 0 on SIGTERM",
-  HANG_GUARD,
-  async (t) => {
-    const folder = folderOf(t);
-    const exporter = start(
-      t,
-      folder,
-      "--web.listen-address=127.0.0.1:0",
-      `--journal.path=${join(folder, "journal.jsonl")}`,
-    );
-    let log = "";
-    exporter.stderr.on("data", (chunk) => (log += String(chunk)));
-    await until(() => log.includes("Listening"));
-    // systemd drops a second line ARGS= silently.
-    assert.match(log, /msg=Settings .*listen=127.0.0.1:0 /);
-    const [, address] = /addresses=(\S+)/.exec(log) ?? [];
-    // It has never reached corosync.
-    const ready = await fetch(`http://${address}/-/ready`);
-    assert.equal(ready.status, 503);
-    exporter.kill("SIGHUP");
-    await until(() => log.includes("Configuration reloaded"));
+test("the exporter answers commands, reloads on SIGHUP, and exits with 0 on SIGTERM", HANG_GUARD, async (t) => {
+  const folder = folderOf(t);
+  const exporter = start(
+    t,
+    folder,
+    "--web.listen-address=127.0.0.1:0",
+    `--journal.path=${join(folder, "journal.jsonl")}`,
+  );
+  let log = "";
+  exporter.stderr.on("data", (chunk) => (log += String(chunk)));
+  await until(() => log.includes("Listening"));
+  // systemd drops a second line ARGS= silently.
+  assert.match(log, /msg=Settings .*listen=127.0.0.1:0 /);
+  const [, address] = /addresses=(\S+)/.exec(log) ?? [];
+  // It has never reached corosync.
+  const ready = await fetch(`http://${address}/-/ready`);
+  assert.equal(ready.status, 503);
+  exporter.kill("SIGHUP");
+  await until(() => log.includes("Configuration reloaded"));
 
-    const doctor = start(t, folder, "doctor");
-    const said = await text(doctor.stdout);
-    assert.match(said, /^ok +The exporter answers at .*control.sock$/m);
+  const doctor = start(t, folder, "doctor");
+  const said = await text(doctor.stdout);
+  assert.match(said, /^ok +The exporter answers at .*control.sock$/m);
 
-    exporter.kill("SIGTERM");
-    assert.equal(await ended(exporter), 0);
-  },
-);
+  exporter.kill("SIGTERM");
+  assert.equal(await ended(exporter), 0);
+});
 
-test(
-  "SIGHUP does not end the exporter of the quorum device",
-  HANG_GUARD,
-  async (t) => {
-    const folder = folderOf(t);
-    const exporter = start(
-      t,
-      folder,
-      "qnetd",
-      "--web.listen-address=127.0.0.1:0",
-      `--qnetd.socket=${join(folder, "qnetd.sock")}`,
-      `--journal.path=${join(folder, "journal.jsonl")}`,
-    );
-    let log = "";
-    exporter.stderr.on("data", (chunk) => (log += String(chunk)));
-    await until(() => log.includes("Starting"));
-    exporter.kill("SIGHUP");
-    await until(() => log.includes("Ignoring SIGHUP"));
-    exporter.kill("SIGTERM");
-    assert.equal(await ended(exporter), 0);
-  },
-);
+test("SIGHUP does not end the exporter of the quorum device", HANG_GUARD, async (t) => {
+  const folder = folderOf(t);
+  const exporter = start(
+    t,
+    folder,
+    "qnetd",
+    "--web.listen-address=127.0.0.1:0",
+    `--qnetd.socket=${join(folder, "qnetd.sock")}`,
+    `--journal.path=${join(folder, "journal.jsonl")}`,
+  );
+  let log = "";
+  exporter.stderr.on("data", (chunk) => (log += String(chunk)));
+  await until(() => log.includes("Starting"));
+  exporter.kill("SIGHUP");
+  await until(() => log.includes("Ignoring SIGHUP"));
+  exporter.kill("SIGTERM");
+  assert.equal(await ended(exporter), 0);
+});
 
 test(
   "with TLS, an alert's generatorURL is an https:// link to this host and the port that it listens on",

@@ -10,7 +10,6 @@ export function needs(...all: readonly Need[]): TestOptions {
 /** Such as "needs root", or undefined if nothing is missing. */
 export function skipReason(all: readonly Need[]): string | undefined {
   const isUnitRun = process.env["TEST_UNIT"] === "1";
-  const missing =
-    isUnitRun && all.length > 0 ? "more than Node.js" : lacks(all);
+  const missing = isUnitRun && all.length > 0 ? "more than Node.js" : lacks(all);
   return missing === undefined ? undefined : `needs ${missing}`;
 }

@@ -1,12 +1,7 @@
 // Events, as GET /api/v1/events returns them and the journal stores them.
 import * as v from "valibot";
 import { degradationSigns } from "../state/ring/degradation.ts";
-import {
-  type ChangeKind,
-  isChangeKind,
-  type KnownEvent,
-  type RecordedEvent,
-} from "../state/quorum/change.ts";
+import { type ChangeKind, isChangeKind, type KnownEvent, type RecordedEvent } from "../state/quorum/change.ts";
 import {
   measurementSchema,
   countSchema,
@@ -39,16 +34,10 @@ const commonEventFields = {
   id: described("Increases, also across restarts", countSchema),
   time: timestampSchema,
   since: v.exactOptional(
-    described(
-      "Set if the change was not observed directly: it happened between `since` and `time`",
-      timestampSchema,
-    ),
+    described("Set if the change was not observed directly: it happened between `since` and `time`", timestampSchema),
   ),
   monotonicSeconds: v.exactOptional(
-    described(
-      "CLOCK_MONOTONIC at `time`: it cannot be set, and starts anew with each boot",
-      measurementSchema,
-    ),
+    described("CLOCK_MONOTONIC at `time`: it cannot be set, and starts anew with each boot", measurementSchema),
   ),
 };
 
@@ -56,16 +45,10 @@ const peerFields = { nodeId: countSchema, nodeName: v.string() };
 const memberFields = {
   ...peerFields,
   ringId: v.exactOptional(
-    described(
-      "Of the new membership, as corosync prints it. Only if its forming was observed",
-      v.string(),
-    ),
+    described("Of the new membership, as corosync prints it. Only if its forming was observed", v.string()),
   ),
 };
-const nodeIdentitySchema = v.object({
-  clusterName: v.string(),
-  nodeId: countSchema,
-});
+const nodeIdentitySchema = v.object({ clusterName: v.string(), nodeId: countSchema });
 const voteChangeFields = { from: countSchema, to: countSchema };
 
 export const totemFields = {
@@ -76,35 +59,19 @@ export const totemFields = {
 };
 
 export const linkQualityFields = {
-  lossRatio: described(
-    "The share of recent pings without an answer, from 0 to 1",
-    v.nullable(measurementSchema),
-  ),
-  recentLatencySeconds: described(
-    "The round-trip time of recent pings",
-    v.nullable(measurementSchema),
-  ),
-  mtuBytes: described(
-    "The largest payload, without headers and encryption",
-    v.nullable(countSchema),
-  ),
+  lossRatio: described("The share of recent pings without an answer, from 0 to 1", v.nullable(measurementSchema)),
+  recentLatencySeconds: described("The round-trip time of recent pings", v.nullable(measurementSchema)),
+  mtuBytes: described("The largest payload, without headers and encryption", v.nullable(countSchema)),
 };
 
 /** Parses the signs of degradation, and skips those that only a newer version knows. */
 const degradationSignsSchema = v.pipe(
   v.array(v.string()),
-  v.transform((words) =>
-    degradationSigns.filter((sign) => words.includes(sign)),
-  ),
+  v.transform((words) => degradationSigns.filter((sign) => words.includes(sign))),
   v.array(v.picklist(degradationSigns)),
 );
 
-type EventSchemas = {
-  readonly [Kind in ChangeKind]: v.GenericSchema<
-    unknown,
-    KnownEvent & { readonly kind: Kind }
-  >;
-};
+type EventSchemas = { readonly [Kind in ChangeKind]: v.GenericSchema<unknown, KnownEvent & { readonly kind: Kind }> };
 
 export const eventSchemas: EventSchemas = {
   "quorum-lost": eventSchemaOfKind("quorum-lost", {
@@ -116,14 +83,8 @@ export const eventSchemas: EventSchemas = {
     ),
   }),
   "quorum-gained": eventSchemaOfKind("quorum-gained", {}),
-  "expected-votes-changed": eventSchemaOfKind(
-    "expected-votes-changed",
-    voteChangeFields,
-  ),
-  "total-votes-changed": eventSchemaOfKind(
-    "total-votes-changed",
-    voteChangeFields,
-  ),
+  "expected-votes-changed": eventSchemaOfKind("expected-votes-changed", voteChangeFields),
+  "total-votes-changed": eventSchemaOfKind("total-votes-changed", voteChangeFields),
   "node-joined": eventSchemaOfKind("node-joined", memberFields),
   "node-left": eventSchemaOfKind("node-left", {
     ...memberFields,
@@ -143,17 +104,12 @@ export const eventSchemas: EventSchemas = {
   ),
   "ring-renewed": described(
     "A new ring has formed with the same members",
-    eventSchemaOfKind("ring-renewed", {
-      ringId: described("As corosync prints it", v.string()),
-    }),
+    eventSchemaOfKind("ring-renewed", { ringId: described("As corosync prints it", v.string()) }),
   ),
   "qdevice-vote-gained": eventSchemaOfKind("qdevice-vote-gained", {}),
   "qdevice-vote-lost": eventSchemaOfKind("qdevice-vote-lost", {}),
   "link-up": eventSchemaOfKind("link-up", { ...peerFields, link: countSchema }),
-  "link-down": eventSchemaOfKind("link-down", {
-    ...peerFields,
-    link: countSchema,
-  }),
+  "link-down": eventSchemaOfKind("link-down", { ...peerFields, link: countSchema }),
   "corosync-lost": eventSchemaOfKind("corosync-lost", {
     call: described("The C function that failed", v.string()),
     code: described("Such as CS_ERR_LIBRARY or TIMEOUT", v.string()),
@@ -162,30 +118,18 @@ export const eventSchemas: EventSchemas = {
     "What is known about the exit that corosync-lost reported. A later one replaces it",
     eventSchemaOfKind("corosync-exited", {
       hasCrashed: v.exactOptional(
-        described(
-          "Whether it left its PID file behind. Missing if that has become doubtful",
-          v.boolean(),
-        ),
+        described("Whether it left its PID file behind. Missing if that has become doubtful", v.boolean()),
       ),
     }),
   ),
   "corosync-back": eventSchemaOfKind("corosync-back", {}),
   "corosync-paused": eventSchemaOfKind("corosync-paused", {
-    seconds: described(
-      "How long it got no CPU time, until `time`",
-      measurementSchema,
-    ),
+    seconds: described("How long it got no CPU time, until `time`", measurementSchema),
   }),
   "host-booted": eventSchemaOfKind("host-booted", {
-    wasStopped: described(
-      "Whether the previous boot ended with a clean shutdown",
-      v.boolean(),
-    ),
+    wasStopped: described("Whether the previous boot ended with a clean shutdown", v.boolean()),
     sinceMonotonicSeconds: v.exactOptional(
-      described(
-        "CLOCK_MONOTONIC of the previous boot at `since`",
-        measurementSchema,
-      ),
+      described("CLOCK_MONOTONIC of the previous boot at `since`", measurementSchema),
     ),
   }),
   "exporter-started": described(
@@ -198,10 +142,7 @@ export const eventSchemas: EventSchemas = {
       quorate: v.boolean(),
       members: described("Node IDs", v.array(countSchema)),
       ringId: v.exactOptional(
-        described(
-          "Of the membership, if corosync has just started and has joined others already",
-          v.string(),
-        ),
+        described("Of the membership, if corosync has just started and has joined others already", v.string()),
       ),
     }),
   ),
@@ -211,10 +152,7 @@ export const eventSchemas: EventSchemas = {
     eventSchemaOfKind("identity-changed", {
       previous: nodeIdentitySchema,
       current: nodeIdentitySchema,
-      isFromJournal: described(
-        "Whether the change was found at the start of the exporter",
-        v.boolean(),
-      ),
+      isFromJournal: described("Whether the change was found at the start of the exporter", v.boolean()),
     }),
   ),
   "events-evicted": described(
@@ -231,31 +169,17 @@ export const eventSchemas: EventSchemas = {
     gapSeconds: described("The longest of them", measurementSchema),
     tokenTimeoutSeconds: measurementSchema,
   }),
-  "token-lost": described(
-    "The token was last seen at `since`",
-    eventSchemaOfKind("token-lost", {}),
-  ),
-  "token-back": eventSchemaOfKind("token-back", {
-    gapSeconds: measurementSchema,
-  }),
+  "token-lost": described("The token was last seen at `since`", eventSchemaOfKind("token-lost", {})),
+  "token-back": eventSchemaOfKind("token-back", { gapSeconds: measurementSchema }),
   "ring-degraded": eventSchemaOfKind("ring-degraded", {
     signs: degradationSignsSchema,
     retransmits: countSchema,
-    links: v.array(
-      v.looseObject({ ...peerFields, link: countSchema, ...linkQualityFields }),
-    ),
+    links: v.array(v.looseObject({ ...peerFields, link: countSchema, ...linkQualityFields })),
   }),
 };
 
-function eventSchemaOfKind<
-  Kind extends ChangeKind,
-  Fields extends v.ObjectEntries,
->(kind: Kind, fields: Fields) {
-  return v.looseObject({
-    ...commonEventFields,
-    kind: v.literal(kind),
-    ...fields,
-  });
+function eventSchemaOfKind<Kind extends ChangeKind, Fields extends v.ObjectEntries>(kind: Kind, fields: Fields) {
+  return v.looseObject({ ...commonEventFields, kind: v.literal(kind), ...fields });
 }
 
 /** Any event, including those of a newer version. */
@@ -268,10 +192,7 @@ const anyEventSchema = v.looseObject({
 export function parseEvent(input: unknown): ParseResult<RecordedEvent> {
   const hasKind = input instanceof Object && "kind" in input;
   const kind = hasKind && typeof input.kind === "string" ? input.kind : "";
-  return parseWithSchema<RecordedEvent>(
-    isChangeKind(kind) ? eventSchemas[kind] : anyEventSchema,
-    input,
-  );
+  return parseWithSchema<RecordedEvent>(isChangeKind(kind) ? eventSchemas[kind] : anyEventSchema, input);
 }
 
 /** The events are parsed one by one, so that a damaged one does not hide the others. */

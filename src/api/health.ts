@@ -41,16 +41,11 @@ export function isClusterWorking(status: StatusDocument): boolean {
 }
 
 /** The most urgent finding, or undefined if no finding has an effect. */
-export function worstFinding({
-  findings,
-}: StatusDocument): Finding | undefined {
+export function worstFinding({ findings }: StatusDocument): Finding | undefined {
   return sortFindingsWorstFirst(findings).find(needsAttention);
 }
 
-export function hasFinding(
-  { findings }: StatusDocument,
-  code: FindingCode,
-): boolean {
+export function hasFinding({ findings }: StatusDocument, code: FindingCode): boolean {
   return findings.some((finding) => hasCode(finding, code));
 }
 
@@ -58,11 +53,6 @@ export function hasFinding(
  * Returns the `problems` that are not also `findings`. An invalid configuration is in both, because programs may read
  * either.
  */
-export function problemsNotInFindings({
-  problems,
-  findings,
-}: StatusDocument): readonly string[] {
-  return problems.filter(
-    (problem) => !findings.some(({ message }) => message === problem),
-  );
+export function problemsNotInFindings({ problems, findings }: StatusDocument): readonly string[] {
+  return problems.filter((problem) => !findings.some(({ message }) => message === problem));
 }

@@ -7,9 +7,7 @@ export const identitySchema = v.object({
   nodeName: v.nullable(v.string()),
   /** Version 0.1.0 does not report its node ID. */
   nodeId: v.optional(v.nullable(countSchema), null),
-  config: v.nullable(
-    v.object({ nodes: v.array(v.object({ addresses: v.array(v.string()) })) }),
-  ),
+  config: v.nullable(v.object({ nodes: v.array(v.object({ addresses: v.array(v.string()) })) })),
 });
 
 export type NodeIdentity = Parsed<typeof identitySchema>;

@@ -1,11 +1,6 @@
 // The output of `why --json`. Times are milliseconds since 1970. Optional fields are those that version 0.1.0 lacks.
 import * as v from "valibot";
-import {
-  measurementSchema,
-  countSchema,
-  described,
-  type Parsed,
-} from "./schema.ts";
+import { measurementSchema, countSchema, described, type Parsed } from "./schema.ts";
 
 export type IncidentDocument = Parsed<typeof incidentSchema>;
 export type FaultDocument = Parsed<typeof faultSchema>;
@@ -39,14 +34,7 @@ export const causeCodes = [
   "quorum",
 ] as const;
 
-const impactCodes = [
-  "split-brain",
-  "all-down",
-  "quorum-moved",
-  "quorum-lost",
-  "quorum-kept",
-  "unknown",
-] as const;
+const impactCodes = ["split-brain", "all-down", "quorum-moved", "quorum-lost", "quorum-kept", "unknown"] as const;
 
 const nameListSchema = v.array(v.string());
 
@@ -70,16 +58,10 @@ const faultSchema = v.object({
 });
 
 const incidentSchema = v.object({
-  startMs: described(
-    "When quorum was lost, or else when the first fault began",
-    v.number(),
-  ),
+  startMs: described("When quorum was lost, or else when the first fault began", v.number()),
   faults: v.array(faultSchema),
   quorumLost: described("Nodes that lost quorum", nameListSchema),
-  lostMs: described(
-    "The longest loss of quorum; null if no end is recorded",
-    v.nullable(measurementSchema),
-  ),
+  lostMs: described("The longest loss of quorum; null if no end is recorded", v.nullable(measurementSchema)),
   maxLostMs: v.exactOptional(
     described(
       "Only if a pause of unknown time may have come during the loss: its length with that pause",
@@ -89,10 +71,7 @@ const incidentSchema = v.object({
   isKept: described("Whether some node kept quorum", v.boolean()),
   impact: v.exactOptional(v.picklist(impactCodes)),
   blockedMs: v.exactOptional(
-    described(
-      "The longest known time without a token; null if it is still lost",
-      v.nullable(measurementSchema),
-    ),
+    described("The longest known time without a token; null if it is still lost", v.nullable(measurementSchema)),
   ),
   isOngoing: v.exactOptional(v.boolean()),
   headline: v.exactOptional(described("For people", v.string())),

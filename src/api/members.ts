@@ -2,9 +2,7 @@
 import type { StatusDocument, StatusQuorum } from "./status.ts";
 
 export function memberIds({ nodes }: StatusQuorum): readonly number[] {
-  return nodes
-    .filter(({ state }) => state === "member")
-    .map(({ nodeId }) => nodeId);
+  return nodes.filter(({ state }) => state === "member").map(({ nodeId }) => nodeId);
 }
 
 /** The nodes that some exporter saw stop cleanly, and that no exporter lists as a member. */

@@ -6,27 +6,14 @@ import { countSchema, described, type Parsed } from "./schema.ts";
 export const MAX_MESSAGE_LOG_ENTRIES = 256;
 
 /** The messages of each topic are sent independently of the others. */
-export const messageTopics = [
-  "outage",
-  "fault",
-  "all-clear",
-  "warning",
-] as const;
+export const messageTopics = ["outage", "fault", "all-clear", "warning"] as const;
 export type MessageTopic = (typeof messageTopics)[number];
 
 /**
  * If nodes saw the same problem differently, or it has changed over time, the kind that comes first in this list
  * describes it.
  */
-export const problemKinds = [
-  "vanished",
-  "absent",
-  "no-quorum",
-  "not-answering",
-  "reset",
-  "stuck",
-  "qdevice",
-] as const;
+export const problemKinds = ["vanished", "absent", "no-quorum", "not-answering", "reset", "stuck", "qdevice"] as const;
 export type ProblemKind = (typeof problemKinds)[number];
 
 const shortTextSchema = v.pipe(v.string(), v.maxLength(512));
@@ -42,10 +29,7 @@ const problemSchema = v.object({
   name: shortTextSchema,
   kind: v.picklist(problemKinds),
   overallKind: v.optional(
-    described(
-      "The kind that describes all of it, whereas `kind` is the latest.",
-      v.picklist(problemKinds),
-    ),
+    described("The kind that describes all of it, whereas `kind` is the latest.", v.picklist(problemKinds)),
   ),
   phase: v.picklist(["firing", "unclear", "recovering", "over"]),
   phaseSinceMs: relativeTimeMsSchema,
@@ -71,16 +55,10 @@ const sentMessageSchema = v.object({
   subject: described("That of a problem, or `warning/CODE`.", shortTextSchema),
   topic: v.picklist(messageTopics),
   atMs: relativeTimeMsSchema,
-  serial: described(
-    "Always 1. Version 0.3.0 requires it, and counts the messages of an incident in it.",
-    countSchema,
-  ),
+  serial: described("Always 1. Version 0.3.0 requires it, and counts the messages of an incident in it.", countSchema),
 });
 
-const unconfirmedMessageSchema = v.object({
-  ...v.omit(sentMessageSchema, ["serial"]).entries,
-  attempts: countSchema,
-});
+const unconfirmedMessageSchema = v.object({ ...v.omit(sentMessageSchema, ["serial"]).entries, attempts: countSchema });
 
 export const messageLogSchema = v.object({
   problems: described(
@@ -94,10 +72,7 @@ export const messageLogSchema = v.object({
   unconfirmed: v.optional(
     described(
       "The last attempt for each message that the receiver may have stored without confirming it.",
-      v.pipe(
-        v.array(unconfirmedMessageSchema),
-        v.maxLength(MAX_MESSAGE_LOG_ENTRIES),
-      ),
+      v.pipe(v.array(unconfirmedMessageSchema), v.maxLength(MAX_MESSAGE_LOG_ENTRIES)),
     ),
     [],
   ),
@@ -105,10 +80,7 @@ export const messageLogSchema = v.object({
 
 const receiverReportSchema = v.object({
   receiver: described("The same on all nodes with the same URL.", v.string()),
-  sending: described(
-    "The topics of the messages that this node is about to send.",
-    v.array(v.string()),
-  ),
+  sending: described("The topics of the messages that this node is about to send.", v.array(v.string())),
   ...messageLogSchema.entries,
 });
 

@@ -1,9 +1,5 @@
 // How people see and name nodes. Metrics, alerts and JSON keep the label: `name` in corosync.conf, or else the node ID.
-import {
-  nameWithIdIfAmbiguous,
-  isHostName,
-  readableName,
-} from "../state/quorum/names.ts";
+import { nameWithIdIfAmbiguous, isHostName, readableName } from "../state/quorum/names.ts";
 import type { StatusConfig, StatusDocument } from "./status.ts";
 
 export interface NamedNode {
@@ -39,10 +35,7 @@ export function namedNodes(
       addresses,
     };
   });
-  return nodes.map((node) => ({
-    ...node,
-    name: nameWithIdIfAmbiguous(node, nodes),
-  }));
+  return nodes.map((node) => ({ ...node, name: nameWithIdIfAmbiguous(node, nodes) }));
 }
 
 /** Finds the nodes that match a name, ID or alias that the user gave. Names and IDs take precedence over aliases. */
@@ -50,13 +43,9 @@ export function findNodesByName<Node extends Omit<NamedNode, "addresses">>(
   nodes: readonly Node[],
   word: string,
 ): readonly Node[] {
-  const named = nodes.filter(({ nodeId, name, label }) =>
-    [String(nodeId), name, label].includes(word),
-  );
+  const named = nodes.filter(({ nodeId, name, label }) => [String(nodeId), name, label].includes(word));
   if (named.length > 0) return named;
-  return nodes.filter(({ aliases }) =>
-    aliases.some((alias) => alias.toLowerCase() === word.toLowerCase()),
-  );
+  return nodes.filter(({ aliases }) => aliases.some((alias) => alias.toLowerCase() === word.toLowerCase()));
 }
 
 /** The ID of the node that the status is from, or undefined if the exporter has never reached corosync. */
@@ -70,8 +59,7 @@ export function withoutDomain(hostname: string): string {
 
 function listNodes(status: StatusDocument): StatusConfig["nodes"] {
   const configured = status.config?.nodes ?? [];
-  const listed =
-    configured.length > 0 ? configured : nodesSeenByCorosync(status);
+  const listed = configured.length > 0 ? configured : nodesSeenByCorosync(status);
   const nodeId = ownNodeId(status);
   if (!nodeId || listed.some((node) => node.nodeId === nodeId)) return listed;
   // Add this node although it is not listed: it keeps running after its entry in corosync.conf is removed or gets another
@@ -83,18 +71,12 @@ function listNodes(status: StatusDocument): StatusConfig["nodes"] {
 /**
  * The nodes that corosync has seen. Their addresses are empty until cmap has been read, and in an older version's status.
  */
-function nodesSeenByCorosync({
-  config,
-  quorum,
-}: StatusDocument): StatusConfig["nodes"] {
+function nodesSeenByCorosync({ config, quorum }: StatusDocument): StatusConfig["nodes"] {
   const discovered = config?.discoveredNodes ?? [];
   const nodes = config === null ? [] : (quorum?.nodes ?? discovered);
   return nodes.map(({ nodeId }) => ({
     nodeId,
-    name:
-      quorum?.nodes.find((node) => node.nodeId === nodeId)?.name ??
-      String(nodeId),
-    addresses:
-      discovered.find((node) => node.nodeId === nodeId)?.addresses ?? [],
+    name: quorum?.nodes.find((node) => node.nodeId === nodeId)?.name ?? String(nodeId),
+    addresses: discovered.find((node) => node.nodeId === nodeId)?.addresses ?? [],
   }));
 }

@@ -2,19 +2,12 @@
 import * as v from "valibot";
 import { severities } from "../state/health/finding.ts";
 import { linkQualityFields, totemFields } from "./events.ts";
-import {
-  measurementSchema,
-  countSchema,
-  described,
-  type Parsed,
-  timestampSchema,
-} from "./schema.ts";
+import { measurementSchema, countSchema, described, type Parsed, timestampSchema } from "./schema.ts";
 
 /** The status as an exporter of any version sends it. */
 export type ReceivedStatus = Parsed<typeof statusSchema>;
 /** The status of this version, or after `upgradeStatus()`. */
-export type StatusDocument = ReceivedStatus &
-  Required<Pick<ReceivedStatus, "nodeId" | "findings" | "receivers">>;
+export type StatusDocument = ReceivedStatus & Required<Pick<ReceivedStatus, "nodeId" | "findings" | "receivers">>;
 export type StatusQuorum = Parsed<typeof quorumSchema>;
 export type StatusNode = Parsed<typeof nodeSchema>;
 export type StatusConfig = Parsed<typeof configSchema>;
@@ -26,15 +19,10 @@ export type ReceiverStatus = Parsed<typeof receiverSchema>;
 const stringListSchema = v.array(v.string());
 
 /** One of these words. Any other word comes from a newer version, and is read as `otherwise`. */
-function enumWithFallback<const Word extends string>(
-  words: readonly Word[],
-  otherwise: Word,
-) {
+function enumWithFallback<const Word extends string>(words: readonly Word[], otherwise: Word) {
   return v.pipe(
     v.string(),
-    v.transform(
-      (text): string => words.find((word) => word === text) ?? otherwise,
-    ),
+    v.transform((text): string => words.find((word) => word === text) ?? otherwise),
     v.picklist(words),
   );
 }
@@ -46,17 +34,9 @@ const nodeSchema = v.looseObject({
   votes: v.nullable(countSchema),
   expectedVotes: v.nullable(countSchema),
   qdeviceVoting: v.exactOptional(
-    described(
-      "Whether the quorum device votes for it. Only for members, and if there is a device",
-      v.boolean(),
-    ),
+    described("Whether the quorum device votes for it. Only for members, and if there is a device", v.boolean()),
   ),
-  stopped: v.exactOptional(
-    described(
-      "Set if it is missing, and left as after a clean stop",
-      v.boolean(),
-    ),
-  ),
+  stopped: v.exactOptional(described("Set if it is missing, and left as after a clean stop", v.boolean())),
 });
 
 const tokenSchema = v.looseObject({
@@ -64,10 +44,7 @@ const tokenSchema = v.looseObject({
     "overdue: away for more than half its timeout; lost: for a whole one",
     enumWithFallback(["circulating", "overdue", "lost"], "overdue"),
   ),
-  ageSeconds: described(
-    "Time since this node last saw it; 0 up to a quarter of the timeout",
-    measurementSchema,
-  ),
+  ageSeconds: described("Time since this node last saw it; 0 up to a quarter of the timeout", measurementSchema),
   timeoutSeconds: measurementSchema,
 });
 
@@ -78,19 +55,13 @@ export const quorumSchema = v.looseObject({
   quorumVotes: described("Votes needed for quorum", countSchema),
   nodeFailuresTolerated: countSchema,
   missing: described("Names of nodes that are not members", stringListSchema),
-  causes: described(
-    "For people. Programs should read `findings`",
-    stringListSchema,
-  ),
+  causes: described("For people. Programs should read `findings`", stringListSchema),
   flags: stringListSchema,
   qdevice: described(
     "Null if there is no quorum device",
     v.nullable(v.looseObject({ votes: countSchema, voting: v.boolean() })),
   ),
-  ringRepresentative: described(
-    "The same on all nodes of a partition",
-    v.nullable(v.string()),
-  ),
+  ringRepresentative: described("The same on all nodes of a partition", v.nullable(v.string())),
   syncInProgress: v.boolean(),
   blockedSince: v.optional(
     described(
@@ -107,29 +78,18 @@ export const quorumSchema = v.looseObject({
     ),
   ),
   observedSeconds: v.exactOptional(
-    described(
-      "How long the exporter has been connected to this corosync process",
-      measurementSchema,
-    ),
+    described("How long the exporter has been connected to this corosync process", measurementSchema),
   ),
   token: v.exactOptional(v.nullable(tokenSchema)),
 });
 
 const configSchema = v.looseObject({
   version: v.nullable(countSchema),
-  nodes: v.array(
-    v.looseObject({
-      nodeId: countSchema,
-      name: v.string(),
-      addresses: stringListSchema,
-    }),
-  ),
+  nodes: v.array(v.looseObject({ nodeId: countSchema, name: v.string(), addresses: stringListSchema })),
   discoveredNodes: v.exactOptional(
     described(
       "Only if corosync.conf lists no node IDs: the nodes that corosync has seen since its start",
-      v.array(
-        v.looseObject({ nodeId: countSchema, addresses: stringListSchema }),
-      ),
+      v.array(v.looseObject({ nodeId: countSchema, addresses: stringListSchema })),
     ),
   ),
   quorum: v.optional(
@@ -144,23 +104,13 @@ const configSchema = v.looseObject({
       v.looseObject({
         ...totemFields,
         knetPingTimeoutSeconds: v.exactOptional(
-          described(
-            "The longest knet_ping_timeout of all links",
-            measurementSchema,
-          ),
+          described("The longest knet_ping_timeout of all links", measurementSchema),
         ),
-        authenticated: v.exactOptional(
-          described("Whether all nodes need the same authkey", v.boolean()),
-        ),
+        authenticated: v.exactOptional(described("Whether all nodes need the same authkey", v.boolean())),
       }),
     ),
   ),
-  boundAddresses: v.exactOptional(
-    described(
-      "The addresses that corosync uses on this node",
-      stringListSchema,
-    ),
-  ),
+  boundAddresses: v.exactOptional(described("The addresses that corosync uses on this node", stringListSchema)),
   reloaded: v.exactOptional(
     described(
       "Whether corosync.conf was reloaded since corosync started. Some options in `quorum` only take effect at a start",
@@ -174,24 +124,15 @@ const linkSchema = v.looseObject({
   nodeName: v.string(),
   link: countSchema,
   connected: v.boolean(),
-  latencySeconds: described(
-    "knet's long-term average",
-    v.nullable(measurementSchema),
-  ),
+  latencySeconds: described("knet's long-term average", v.nullable(measurementSchema)),
   lossRatio: v.exactOptional(linkQualityFields.lossRatio),
   recentLatencySeconds: v.exactOptional(linkQualityFields.recentLatencySeconds),
   mtuBytes: v.exactOptional(linkQualityFields.mtuBytes),
 });
 
 const deliveryFields = {
-  pending: described(
-    "Above 0 while it has not accepted the latest notification or does not answer",
-    countSchema,
-  ),
-  error: described(
-    "Null if the last request succeeded",
-    v.nullable(v.string()),
-  ),
+  pending: described("Above 0 while it has not accepted the latest notification or does not answer", countSchema),
+  error: described("Null if the last request succeeded", v.nullable(v.string())),
   sent: countSchema,
   failed: countSchema,
 };
@@ -199,18 +140,12 @@ const deliveryFields = {
 const alertmanagerSchema = v.looseObject({
   url: v.string(),
   ...deliveryFields,
-  clockSkewSeconds: described(
-    "Positive if its clock is ahead; null below one minute",
-    v.nullable(v.number()),
-  ),
+  clockSkewSeconds: described("Positive if its clock is ahead; null below one minute", v.nullable(v.number())),
 });
 
 const receiverSchema = v.looseObject({
   kind: described("alertmanager, notify, webhook or heartbeat", v.string()),
-  name: described(
-    "Identifies it without any secret part of its URL",
-    v.string(),
-  ),
+  name: described("Identifies it without any secret part of its URL", v.string()),
   ...deliveryFields,
 });
 
@@ -230,72 +165,37 @@ const findingSchema = v.looseObject({
 export const statusSchema = v.looseObject({
   version: v.string(),
   time: timestampSchema,
-  monotonicSeconds: v.exactOptional(
-    described("CLOCK_MONOTONIC at `time`, as in events", measurementSchema),
-  ),
-  clusterName: described(
-    "Null until corosync has been read once",
-    v.nullable(v.string()),
-  ),
+  monotonicSeconds: v.exactOptional(described("CLOCK_MONOTONIC at `time`, as in events", measurementSchema)),
+  clusterName: described("Null until corosync has been read once", v.nullable(v.string())),
   nodeName: v.nullable(v.string()),
   up: described("Whether corosync answers", v.boolean()),
   summary: described("One line for people", v.string()),
-  quorum: described(
-    "Null while corosync does not answer",
-    v.nullable(quorumSchema),
-  ),
-  config: described(
-    "Null until the configuration has been read once",
-    v.nullable(configSchema),
-  ),
+  quorum: described("Null while corosync does not answer", v.nullable(quorumSchema)),
+  config: described("Null until the configuration has been read once", v.nullable(configSchema)),
   links: described("From this node to the others", v.array(linkSchema)),
   counters: described(
     "Null until the journal has been read",
-    v.nullable(
-      v.looseObject({
-        quorumLost: countSchema,
-        lastQuorumLoss: v.nullable(timestampSchema),
-      }),
-    ),
+    v.nullable(v.looseObject({ quorumLost: countSchema, lastQuorumLoss: v.nullable(timestampSchema) })),
   ),
   alertmanagers: v.array(alertmanagerSchema),
   problems: described("Of the exporter itself", stringListSchema),
   nodeId: v.exactOptional(v.nullable(countSchema)),
   hostname: v.exactOptional(v.string()),
-  listeners: v.exactOptional(
-    described("The TCP ports of this exporter", v.array(listenerSchema)),
-  ),
+  listeners: v.exactOptional(described("The TCP ports of this exporter", v.array(listenerSchema))),
   eventKinds: v.exactOptional(
-    described(
-      "The kinds of events that it records. If present, /api/v1/events accepts `kind=all`",
-      stringListSchema,
-    ),
+    described("The kinds of events that it records. If present, /api/v1/events accepts `kind=all`", stringListSchema),
   ),
   findings: v.exactOptional(
-    described(
-      "What this node has noticed about the cluster and its exporters",
-      v.array(findingSchema),
-    ),
+    described("What this node has noticed about the cluster and its exporters", v.array(findingSchema)),
   ),
-  receivers: v.exactOptional(
-    described("Everything that this node notifies", v.array(receiverSchema)),
-  ),
+  receivers: v.exactOptional(described("Everything that this node notifies", v.array(receiverSchema))),
   certificates: v.exactOptional(
     described(
       "Those that the configuration files name",
-      v.array(
-        v.looseObject({
-          name: v.string(),
-          notBefore: timestampSchema,
-          notAfter: timestampSchema,
-        }),
-      ),
+      v.array(v.looseObject({ name: v.string(), notBefore: timestampSchema, notAfter: timestampSchema })),
     ),
   ),
   watchesPeers: v.exactOptional(
-    described(
-      "Whether it sends a message if the exporter of the next member stops answering",
-      v.boolean(),
-    ),
+    described("Whether it sends a message if the exporter of the next member stops answering", v.boolean()),
   ),
 });

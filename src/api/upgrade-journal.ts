@@ -20,13 +20,10 @@ export function createEventUpgrader(): (change: KnownEvent) => KnownEvent {
     if (kind === "totem-configured") isTokenWatched = true;
     if (kind === "token-lost") tokenBackMs = Infinity;
     if (kind === "token-back") tokenBackMs = Date.parse(time);
-    if (kind === "exporter-started" || kind === "corosync-lost")
-      tokenBackMs = -Infinity;
+    if (kind === "exporter-started" || kind === "corosync-lost") tokenBackMs = -Infinity;
     if (kind !== "node-left") return change;
     const isTokenLost =
-      tokenBackMs === Infinity ||
-      (tokenBackMs > 0 &&
-        Math.abs(Date.parse(time) - tokenBackMs) < MEMBERSHIP_DELAY_MS);
+      tokenBackMs === Infinity || (tokenBackMs > 0 && Math.abs(Date.parse(time) - tokenBackMs) < MEMBERSHIP_DELAY_MS);
     const isKnown = isTokenLost || (isTokenWatched && since === undefined);
     return isKnown ? { isTokenLost, ...change } : change;
   };

@@ -1,9 +1,6 @@
 // Converts the status of an older exporter to the current form. Fields that cannot be derived stay absent.
 import type { Finding } from "../state/health/finding.ts";
-import {
-  membershipStuckFinding,
-  noQuorumFinding,
-} from "../state/health/outages.ts";
+import { membershipStuckFinding, noQuorumFinding } from "../state/health/outages.ts";
 import { RELOAD_REFUSED_MESSAGE } from "../state/health/quorum-findings.ts";
 import { redundancyFindings } from "../state/health/redundancy-findings.ts";
 import { detectUnreachableMembers } from "../state/health/ring-findings.ts";
@@ -35,23 +32,18 @@ const equivalentFindingCodes: Partial<Record<FindingCode, FindingCode>> = {
 export function upgradeStatus(received: ReceivedStatus): StatusDocument {
   const { quorum } = received;
   const status = addMissingFields(received);
-  return quorum === null
-    ? status
-    : { ...status, findings: addMissingFindings(status, quorum) };
+  return quorum === null ? status : { ...status, findings: addMissingFindings(status, quorum) };
 }
 
 /** Version 0.1.0 has sentences instead of findings, and its summary is about votes only. */
 function addMissingFields(status: ReceivedStatus): StatusDocument {
   const { findings, summary, quorum, alertmanagers } = status;
-  const unreachable =
-    findings === undefined ? unreachableMemberNames(status) : [];
+  const unreachable = findings === undefined ? unreachableMemberNames(status) : [];
   return {
     ...status,
     nodeId: status.nodeId ?? nodeIdFromConfig(status),
     summary:
-      quorum?.quorate === true && unreachable.length > 0
-        ? `${summary}, but all links to a member are down`
-        : summary,
+      quorum?.quorate === true && unreachable.length > 0 ? `${summary}, but all links to a member are down` : summary,
     findings: findings ?? [
       ...toFindings([detectUnreachableMembers(unreachable)]),
       ...(quorum?.causes ?? []).map(findingFromSentence),
@@ -73,16 +65,11 @@ function addMissingFields(status: ReceivedStatus): StatusDocument {
  * Derives from the other fields the findings that versions up to 0.2.0 omit, and raises their "node-missing" to a
  * warning.
  */
-function addMissingFindings(
-  { findings, config, links }: StatusDocument,
-  quorum: StatusQuorum,
-): readonly Finding[] {
+function addMissingFindings({ findings, config, links }: StatusDocument, quorum: StatusQuorum): readonly Finding[] {
   const { quorate, blockedSince, nodeFailuresTolerated } = quorum;
   const isQdeviceMissing = quorum.qdevice?.voting === false;
   const reported = findings.map((finding): Finding =>
-    hasCode(finding, "node-missing")
-      ? { ...finding, severity: "warning" }
-      : finding,
+    hasCode(finding, "node-missing") ? { ...finding, severity: "warning" } : finding,
   );
   const derived = [
     ...toFindings([
@@ -106,9 +93,7 @@ function addMissingFindings(
     }),
   ];
   const isNew = ({ code }: Finding<FindingCode>) =>
-    !reported.some((each) =>
-      hasCode(each, code, equivalentFindingCodes[code] ?? code),
-    );
+    !reported.some((each) => hasCode(each, code, equivalentFindingCodes[code] ?? code));
   return sortFindingsWorstFirst([...reported, ...derived.filter(isNew)]);
 }
 
@@ -124,18 +109,11 @@ function findingFromSentence(message: string): Finding<FindingCode | "other"> {
     : { code: "other", severity: "info", message, nextSteps: [] };
 }
 
-function unreachableMemberNames({
-  quorum,
-  links,
-}: ReceivedStatus): readonly string[] {
+function unreachableMemberNames({ quorum, links }: ReceivedStatus): readonly string[] {
   return (quorum?.nodes ?? [])
     .filter(({ nodeId, state }) => {
       const toNode = links.filter((link) => link.nodeId === nodeId);
-      return (
-        state === "member" &&
-        toNode.length > 0 &&
-        !toNode.some(({ connected }) => connected)
-      );
+      return state === "member" && toNode.length > 0 && !toNode.some(({ connected }) => connected);
     })
     .map(({ name }) => name);
 }

@@ -1,8 +1,5 @@
 // `doctor`: prints one paragraph for each check.
-import {
-  findExporter,
-  type FindExporterResult,
-} from "../peers/find-exporter.ts";
+import { findExporter, type FindExporterResult } from "../peers/find-exporter.ts";
 import { ClientFileError } from "../config/client/client-file.ts";
 import { flagTable } from "../config/flags/flag-table.ts";
 import type { CheckOutcome } from "./doctor/check.ts";
@@ -12,11 +9,7 @@ import { wrapParagraph } from "./help/layout.ts";
 import { printable } from "../text.ts";
 import type { Command } from "../runtime/command.ts";
 
-const outcomeLabels: Readonly<Record<CheckOutcome, string>> = {
-  passed: "ok    ",
-  warning: "WARN  ",
-  failed: "FAIL  ",
-};
+const outcomeLabels: Readonly<Record<CheckOutcome, string>> = { passed: "ok    ", warning: "WARN  ", failed: "FAIL  " };
 
 export const command: Command<"doctor"> = {
   flags: flagTable.doctor,

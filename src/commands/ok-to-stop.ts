@@ -1,16 +1,8 @@
 // `ok-to-stop`: the first word and the exit code are for scripts, the rest is for people.
 import { ownNodeId } from "../api/node-names.ts";
 import { explainFailures, failureText } from "../peers/failure.ts";
-import {
-  findExporter,
-  type FindExporterResult,
-} from "../peers/find-exporter.ts";
-import {
-  okToStop,
-  answerByVerdictCode,
-  stopWarnings,
-  type StopVerdict,
-} from "./cluster/ok-to-stop.ts";
+import { findExporter, type FindExporterResult } from "../peers/find-exporter.ts";
+import { okToStop, answerByVerdictCode, stopWarnings, type StopVerdict } from "./cluster/ok-to-stop.ts";
 import { fetchAllNodeStatuses } from "../peers/peers.ts";
 import { flagTable } from "../config/flags/flag-table.ts";
 import { detectStandaloneHost } from "./doctor/standalone.ts";
@@ -31,11 +23,7 @@ export const command: Command<"ok-to-stop"> = {
   isPlugin: true,
   async run(line, { env, print }) {
     const found = await findExporter(line, env);
-    const { code, reason, advice, notes } = await queryStopVerdict(
-      found,
-      line.words,
-      env,
-    );
+    const { code, reason, advice, notes } = await queryStopVerdict(found, line.words, env);
     const answer = answerByVerdictCode[code];
     const details = advice === undefined ? notes : [advice, ...notes];
     if (line.flags.json) {
@@ -55,21 +43,15 @@ async function queryStopVerdict(
   env: Environment,
 ): Promise<StopResult> {
   if (exporter === undefined) {
-    return {
-      code: "no-exporter",
-      reason: "no exporter answers.",
-      notes: failures.map(failureText),
-    };
+    return { code: "no-exporter", reason: "no exporter answers.", notes: failures.map(failureText) };
   }
   const nodes = await fetchAllNodeStatuses(exporter);
   // Nodes are identified by ID, because two nodes can have the same name.
-  const asked =
-    words.length > 0 ? words : [String(ownNodeId(exporter.status) ?? "")];
+  const asked = words.length > 0 ? words : [String(ownNodeId(exporter.status) ?? "")];
   const verdict = okToStop(nodes, asked);
   const standalone = await detectStandaloneHost(exporter, env);
   if (verdict.code === "no-state" && standalone !== undefined)
     return { code: verdict.code, reason: `${standalone}.`, notes: [] };
-  const warnings =
-    answerByVerdictCode[verdict.code] === "yes" ? stopWarnings(nodes) : [];
+  const warnings = answerByVerdictCode[verdict.code] === "yes" ? stopWarnings(nodes) : [];
   return { ...verdict, notes: [...warnings, ...explainFailures(nodes)] };
 }

@@ -1,11 +1,7 @@
 // Asks the service of this host about its configuration files, which it reads with its own user and in its sandbox.
 import { type ConfigReport, configReportSchema } from "../api/config.ts";
 import type { Environment } from "../config/flags/command-line.ts";
-import {
-  type QueryResult,
-  queryExporter,
-  controlSocketTarget,
-} from "../peers/ask.ts";
+import { type QueryResult, queryExporter, controlSocketTarget } from "../peers/ask.ts";
 
 /** This timeout stays below the 10 s after which the exporter's server closes an idle connection. */
 const TIMEOUT_MS = 9_000;
@@ -17,9 +13,7 @@ export function configLoadErrorText(reason: string): string {
   return `The service cannot load its configuration: ${reason}`;
 }
 
-export function requestReload(
-  env: Environment,
-): Promise<QueryResult<ConfigReport>> {
+export function requestReload(env: Environment): Promise<QueryResult<ConfigReport>> {
   return queryExporter(controlSocketTarget(env), {
     method: "POST",
     path: "/-/reload",
@@ -29,9 +23,7 @@ export function requestReload(
 }
 
 /** Resolves with undefined if the service cannot be asked, or is older than 0.5.0. */
-export async function fetchConfigReport(
-  env: Environment,
-): Promise<ConfigReport | undefined> {
+export async function fetchConfigReport(env: Environment): Promise<ConfigReport | undefined> {
   const answer = await queryExporter(controlSocketTarget(env), {
     path: "/-/config",
     schema: configReportSchema,

@@ -1,11 +1,7 @@
 // What `status --cluster` prints below its first line.
 import type { StatusDocument } from "../api/status.ts";
 import type { ClusterState } from "./cluster/compare-views.ts";
-import {
-  conclusionText,
-  explainUnreadableCorosync,
-  availableNodeViews,
-} from "./cluster/compare.ts";
+import { conclusionText, explainUnreadableCorosync, availableNodeViews } from "./cluster/compare.ts";
 import { explainFailures } from "../peers/failure.ts";
 import { formatFindingNotes } from "./cluster/findings.ts";
 import { memberIds, cleanlyStoppedNodeIds } from "../api/members.ts";
@@ -22,47 +18,30 @@ interface ClusterDetailsInput {
   readonly hostChecks: readonly CheckResult[];
 }
 
-export function clusterDetailLines({
-  first,
-  nodes,
-  state,
-  hostChecks,
-}: ClusterDetailsInput): readonly string[] {
+export function clusterDetailLines({ first, nodes, state, hostChecks }: ClusterDetailsInput): readonly string[] {
   const notes = [
     ...conclusionNotes(state),
     ...hostChecks.map(({ text }) => `On ${reportingNodeName(first)}: ${text}`),
     ...explainUnreadableCorosync(nodes),
   ];
-  if (nodes.length === 0)
-    notes.push(`On ${reportingNodeName(first)}: ${first.summary}.`);
+  if (nodes.length === 0) notes.push(`On ${reportingNodeName(first)}: ${first.summary}.`);
   return [
-    ...formatBullets([
-      ...notes,
-      ...formatFindingNotes(state.findings, notes),
-      ...explainFailures(nodes),
-    ]),
+    ...formatBullets([...notes, ...formatFindingNotes(state.findings, notes), ...explainFailures(nodes)]),
     ...(nodes.length === 0 ? [] : ["", ...formatTable(nodeRows(nodes))]),
   ];
 }
 
-function conclusionNotes({
-  headline,
-  conclusions,
-}: ClusterState): readonly string[] {
+function conclusionNotes({ headline, conclusions }: ClusterState): readonly string[] {
   return conclusions.flatMap((conclusion) => {
     if (conclusion.text === headline) return conclusion.advice ?? [];
     // Print no note for "nodes-missing", because the findings already say which nodes are missing, and why.
-    return conclusion.code === "nodes-missing"
-      ? []
-      : conclusionText(conclusion);
+    return conclusion.code === "nodes-missing" ? [] : conclusionText(conclusion);
   });
 }
 
 /** The last column lists the members that a node sees, such as "1 2 - 4", or why that is unknown. */
 function nodeRows(nodes: readonly NodeStatusResult[]): readonly Row[] {
-  const seenByAny = new Set(
-    availableNodeViews(nodes).flatMap(({ quorum }) => memberIds(quorum)),
-  );
+  const seenByAny = new Set(availableNodeViews(nodes).flatMap(({ quorum }) => memberIds(quorum)));
   const stopped = cleanlyStoppedNodeIds(nodes);
   const noteOn = (nodeId: number) => {
     if (seenByAny.has(nodeId)) return " (others see it)";
@@ -77,9 +56,7 @@ function nodeRows(nodes: readonly NodeStatusResult[]): readonly Row[] {
       }
       const { quorum, config } = status;
       const members = memberIds(quorum);
-      const sees = nodes.map(({ nodeId: id }) =>
-        members.includes(id) ? String(id) : "-".padStart(String(id).length),
-      );
+      const sees = nodes.map(({ nodeId: id }) => (members.includes(id) ? String(id) : "-".padStart(String(id).length)));
       return [
         nodeId,
         name,

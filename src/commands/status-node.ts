@@ -9,10 +9,7 @@ import { dateText } from "../text.ts";
 export function nodeDetailLines(status: StatusDocument): readonly string[] {
   const { quorum, findings } = status;
   return [
-    ...formatBullets([
-      ...findings.map(findingText),
-      ...problemsNotInFindings(status),
-    ]),
+    ...formatBullets([...findings.map(findingText), ...problemsNotInFindings(status)]),
     "",
     ...formatTable(summaryRows(status)),
     ...(quorum === null ? [] : ["", ...formatTable(nodeRows(status, quorum))]),
@@ -44,23 +41,14 @@ function summaryRows(status: StatusDocument): readonly Row[] {
   }
   if (counters?.lastQuorumLoss) {
     const { quorumLost, lastQuorumLoss } = counters;
-    const times =
-      quorumLost === 1 ? "once," : `${quorumLost} times, most recently`;
-    rows.push([
-      "Quorum lost",
-      `${times} at ${dateText(Date.parse(lastQuorumLoss))} UTC`,
-    ]);
+    const times = quorumLost === 1 ? "once," : `${quorumLost} times, most recently`;
+    rows.push(["Quorum lost", `${times} at ${dateText(Date.parse(lastQuorumLoss))} UTC`]);
   }
   return rows;
 }
 
-function nodeRows(
-  status: StatusDocument,
-  { nodes }: StatusQuorum,
-): readonly Row[] {
-  const names = new Map(
-    namedNodes(status).map(({ nodeId, name }) => [nodeId, name]),
-  );
+function nodeRows(status: StatusDocument, { nodes }: StatusQuorum): readonly Row[] {
+  const names = new Map(namedNodes(status).map(({ nodeId, name }) => [nodeId, name]));
   const linkText = (nodeId: number) =>
     status.links
       .filter((link) => link.nodeId === nodeId)

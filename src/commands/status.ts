@@ -2,10 +2,7 @@
 import { type NagiosHealth, healthOf, healthSummary } from "../api/health.ts";
 import { compareViews } from "./cluster/compare-views.ts";
 import { failureText } from "../peers/failure.ts";
-import {
-  findExporter,
-  type EntryPointExporter,
-} from "../peers/find-exporter.ts";
+import { findExporter, type EntryPointExporter } from "../peers/find-exporter.ts";
 import { fetchAllNodeStatuses } from "../peers/peers.ts";
 import type { Environment } from "../config/flags/command-line.ts";
 import { flagTable } from "../config/flags/flag-table.ts";
@@ -26,12 +23,7 @@ interface StatusOutput {
   readonly json: unknown;
 }
 
-const exitCodes: Readonly<Record<NagiosHealth, number>> = {
-  OK: 0,
-  WARNING: 1,
-  CRITICAL: 2,
-  UNKNOWN: 3,
-};
+const exitCodes: Readonly<Record<NagiosHealth, number>> = { OK: 0, WARNING: 1, CRITICAL: 2, UNKNOWN: 3 };
 
 export const command: Command<"status"> = {
   flags: flagTable.status,
@@ -43,14 +35,11 @@ export const command: Command<"status"> = {
       formatBullets(failures.map(failureText)).forEach(print);
       return exitCodes.UNKNOWN;
     }
-    const report = line.flags.cluster
-      ? await clusterReport(exporter, env)
-      : nodeReport(exporter);
+    const report = line.flags.cluster ? await clusterReport(exporter, env) : nodeReport(exporter);
     if (line.flags.json) {
       print(printable(JSON.stringify(report.json)));
     } else {
-      const headline =
-        (await detectStandaloneHost(exporter, env)) ?? report.headline;
+      const headline = (await detectStandaloneHost(exporter, env)) ?? report.headline;
       print(`VOTEQUORUM ${report.health}: ${printable(headline)}`);
       report.details.forEach(print);
     }
@@ -59,18 +48,10 @@ export const command: Command<"status"> = {
 };
 
 function nodeReport({ status, json }: EntryPointExporter): StatusOutput {
-  return {
-    health: healthOf(status),
-    headline: healthSummary(status),
-    details: nodeDetailLines(status),
-    json,
-  };
+  return { health: healthOf(status), headline: healthSummary(status), details: nodeDetailLines(status), json };
 }
 
-async function clusterReport(
-  first: EntryPointExporter,
-  env: Environment,
-): Promise<StatusOutput> {
+async function clusterReport(first: EntryPointExporter, env: Environment): Promise<StatusOutput> {
   const { status, isLocal } = first;
   const nodes = await fetchAllNodeStatuses(first);
   const state = compareViews(nodes, status);

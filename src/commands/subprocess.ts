@@ -7,8 +7,7 @@ const MAX_OUTPUT_BYTES = 8 * 1024 * 1024;
  * "failed" means an exit code that reports failure, and "aborted" that the program could not be started or was ended by a
  * signal.
  */
-export type ToolFailure =
-  "not-installed" | "too-slow" | "too-large" | "failed" | "aborted";
+export type ToolFailure = "not-installed" | "too-slow" | "too-large" | "failed" | "aborted";
 
 interface ToolResult {
   /** The program's output, which may be partial if it failed. */
@@ -18,16 +17,10 @@ interface ToolResult {
 }
 
 /** Runs a program, and never rejects. */
-export type RunTool = (
-  name: string,
-  args: readonly string[],
-) => Promise<ToolResult>;
+export type RunTool = (name: string, args: readonly string[]) => Promise<ToolResult>;
 
 /** Creates a function that runs programs. All its calls share one deadline, `timeoutMs` from now. */
-export function createToolRunner(
-  env: NodeJS.ProcessEnv,
-  timeoutMs: number,
-): RunTool {
+export function createToolRunner(env: NodeJS.ProcessEnv, timeoutMs: number): RunTool {
   const options = {
     // Colours would break journalctl's JSON.
     env: { ...env, SYSTEMD_COLORS: "0" },
@@ -37,25 +30,13 @@ export function createToolRunner(
   const deadlineMs = performance.now() + timeoutMs;
   return (name, args) =>
     new Promise((resolve) => {
-      const remainingMs = Math.max(
-        0,
-        Math.ceil(deadlineMs - performance.now()),
-      );
+      const remainingMs = Math.max(0, Math.ceil(deadlineMs - performance.now()));
       const signal = AbortSignal.timeout(remainingMs);
-      const child = execFile(
-        name,
-        args,
-        { ...options, signal },
-        (error, stdout, stderr) => {
-          // A process that waits for a broken disk cannot be killed, and must not keep this one alive.
-          child.unref();
-          resolve({
-            stdout,
-            stderr,
-            failure: error === null ? undefined : classifyExecError(error),
-          });
-        },
-      );
+      const child = execFile(name, args, { ...options, signal }, (error, stdout, stderr) => {
+        // A process that waits for a broken disk cannot be killed, and must not keep this one alive.
+        child.unref();
+        resolve({ stdout, stderr, failure: error === null ? undefined : classifyExecError(error) });
+      });
     });
 }
 

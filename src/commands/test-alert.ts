@@ -5,11 +5,7 @@ import { type TestResult, testResultSchema } from "../api/test-alert.ts";
 import { queryExporter, controlSocketTarget } from "../peers/ask.ts";
 import { failureText } from "../peers/failure.ts";
 import { flagTable } from "../config/flags/flag-table.ts";
-import {
-  fetchConfigReport,
-  configLoadErrorText,
-  NOT_RELOADED_WARNING,
-} from "./service-config.ts";
+import { fetchConfigReport, configLoadErrorText, NOT_RELOADED_WARNING } from "./service-config.ts";
 import { wrapParagraph } from "./help/layout.ts";
 import type { Severity } from "../state/health/finding.ts";
 import type { Command } from "../runtime/command.ts";
@@ -27,26 +23,17 @@ export const command: Command<"test-alert"> = {
   async run(line, { env, print }) {
     const { severity } = line.flags;
     const config = await fetchConfigReport(env);
-    const { value: results, failure } = await queryExporter(
-      controlSocketTarget(env),
-      {
-        method: "POST",
-        path: `/-/test-alert?severity=${severity}`,
-        schema: v.array(testResultSchema),
-        // The test of an Alertmanager takes two requests.
-        timeoutMs: TIMEOUT_MS + 2 * (config?.timeoutMs ?? 0),
-      },
-    );
+    const { value: results, failure } = await queryExporter(controlSocketTarget(env), {
+      method: "POST",
+      path: `/-/test-alert?severity=${severity}`,
+      schema: v.array(testResultSchema),
+      // The test of an Alertmanager takes two requests.
+      timeoutMs: TIMEOUT_MS + 2 * (config?.timeoutMs ?? 0),
+    });
     const verdicts = failure
-      ? [
-          {
-            isOk: false,
-            text: `Cannot query the exporter: ${failureText(failure)}`,
-          },
-        ]
+      ? [{ isOk: false, text: `Cannot query the exporter: ${failureText(failure)}` }]
       : receiverTestVerdicts(results, severity, config);
-    for (const text of config ? configWarnings(config) : [])
-      wrapParagraph("WARN  ", text).forEach(print);
+    for (const text of config ? configWarnings(config) : []) wrapParagraph("WARN  ", text).forEach(print);
     for (const { isOk, text } of verdicts) {
       wrapParagraph(isOk ? "ok    " : "FAIL  ", text).forEach(print);
     }
@@ -54,11 +41,7 @@ export const command: Command<"test-alert"> = {
   },
 };
 
-function configWarnings({
-  error,
-  needsReload,
-  warnings,
-}: ConfigReport): readonly string[] {
+function configWarnings({ error, needsReload, warnings }: ConfigReport): readonly string[] {
   return [
     ...(error === undefined ? [] : [configLoadErrorText(error)]),
     ...(needsReload ? [NOT_RELOADED_WARNING] : []),
@@ -71,23 +54,17 @@ function receiverTestVerdicts(
   wanted: Severity,
   config: ConfigReport | undefined,
 ): readonly TestVerdict[] {
-  if (results.length > 0)
-    return results.map((result) => receiverTestVerdict(result, wanted));
-  const isExplained =
-    config !== undefined && (config.error !== undefined || config.needsReload);
+  if (results.length > 0) return results.map((result) => receiverTestVerdict(result, wanted));
+  const isExplained = config !== undefined && (config.error !== undefined || config.needsReload);
   const text = isExplained
     ? "This node notifies nobody until its configuration is loaded."
     : "This node notifies nobody: add a receiver to /etc/votequorum-exporter/config.yml, and reload.";
   return [{ isOk: false, text }];
 }
 
-function receiverTestVerdict(
-  { url, kind, severity, error }: TestResult,
-  wanted: Severity,
-): TestVerdict {
+function receiverTestVerdict({ url, kind, severity, error }: TestResult, wanted: Severity): TestVerdict {
   const receiver = kind === "alertmanager" ? url : `${kind} ${url}`;
-  if (error !== undefined)
-    return { isOk: false, text: `${receiver}: ${error}` };
+  if (error !== undefined) return { isOk: false, text: `${receiver}: ${error}` };
   if (severity !== wanted) {
     const text = `${receiver} got severity ${severity}, because the running exporter is older than 0.2.0: restart it.`;
     return { isOk: false, text };

@@ -4,13 +4,10 @@ import { join } from "node:path";
 import type { ClusterManager } from "../why/text/wording.ts";
 
 /** Looks for Proxmox VE and Pacemaker, and never rejects. */
-export async function installedClusterManager(
-  root = "/",
-): Promise<ClusterManager> {
+export async function installedClusterManager(root = "/"): Promise<ClusterManager> {
   // List /etc instead of opening /etc/pve, because any access to that blocks while pmxcfs hangs.
   if (await hasFolderEntry(join(root, "etc"), "pve")) return "proxmox";
-  if (await hasFolderEntry(join(root, "usr/sbin"), "stonith_admin"))
-    return "pacemaker";
+  if (await hasFolderEntry(join(root, "usr/sbin"), "stonith_admin")) return "pacemaker";
   return "unknown";
 }
 

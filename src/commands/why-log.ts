@@ -28,14 +28,7 @@ const SEARCH_BEFORE_INCIDENT_MS = 120_000;
  * These causes need no log entry to explain them. The log is still searched, because a fence agent can shut a node down
  * cleanly.
  */
-const selfExplanatoryCauses: readonly Cause[] = [
-  "shut-down",
-  "stopped",
-  "removed",
-  "expected",
-  "qdevice",
-  "paused",
-];
+const selfExplanatoryCauses: readonly Cause[] = ["shut-down", "stopped", "removed", "expected", "qdevice", "paused"];
 
 export async function readLogFacts(
   { faults }: Incident,
@@ -44,10 +37,7 @@ export async function readLogFacts(
   const offsetMs = cluster.records.get(localNodeId)?.clockOffsetMs ?? 0;
   const query = {
     fromMs: earliestStartMs(faults) - SEARCH_BEFORE_INCIDENT_MS + offsetMs,
-    untilMs:
-      maxOf(faults, ({ lastNoticedMs }) => lastNoticedMs) +
-      MAX_FENCING_DELAY_MS +
-      offsetMs,
+    untilMs: maxOf(faults, ({ lastNoticedMs }) => lastNoticedMs) + MAX_FENCING_DELAY_MS + offsetMs,
     localNodeId,
     nodes: answers.map(({ nodeId, name, addresses, status }) => ({
       nodeId,
@@ -61,14 +51,9 @@ export async function readLogFacts(
       .some(({ kind, node }) => kind === "reset" && node === localNodeId),
   };
   const { evidence, notes } = await readEvidence(query, env);
-  const facts = evidence.map((each) => ({
-    ...each,
-    timeMs: each.timeMs - offsetMs,
-  }));
+  const facts = evidence.map((each) => ({ ...each, timeMs: each.timeMs - offsetMs }));
   const isClear = faults.every(
-    ({ cause, boots }) =>
-      selfExplanatoryCauses.includes(cause) &&
-      boots.every(({ kind }) => kind === "shut-down"),
+    ({ cause, boots }) => selfExplanatoryCauses.includes(cause) && boots.every(({ kind }) => kind === "shut-down"),
   );
   return { facts, notes: isClear && facts.length === 0 ? [] : notes };
 }

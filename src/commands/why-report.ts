@@ -6,10 +6,7 @@ import { dateText, durationText, listText } from "../text.ts";
 import type { Incident } from "../why/incidents/incidents.ts";
 import { oldestEventTimeMs } from "../why/clocks/merge.ts";
 import type { NodeNameLookup } from "../why/records.ts";
-import {
-  affectsQuorum,
-  type IncidentQuery,
-} from "../why/incidents/selection.ts";
+import { affectsQuorum, type IncidentQuery } from "../why/incidents/selection.ts";
 import { type ExplainedFault, explainIncident } from "../why/text/text.ts";
 import { ruleDebugLines } from "../why/text/trace.ts";
 import type { ClusterManager } from "../why/text/wording.ts";
@@ -44,25 +41,16 @@ export function reportLines(report: WhyReport): readonly string[] {
 }
 
 /** The rule that decided each fault, for `--debug`. */
-export function debugLines({
-  incidents,
-  nameOf,
-}: WhyReport): readonly string[] {
+export function debugLines({ incidents, nameOf }: WhyReport): readonly string[] {
   const lines = incidents
     .flatMap(({ faults }) => faults)
     .flatMap((fault) =>
-      ruleDebugLines(fault, nameOf).flatMap((line) =>
-        wrapParagraph(`  ${dateText(fault.startMs)}  `, line),
-      ),
+      ruleDebugLines(fault, nameOf).flatMap((line) => wrapParagraph(`  ${dateText(fault.startMs)}  `, line)),
     );
   return lines.length === 0 ? [] : ["", "Rules", ...lines];
 }
 
-function noIncidentsLines({
-  question,
-  journals,
-  nameOf,
-}: WhyReport): readonly string[] {
+function noIncidentsLines({ question, journals, nameOf }: WhyReport): readonly string[] {
   const { nodes } = question;
   const beganMs = oldestEventTimeMs(journals.cluster);
   const since =
@@ -73,34 +61,20 @@ function noIncidentsLines({
   return wrapParagraph("", `No incidents are recorded${about} since ${since}`);
 }
 
-function incidentDetailLines(
-  incident: Incident,
-  { nameOf, log, manager }: WhyReport,
-): readonly string[] {
-  const { startMs, headline, faults } = explainIncident(incident, nameOf, {
-    facts: log.facts,
-    manager,
-  });
+function incidentDetailLines(incident: Incident, { nameOf, log, manager }: WhyReport): readonly string[] {
+  const { startMs, headline, faults } = explainIncident(incident, nameOf, { facts: log.facts, manager });
   return [
     `${dateText(startMs)} UTC`,
     ...wrapParagraph("  ", headline),
     ...faults.flatMap((fault, index) => [
-      ...labelledParagraphs(timeOfDay(fault.startMs), [
-        fault.message + recoveryTimeText(fault),
-      ]),
+      ...labelledParagraphs(timeOfDay(fault.startMs), [fault.message + recoveryTimeText(fault)]),
       ...labelledParagraphs("Log", fault.quotes),
-      ...labelledParagraphs(
-        "Check",
-        nextStepsNotYetShown(fault, faults.slice(0, index)),
-      ),
+      ...labelledParagraphs("Check", nextStepsNotYetShown(fault, faults.slice(0, index))),
     ]),
   ];
 }
 
-function nextStepsNotYetShown(
-  { nextSteps }: ExplainedFault,
-  earlier: readonly ExplainedFault[],
-): readonly string[] {
+function nextStepsNotYetShown({ nextSteps }: ExplainedFault, earlier: readonly ExplainedFault[]): readonly string[] {
   const shown = earlier.flatMap((fault) => fault.nextSteps);
   return nextSteps.filter((step) => !shown.includes(step));
 }
@@ -111,38 +85,23 @@ function recoveryTimeText({ cause, startMs, endMs }: ExplainedFault): string {
   return ` Back at ${isSameDay ? timeOfDay(endMs) : dateText(endMs)}.`;
 }
 
-function journalAndClockNotes({
-  journals,
-  nameOf,
-}: WhyReport): readonly string[] {
+function journalAndClockNotes({ journals, nameOf }: WhyReport): readonly string[] {
   const { cluster, damaged, sinceMs } = journals;
-  const notes = damaged.map(
-    (node) => `Invalid events from ${nameOf(node)} were skipped.`,
-  );
+  const notes = damaged.map((node) => `Invalid events from ${nameOf(node)} were skipped.`);
   const short: string[] = [];
   const thinned: string[] = [];
-  for (const [
-    node,
-    { clockOffsetMs, isTruncated, journal },
-  ] of cluster.records) {
+  for (const [node, { clockOffsetMs, isTruncated, journal }] of cluster.records) {
     if (clockOffsetMs !== 0) {
       const offset = `${durationText(Math.abs(clockOffsetMs))} ${clockOffsetMs > 0 ? "ahead" : "behind"}`;
-      notes.push(
-        `The clock of ${nameOf(node)} is ${offset}; its times were corrected.`,
-      );
+      notes.push(`The clock of ${nameOf(node)} is ${offset}; its times were corrected.`);
     }
     const isAskedFor = (event?: { readonly time: string }) =>
       event !== undefined && Date.parse(event.time) > sinceMs + clockOffsetMs;
     if (isTruncated && isAskedFor(journal[0])) short.push(nameOf(node));
-    else if (
-      isAskedFor(journal.findLast(({ kind }) => kind === "events-evicted"))
-    )
-      thinned.push(nameOf(node));
+    else if (isAskedFor(journal.findLast(({ kind }) => kind === "events-evicted"))) thinned.push(nameOf(node));
   }
   if (thinned.length > 0)
-    notes.push(
-      `Older events of ${listText(thinned)} about links and the token are missing: the journal is full.`,
-    );
+    notes.push(`Older events of ${listText(thinned)} about links and the token are missing: the journal is full.`);
   if (short.length > 0)
     notes.push(
       `The oldest events of ${listText(short)} are missing: the journal is full, or could not be read completely.`,
@@ -154,31 +113,16 @@ function journalAndClockNotes({
  * Adds a note for nodes that lack quorum now, but appear in no ongoing incident. A node that has had no quorum since
  * corosync started has never recorded a loss.
  */
-function unexplainedNoQuorumNotes({
-  journals,
-  incidents,
-  question,
-  nameOf,
-}: WhyReport): readonly string[] {
+function unexplainedNoQuorumNotes({ journals, incidents, question, nameOf }: WhyReport): readonly string[] {
   const explained = incidents
     .filter(({ endMs }) => endMs === Infinity)
-    .flatMap(({ quorumLost, faults }) => [
-      ...quorumLost,
-      ...faults.flatMap(({ nodes }) => nodes),
-    ]);
+    .flatMap(({ quorumLost, faults }) => [...quorumLost, ...faults.flatMap(({ nodes }) => nodes)]);
   const names = [...journals.cluster.records]
-    .filter(
-      ([node]) => question.nodes.length === 0 || question.nodes.includes(node),
-    )
-    .filter(
-      ([node, { view }]) =>
-        view?.isQuorate === false && !explained.includes(node),
-    )
+    .filter(([node]) => question.nodes.length === 0 || question.nodes.includes(node))
+    .filter(([node, { view }]) => view?.isQuorate === false && !explained.includes(node))
     .map(([node]) => nameOf(node));
   if (names.length === 0) return [];
-  return [
-    `Quorum is not confirmed on ${listText(names)} right now: run "votequorum-exporter status --cluster".`,
-  ];
+  return [`Quorum is not confirmed on ${listText(names)} right now: run "votequorum-exporter status --cluster".`];
 }
 
 function assumedTimeoutNotes({ main, journals }: WhyReport): readonly string[] {
@@ -188,44 +132,26 @@ function assumedTimeoutNotes({ main, journals }: WhyReport): readonly string[] {
   ];
 }
 
-function otherIncidentLines({
-  incidents,
-  main,
-  nameOf,
-}: WhyReport): readonly string[] {
+function otherIncidentLines({ incidents, main, nameOf }: WhyReport): readonly string[] {
   const others = incidents.filter((incident) => incident !== main);
   if (others.length === 0) return [];
-  const shown = others.filter(
-    ({ endMs }, index) =>
-      endMs === Infinity || index >= others.length - MAX_OTHER_INCIDENTS,
-  );
+  const shown = others.filter(({ endMs }, index) => endMs === Infinity || index >= others.length - MAX_OTHER_INCIDENTS);
   const omitted = others.length - shown.length;
   return [
     "",
-    omitted > 0
-      ? `Other incidents (--json shows ${omitted} more)`
-      : "Other incidents",
+    omitted > 0 ? `Other incidents (--json shows ${omitted} more)` : "Other incidents",
     ...shown.flatMap((incident) => incidentSummaryLines(incident, nameOf)),
   ];
 }
 
-function incidentSummaryLines(
-  incident: Incident,
-  nameOf: NodeNameLookup,
-): readonly string[] {
-  const { startMs, endMs, headline, faults } = explainIncident(
-    incident,
-    nameOf,
-  );
+function incidentSummaryLines(incident: Incident, nameOf: NodeNameLookup): readonly string[] {
+  const { startMs, endMs, headline, faults } = explainIncident(incident, nameOf);
   const sentences = new Set(faults.map(({ summary }) => summary));
   if (affectsQuorum(incident) || endMs === Infinity) sentences.add(headline);
   return wrapParagraph(`  ${dateText(startMs)}  `, [...sentences].join(". "));
 }
 
-function labelledParagraphs(
-  label: string,
-  texts: readonly string[],
-): readonly string[] {
+function labelledParagraphs(label: string, texts: readonly string[]): readonly string[] {
   return texts.flatMap((text) => wrapParagraph(`  ${label.padEnd(10)}`, text));
 }
 

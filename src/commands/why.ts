@@ -1,10 +1,5 @@
 // `why`: explains from the journals of all nodes why quorum was lost, or why a node left.
-import {
-  findNodesByName,
-  type NamedNode,
-  namedNodes,
-  ownNodeId,
-} from "../api/node-names.ts";
+import { findNodesByName, type NamedNode, namedNodes, ownNodeId } from "../api/node-names.ts";
 import { explainFailures, failureText } from "../peers/failure.ts";
 import { findExporter } from "../peers/find-exporter.ts";
 import { fetchClusterJournals } from "../peers/journals.ts";
@@ -31,9 +26,7 @@ export const command: Command<"why"> = {
     const word = line.words.join(" ");
     const { exporter, failures } = await findExporter(line, env);
     if (!exporter) {
-      throw new UsageError(
-        `no exporter answers: ${failures.map(failureText).join(" ")}`,
-      );
+      throw new UsageError(`no exporter answers: ${failures.map(failureText).join(" ")}`);
     }
     const known = namedNodes(exporter.status);
     if (known.length === 0) {
@@ -48,49 +41,26 @@ export const command: Command<"why"> = {
     const journals = await fetchClusterJournals(answers, lookBackMs);
     const { cluster, sinceMs, unread } = journals;
     if (cluster.records.size === 0) {
-      throw new UsageError(
-        `no journal could be read. ${explainFailures(unread).join(" ")}`,
-      );
+      throw new UsageError(`no journal could be read. ${explainFailures(unread).join(" ")}`);
     }
     const question = { sinceMs, nodes };
     const incidents = selectIncidents(findIncidents(cluster), question);
     const nameOf = createNodeNameLookup(answers, cluster);
 
     if (line.flags.json) {
-      const labels = answers.map(({ nodeId, label }) => ({
-        nodeId,
-        name: label,
-      }));
+      const labels = answers.map(({ nodeId, label }) => ({ nodeId, name: label }));
       const labelOf = createNodeLabelLookup(labels, cluster);
-      print(
-        printable(
-          JSON.stringify(
-            incidents.map((each) => incidentDocument(each, labelOf, nameOf)),
-          ),
-        ),
-      );
+      print(printable(JSON.stringify(incidents.map((each) => incidentDocument(each, labelOf, nameOf)))));
       return 0;
     }
     const main = mainIncident(incidents, question);
-    const localNodeId = exporter.isLocal
-      ? ownNodeId(exporter.status)
-      : undefined;
+    const localNodeId = exporter.isLocal ? ownNodeId(exporter.status) : undefined;
     const log =
       main && localNodeId !== undefined
         ? await readLogFacts(main, { localNodeId, answers, cluster, env })
         : { facts: [], notes: [] };
-    const manager = exporter.isLocal
-      ? await installedClusterManager()
-      : "unknown";
-    const report = {
-      question,
-      incidents,
-      main,
-      journals,
-      log,
-      manager,
-      nameOf,
-    };
+    const manager = exporter.isLocal ? await installedClusterManager() : "unknown";
+    const report = { question, incidents, main, journals, log, manager, nameOf };
     reportLines(report).forEach(print);
     if (line.flags.debug) debugLines(report).forEach(print);
     return 0;
@@ -101,18 +71,11 @@ export const command: Command<"why"> = {
  * Refuses a mistyped node name before waiting for peers that may be down. The check is skipped if a node has no name in
  * corosync.conf, because the word could be that node's host name.
  */
-function refuseUnknownNodeEarly(
-  nodes: readonly NamedNode[],
-  word: string,
-): void {
-  if (nodes.every(({ nodeId, label }) => label !== String(nodeId)))
-    requestedNodes(nodes, word);
+function refuseUnknownNodeEarly(nodes: readonly NamedNode[], word: string): void {
+  if (nodes.every(({ nodeId, label }) => label !== String(nodeId))) requestedNodes(nodes, word);
 }
 
-function requestedNodes(
-  nodes: readonly NamedNode[],
-  word: string,
-): readonly NodeId[] {
+function requestedNodes(nodes: readonly NamedNode[], word: string): readonly NodeId[] {
   if (word === "") return [];
   const found = findNodesByName(nodes, word);
   if (found.length > 0) return found.map(({ nodeId }) => nodeId);

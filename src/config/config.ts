@@ -46,17 +46,10 @@ export async function readExporterConfig(
   if (chosen !== undefined && (await isFileMissing(chosen))) {
     const config = await readConfigWithReceivers(argv, env, undefined, options);
     const warning = `--config.file: ${chosen} does not exist, so it adds no receivers`;
-    return {
-      ...config,
-      missingFile: chosen,
-      warnings: [...config.warnings, warning],
-    };
+    return { ...config, missingFile: chosen, warnings: [...config.warnings, warning] };
   }
   const path = chosen ?? (await defaultFileToRead(defaultFile, flags));
-  const main =
-    path === undefined
-      ? undefined
-      : await readReceiversFile(path, env, options);
+  const main = path === undefined ? undefined : await readReceiversFile(path, env, options);
   return readConfigWithReceivers(argv, env, main, options);
 }
 
@@ -71,15 +64,10 @@ export async function readConfigWithReceivers(
   const { flags } = line;
   const server = readServerFlags(line, env);
   const further = await Promise.all(
-    flags["alertmanager.config.file"].map((path) =>
-      readReceiversFile(path, env, options),
-    ),
+    flags["alertmanager.config.file"].map((path) => readReceiversFile(path, env, options)),
   );
   const receiverFiles = main === undefined ? further : [main, ...further];
-  const receivers = mergeReceiverSources([
-    receiversOfFlags(flags),
-    ...receiverFiles,
-  ]);
+  const receivers = mergeReceiverSources([receiversOfFlags(flags), ...receiverFiles]);
   return {
     ...server,
     externalUrl: flags["web.external-url"],
@@ -95,17 +83,11 @@ export async function readConfigWithReceivers(
 }
 
 /** The default file, if there is one to read. */
-async function defaultFileToRead(
-  path: string | undefined,
-  flags: FlagsOf<"exporter">,
-): Promise<string | undefined> {
+async function defaultFileToRead(path: string | undefined, flags: FlagsOf<"exporter">): Promise<string | undefined> {
   if (path === undefined || (await isFileDeleted(path))) return undefined;
   // Skip the default file if another flag names it. An older installation may use that path for something else, even for
   // its web configuration.
-  const named = [
-    flags["web.config.file"] ?? [],
-    flags["alertmanager.config.file"],
-  ].flat();
+  const named = [flags["web.config.file"] ?? [], flags["alertmanager.config.file"]].flat();
   return (await isSameFileAsAny(path, named)) ? undefined : path;
 }
 
@@ -127,10 +109,7 @@ function isFileMissing(path: string, look = stat): Promise<boolean> {
   );
 }
 
-async function isSameFileAsAny(
-  path: string,
-  others: readonly string[],
-): Promise<boolean> {
+async function isSameFileAsAny(path: string, others: readonly string[]): Promise<boolean> {
   const resolve = (each: string) => realpath(each).catch(() => each);
   return (await Promise.all(others.map(resolve))).includes(await resolve(path));
 }
@@ -146,13 +125,9 @@ function receiversOfFlags(flags: FlagsOf<"exporter">): ReceiversConfig {
 }
 
 /** Merges the receivers and labels of flags and files. For the same URL or label, the last source wins. */
-function mergeReceiverSources(
-  sources: readonly ReceiversSource[],
-): ReceiversConfig {
+function mergeReceiverSources(sources: readonly ReceiversSource[]): ReceiversConfig {
   const commonRules = sources.flatMap((each) => each.relabelRules ?? []);
-  const alertmanagers = mergeReceivers(
-    sources.map((each) => each.alertmanagers),
-  ).map((each) => ({
+  const alertmanagers = mergeReceivers(sources.map((each) => each.alertmanagers)).map((each) => ({
     ...each,
     relabelRules: [...commonRules, ...(each.relabelRules ?? [])],
   }));
@@ -161,9 +136,7 @@ function mergeReceiverSources(
     notifiers: mergeReceivers(sources.map((each) => each.notifiers)),
     webhooks: mergeReceivers(sources.map((each) => each.webhooks)),
     heartbeats: mergeReceivers(sources.map((each) => each.heartbeats)),
-    externalLabels: Object.fromEntries(
-      sources.flatMap((each) => Object.entries(each.externalLabels)),
-    ),
+    externalLabels: Object.fromEntries(sources.flatMap((each) => Object.entries(each.externalLabels))),
   };
 }
 
@@ -171,18 +144,14 @@ function mergeReceiverSources(
 export function receiverLines(config: ReceiversConfig): readonly string[] {
   return [
     ...config.alertmanagers.map(({ name }) => `Alertmanager: ${name}`),
-    ...config.notifiers.map(
-      ({ name, service }) => `Notify: ${name} (${service})`,
-    ),
+    ...config.notifiers.map(({ name, service }) => `Notify: ${name} (${service})`),
     ...config.webhooks.map(({ name }) => `Webhook: ${name}`),
     ...config.heartbeats.map(({ name }) => `Heartbeat: ${name}`),
   ];
 }
 
 /** Returns the active settings as log fields, without secrets. */
-export function loggableSettings(
-  config: Config,
-): Readonly<Record<string, unknown>> {
+export function loggableSettings(config: Config): Readonly<Record<string, unknown>> {
   return {
     ...config,
     // Each warning is logged on a line of its own.
@@ -199,9 +168,7 @@ export function loggableSettings(
 }
 
 /** The default file lies in the folder that systemd names for `ConfigurationDirectory=`. */
-export function defaultConfigFile({
-  CONFIGURATION_DIRECTORY,
-}: Environment): string {
+export function defaultConfigFile({ CONFIGURATION_DIRECTORY }: Environment): string {
   const [folder = ""] = CONFIGURATION_DIRECTORY?.split(":") ?? [];
   return join(folder || "/etc/votequorum-exporter", "config.yml");
 }

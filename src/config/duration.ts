@@ -11,9 +11,5 @@ const msPerUnit: Readonly<Record<string, number>> = {
 export function parseDuration(text: string): number | undefined {
   if (!/^(\d+(\.\d+)?(ms|[smhdw]))+$/.test(text)) return undefined;
   const parts = text.matchAll(/([\d.]+)([a-z]+)/g);
-  return [...parts].reduce(
-    (sum, [, amount, unit = ""]) =>
-      sum + Number(amount) * (msPerUnit[unit] ?? NaN),
-    0,
-  );
+  return [...parts].reduce((sum, [, amount, unit = ""]) => sum + Number(amount) * (msPerUnit[unit] ?? NaN), 0);
 }

@@ -5,10 +5,7 @@ import type { CmapValues } from "../state/cmap/cluster-config.ts";
 import type { Instant } from "../instant.ts";
 import type { CorosyncEvent } from "../state/quorum/corosync-event.ts";
 import type { CmapName } from "../state/cmap/cmap-stats.ts";
-import type {
-  RawTokenSample,
-  TokenSamplingOptions,
-} from "../state/cmap/token-sample.ts";
+import type { RawTokenSample, TokenSamplingOptions } from "../state/cmap/token-sample.ts";
 
 /** A thread that is connected to corosync, and its queue of events. */
 export interface NativeThread<Event> {
@@ -50,12 +47,7 @@ export interface CmapSample extends RawTokenSample {
 export type CmapAnswer =
   /** The values that were read, without keys that do not exist. */
   | { readonly kind: "read"; readonly at: Instant; readonly values: CmapValues }
-  | {
-      readonly kind: "failed";
-      readonly at: Instant;
-      readonly call: string;
-      readonly code: string;
-    };
+  | { readonly kind: "failed"; readonly at: Instant; readonly call: string; readonly code: string };
 
 /** The functions of native/process.cc. */
 export interface ProcessAddon {
@@ -82,9 +74,6 @@ interface Addons {
 const requireAddon = createRequire(import.meta.url);
 
 /** Throws if the addon or one of its libraries is missing. `directory` is absolute. */
-export function loadAddon<Name extends keyof Addons>(
-  directory: string,
-  name: Name,
-): Addons[Name] {
+export function loadAddon<Name extends keyof Addons>(directory: string, name: Name): Addons[Name] {
   return requireAddon(join(directory, `${name}.node`)) as Addons[Name];
 }

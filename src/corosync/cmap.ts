@@ -3,42 +3,15 @@
 import { createSerialTask } from "../runtime/background.ts";
 import type { Log } from "../runtime/log.ts";
 import type { Instant } from "../instant.ts";
-import type {
-  CorosyncEvent,
-  NodeInfo,
-} from "../state/quorum/corosync-event.ts";
-import {
-  type CmapAnswer,
-  type CmapSample,
-  type CmapThread,
-  loadAddon,
-} from "./addon.ts";
-import {
-  parseClusterConfig,
-  type CmapValues,
-  cmapNumber,
-} from "../state/cmap/cluster-config.ts";
-import {
-  type CmapName,
-  membershipCountKey,
-  statsSource,
-} from "../state/cmap/cmap-stats.ts";
-import {
-  parseTokenSample,
-  tokenSamplingOptions,
-} from "../state/cmap/token-sample.ts";
-import {
-  type CmapReply,
-  type ConfigReading,
-  readCmapConfig,
-} from "./config-reading.ts";
+import type { CorosyncEvent, NodeInfo } from "../state/quorum/corosync-event.ts";
+import { type CmapAnswer, type CmapSample, type CmapThread, loadAddon } from "./addon.ts";
+import { parseClusterConfig, type CmapValues, cmapNumber } from "../state/cmap/cluster-config.ts";
+import { type CmapName, membershipCountKey, statsSource } from "../state/cmap/cmap-stats.ts";
+import { parseTokenSample, tokenSamplingOptions } from "../state/cmap/token-sample.ts";
+import { type CmapReply, type ConfigReading, readCmapConfig } from "./config-reading.ts";
 import { createFailureLog, addonLoadFailure } from "./errors.ts";
 import { readCmapStats, type StatsReading } from "./stats-reading.ts";
-import {
-  type SyncState,
-  syncStateAfterMembershipCount,
-  syncStateAfterEvent,
-} from "./sync.ts";
+import { type SyncState, syncStateAfterMembershipCount, syncStateAfterEvent } from "./sync.ts";
 
 export interface CorosyncDeps {
   /** Called with all new events, oldest first. */
@@ -74,10 +47,7 @@ export function createCmapReader(
   let mustReadCompletely = false;
   /** The nodes that the last votequorum poll returned. */
   let polled: readonly NodeInfo[] = [];
-  const failures = createFailureLog(
-    log,
-    "Cannot read names and links from cmap",
-  );
+  const failures = createFailureLog(log, "Cannot read names and links from cmap");
 
   const reading = createSerialTask(async () => {
     const timer = setTimeout(() => {
@@ -100,18 +70,10 @@ export function createCmapReader(
     if (!isUnchanged) decoded = parseClusterConfig(values);
     const isCounted = await countMemberships(values);
     const lastStats = isUnchanged ? stats : undefined;
-    stats =
-      collectCmap && isCounted
-        ? await readCmapStats(ask, values, lastStats)
-        : undefined;
+    stats = collectCmap && isCounted ? await readCmapStats(ask, values, lastStats) : undefined;
     if (collectCmap ? stats !== undefined : isCounted) failures.clear();
     if (stats !== undefined) sampleToken(values);
-    return {
-      kind: "cmap",
-      at: stats?.at ?? at,
-      config: decoded,
-      stats: stats?.stats,
-    };
+    return { kind: "cmap", at: stats?.at ?? at, config: decoded, stats: stats?.stats };
   }
 
   /** Returns whether corosync has answered. */
@@ -121,8 +83,7 @@ export function createCmapReader(
     const countedMs = now().monotonicMs - lagMs;
     const counted = await ask(map, [name]);
     const memberships = counted && cmapNumber(counted.values, name);
-    if (memberships !== undefined)
-      setSync(syncStateAfterMembershipCount(sync, memberships, countedMs));
+    if (memberships !== undefined) setSync(syncStateAfterMembershipCount(sync, memberships, countedMs));
     return counted !== undefined;
   }
 
@@ -141,10 +102,7 @@ export function createCmapReader(
     if (sampling !== undefined) thread?.sample(sampling);
   }
 
-  async function ask(
-    map: CmapName,
-    names: readonly string[],
-  ): Promise<CmapReply | undefined> {
+  async function ask(map: CmapName, names: readonly string[]): Promise<CmapReply | undefined> {
     const answered = await askThread(map, names);
     if (answered.kind === "read") return answered;
     // CS_ERR_LIBRARY means that corosync has exited, which watch.ts logs.
@@ -153,10 +111,7 @@ export function createCmapReader(
   }
 
   /** Does not settle while corosync is frozen or in a sync. */
-  function askThread(
-    map: CmapName,
-    names: readonly string[],
-  ): Promise<CmapAnswer> {
+  function askThread(map: CmapName, names: readonly string[]): Promise<CmapAnswer> {
     return new Promise((resolve) => {
       try {
         thread ??= openThread();
@@ -194,16 +149,14 @@ export function createCmapReader(
     if (sample === undefined) return;
     setSync(syncStateAfterMembershipCount(sync, sample.memberships));
     // A sample during a sync would show the new membership before votequorum has named its members.
-    if (sync.kind !== "running")
-      apply([{ kind: "token", at: event.at, sample }]);
+    if (sync.kind !== "running") apply([{ kind: "token", at: event.at, sample }]);
   }
 
   return {
     follow(event) {
       // Read the whole configuration after a reconnect: the counters that show a change can be equal by chance in a new
       // corosync.
-      if (event.kind === "connected" || event.kind === "disconnected")
-        mustReadCompletely = true;
+      if (event.kind === "connected" || event.kind === "disconnected") mustReadCompletely = true;
       if (event.kind === "poll") polled = event.nodes;
       setSync(syncStateAfterEvent(sync, event));
     },

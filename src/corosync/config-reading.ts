@@ -24,10 +24,7 @@ export interface CmapReply {
 }
 
 /** Resolves with undefined if the map cannot be read. */
-export type CmapKeyReader = (
-  map: CmapName,
-  names: readonly string[],
-) => Promise<CmapReply | undefined>;
+export type CmapKeyReader = (map: CmapName, names: readonly string[]) => Promise<CmapReply | undefined>;
 
 /** `at` is when the values were last confirmed. */
 export interface ConfigReading extends CmapReply {
@@ -58,20 +55,14 @@ export async function readCmapConfig(
   seenNodeIds: readonly number[] = [],
 ): Promise<ConfigReading | undefined> {
   let before = await ask("icmap", changeIndicatorKeys);
-  if (before && last && isCachedConfigCurrent(last, before, seenNodeIds))
-    return { ...last, at: before.at };
+  if (before && last && isCachedConfigCurrent(last, before, seenNodeIds)) return { ...last, at: before.at };
   for (let attempt = 0; before && attempt < MAX_READ_ATTEMPTS; attempt += 1) {
     const values = await readConfigValues(ask, withStats, seenNodeIds);
     if (values === undefined) return undefined;
     // A reload can come between any two requests, so check that the configuration has not changed during this read.
     const after = await ask("icmap", changeIndicatorKeys);
     if (after && isDeepStrictEqual(after.values, before.values))
-      return {
-        at: after.at,
-        values: { ...values, ...after.values },
-        changes: after,
-        seenNodeIds,
-      };
+      return { at: after.at, values: { ...values, ...after.values }, changes: after, seenNodeIds };
     before = after;
   }
   return undefined;
@@ -101,20 +92,14 @@ async function readConfigValues(
   if (nodes === undefined) return undefined;
   const values = { ...settings.values, ...nodes };
   const listedIds = configuredNodes(values).map(({ nodeId }) => nodeId);
-  const addressedIds = new Set([
-    ownNodeId(values) ?? 0,
-    ...(listedIds.length === 0 ? seenNodeIds : []),
-  ]);
+  const addressedIds = new Set([ownNodeId(values) ?? 0, ...(listedIds.length === 0 ? seenNodeIds : [])]);
   const links = await ask("icmap", [
     ...[...addressedIds].map((nodeId) => memberAddressesKey(values, nodeId)),
     ...pingTimeoutKeys(values),
   ]);
   if (links === undefined) return undefined;
   const names = withStats
-    ? [
-        ...encryptionKeys(values),
-        ...linkKeysAfterFailedReload(values, [...listedIds, ...seenNodeIds]),
-      ]
+    ? [...encryptionKeys(values), ...linkKeysAfterFailedReload(values, [...listedIds, ...seenNodeIds])]
     : [];
   const stats = names.length > 0 ? await ask("stats", names) : undefined;
   return { ...values, ...links.values, ...stats?.values };
@@ -124,30 +109,17 @@ async function readConfigValues(
  * Returns the keys with which to probe for links after a refused reload. That can delete nodes and addresses from cmap,
  * while knet keeps their links.
  */
-function linkKeysAfterFailedReload(
-  values: CmapValues,
-  nodeIds: readonly number[],
-): readonly string[] {
-  if (totemTransport(values) !== "knet" || isReloadFailed(values) !== true)
-    return [];
+function linkKeysAfterFailedReload(values: CmapValues, nodeIds: readonly number[]): readonly string[] {
+  if (totemTransport(values) !== "knet" || isReloadFailed(values) !== true) return [];
   return [...new Set(nodeIds)].flatMap(knetLinkKeys);
 }
 
-async function readNodeList(
-  ask: CmapKeyReader,
-): Promise<CmapValues | undefined> {
+async function readNodeList(ask: CmapKeyReader): Promise<CmapValues | undefined> {
   let nodeIds: CmapValues = {};
   // Always read the first node, even if it has no ID, because its addresses show which links exist.
   const positions = new Set([0]);
-  for (
-    let first = 0;
-    first < MAX_NODELIST_POSITIONS;
-    first += NODELIST_BATCH_SIZE
-  ) {
-    const step = Array.from(
-      { length: NODELIST_BATCH_SIZE },
-      (_, index) => first + index,
-    );
+  for (let first = 0; first < MAX_NODELIST_POSITIONS; first += NODELIST_BATCH_SIZE) {
+    const step = Array.from({ length: NODELIST_BATCH_SIZE }, (_, index) => first + index);
     const answer = await ask("icmap", step.map(nodeIdKey));
     if (answer === undefined) return undefined;
     const found = step.filter((each) => nodeIdKey(each) in answer.values);

@@ -4,10 +4,7 @@ import type { ConnectionFailure } from "../state/quorum/corosync-event.ts";
 import { errorText } from "../text.ts";
 
 /** Returns the reason and what to do. `uid` is the user that was refused. */
-export function explainConnectionFailure(
-  { call, code }: ConnectionFailure,
-  uid = process.geteuid?.() ?? 0,
-): string {
+export function explainConnectionFailure({ call, code }: ConnectionFailure, uid = process.geteuid?.() ?? 0): string {
   switch (code) {
     case "LIBRARY_MISSING":
       return "a corosync library is not installed: install libvotequorum8 and libcmap4 (Debian, Ubuntu, Proxmox) or corosynclib (RHEL, Fedora)";
@@ -49,10 +46,7 @@ export function createFailureLog(log: Log, message: string): FailureLog {
     warn({ call, code }: ConnectionFailure, error?: string): void {
       if (logged === `${call} ${code}`) return;
       logged = `${call} ${code}`;
-      log.warn(
-        { call, code, error },
-        `${message}: ${explainConnectionFailure({ call, code })}`,
-      );
+      log.warn({ call, code, error }, `${message}: ${explainConnectionFailure({ call, code })}`);
     },
     clear(): void {
       logged = "";
@@ -64,8 +58,5 @@ export function createFailureLog(log: Log, message: string): FailureLog {
 export function addonLoadFailure(error: unknown): ConnectionFailure {
   // glibc: "libvotequorum.so.8: cannot open shared object file: No such file or directory"
   const isLibrary = /^lib\S+: cannot open shared object/.test(errorText(error));
-  return {
-    call: "dlopen",
-    code: isLibrary ? "LIBRARY_MISSING" : "ADDON_MISSING",
-  };
+  return { call: "dlopen", code: isLibrary ? "LIBRARY_MISSING" : "ADDON_MISSING" };
 }

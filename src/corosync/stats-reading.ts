@@ -38,10 +38,7 @@ export async function readCmapStats(
   config: CmapValues,
   last: StatsReading | undefined,
 ): Promise<StatsReading | undefined> {
-  const isQuick =
-    last !== undefined &&
-    last.checksLeft > 0 &&
-    (await areLinkCountersUnchanged(ask, last.stats.links));
+  const isQuick = last !== undefined && last.checksLeft > 0 && (await areLinkCountersUnchanged(ask, last.stats.links));
   const answer = await ask(statsSource(config).map, [
     ...(isQuick ? [] : linkStatKeys(config)),
     ...totemStatKeys(config),
@@ -51,27 +48,17 @@ export async function readCmapStats(
 
   const knownPauses = last?.pauses ?? {};
   const pauses =
-    values[NEWEST_PAUSE_KEY] === knownPauses[NEWEST_PAUSE_KEY]
-      ? knownPauses
-      : (await ask("stats", pauseKeys))?.values;
+    values[NEWEST_PAUSE_KEY] === knownPauses[NEWEST_PAUSE_KEY] ? knownPauses : (await ask("stats", pauseKeys))?.values;
   if (pauses === undefined) return undefined;
 
   const links = isQuick ? last.stats.links : parseKnetLinks(config, values);
   const stats = parseCmapStats(links, config, { ...values, ...pauses });
   return isQuick
-    ? {
-        at,
-        pauses,
-        stats: { ...stats, areLinksReused: true },
-        checksLeft: last.checksLeft - 1,
-      }
+    ? { at, pauses, stats: { ...stats, areLinksReused: true }, checksLeft: last.checksLeft - 1 }
     : { at, pauses, stats, checksLeft: allowedQuickChecks(links) };
 }
 
-async function areLinkCountersUnchanged(
-  ask: CmapKeyReader,
-  links: readonly KnetLink[],
-): Promise<boolean> {
+async function areLinkCountersUnchanged(ask: CmapKeyReader, links: readonly KnetLink[]): Promise<boolean> {
   const counters = linkCountersToWatch(links);
   const answer = await ask(
     "stats",

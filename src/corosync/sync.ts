@@ -15,21 +15,14 @@ export type SyncState =
       readonly memberships?: number;
     };
 
-export function syncStateAfterEvent(
-  sync: SyncState,
-  { kind, at }: CorosyncEvent,
-): SyncState {
+export function syncStateAfterEvent(sync: SyncState, { kind, at }: CorosyncEvent): SyncState {
   if (kind === "nodelist") return { kind: "running" };
   if (kind === "quorum") return { kind: "ended", endedMs: at.monotonicMs };
   return kind === "disconnected" ? { kind: "unknown" } : sync;
 }
 
 /** @param countedMs the earliest time at which corosync can have counted `memberships`, by CLOCK_MONOTONIC */
-export function syncStateAfterMembershipCount(
-  sync: SyncState,
-  memberships: number,
-  countedMs = -Infinity,
-): SyncState {
+export function syncStateAfterMembershipCount(sync: SyncState, memberships: number, countedMs = -Infinity): SyncState {
   if (sync.kind !== "ended") return sync;
   if (memberships > (sync.memberships ?? Infinity)) return { kind: "running" };
   return countedMs > sync.endedMs ? { ...sync, memberships } : sync;

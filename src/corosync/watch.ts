@@ -9,10 +9,7 @@ import { loadAddon, type NativeThread, type VotequorumEvent } from "./addon.ts";
 import { type CorosyncDeps, createCmapReader } from "./cmap.ts";
 import { createFailureLog, addonLoadFailure } from "./errors.ts";
 
-export interface CorosyncOptions extends Pick<
-  Config,
-  "pollIntervalMs" | "timeoutMs" | "collectCmap"
-> {
+export interface CorosyncOptions extends Pick<Config, "pollIntervalMs" | "timeoutMs" | "collectCmap"> {
   /** Folder of the native addons. */
   readonly addonDirectory: string;
   readonly bootId: string;
@@ -34,10 +31,7 @@ const ADDON_RETRY_INTERVAL_MS = 10_000;
 /** corosync removes its PID file only when it stops cleanly. It is on a tmpfs, so looking for it cannot stall. */
 const PID_FILE = "/run/corosync.pid";
 
-export function watchCorosync(
-  options: CorosyncOptions,
-  deps: CorosyncDeps,
-): CorosyncWatch {
+export function watchCorosync(options: CorosyncOptions, deps: CorosyncDeps): CorosyncWatch {
   const { apply, log, now } = deps;
   const { pollIntervalMs, timeoutMs, bootId, addonDirectory } = options;
   const failures = createFailureLog(log, "Cannot monitor corosync");
@@ -88,9 +82,7 @@ export function watchCorosync(
 
   /** Starts a new thread after the event queue has overflowed. The time since the last event counts as unobserved. */
   function reconnect(): void {
-    log.warn(
-      "The exporter hung for so long that it missed events of corosync, so it connects again",
-    );
+    log.warn("The exporter hung for so long that it missed events of corosync, so it connects again");
     start();
   }
 
@@ -171,8 +163,7 @@ export function watchCorosync(
 }
 
 function addPidFilePresence(event: CorosyncEvent): CorosyncEvent {
-  if (event.kind === "connected")
-    return { ...event, hasPidFile: existsSync(PID_FILE) };
+  if (event.kind === "connected") return { ...event, hasPidFile: existsSync(PID_FILE) };
   return event.kind === "disconnected" && event.code === "CS_ERR_LIBRARY"
     ? { ...event, hasPidFile: existsSync(PID_FILE) }
     : event;

@@ -44,9 +44,7 @@ const entrySchema = v.object({
   patch: v.optional(v.unknown()),
 });
 
-export async function parseJournalContent(
-  chunks: AsyncIterable<string>,
-): Promise<JournalContent> {
+export async function parseJournalContent(chunks: AsyncIterable<string>): Promise<JournalContent> {
   const kept = createEventCollector();
   /** The state that a patch refers to. undefined after a damaged line, which may have had a newer one. */
   let whole: unknown;
@@ -65,16 +63,13 @@ export async function parseJournalContent(
     if (entry?.patch === undefined) whole = entry?.saved;
     // A truncated line does not make the state stale. It comes from a power failure, so the state before it really is the
     // last.
-    if (entry !== undefined || !isTruncatedLine(line))
-      isStale = entry?.saved === undefined;
+    if (entry !== undefined || !isTruncatedLine(line)) isStale = entry?.saved === undefined;
   }
   return { ...kept.result(), saved, damaged, isStale };
 }
 
 /** Yields the lines, without empty lines. A line over the limit is cut short. */
-async function* splitIntoLines(
-  chunks: AsyncIterable<string>,
-): AsyncGenerator<string> {
+async function* splitIntoLines(chunks: AsyncIterable<string>): AsyncGenerator<string> {
   let line = "";
   for await (const chunk of chunks) {
     // Split only the new chunk, because splitting `line` again takes seconds for several MiB.
@@ -88,10 +83,7 @@ async function* splitIntoLines(
   if (line !== "") yield line;
 }
 
-function parseLine(
-  line: string,
-  whole: unknown,
-): v.InferOutput<typeof entrySchema> | undefined {
+function parseLine(line: string, whole: unknown): v.InferOutput<typeof entrySchema> | undefined {
   if (estimateParsedBytes(line) >= MAX_PARSED_BYTES) return undefined;
   try {
     const entry = v.parse(entrySchema, JSON.parse(line));
@@ -117,11 +109,7 @@ function parseSizedEvent(input: unknown): SizedEvent | undefined {
     if (json.length > MAX_EVENT_LENGTH) return undefined;
     const parsed = parseEvent(input);
     return parsed.isValid
-      ? {
-          event: parsed.value,
-          jsonBytes: json.length,
-          heapBytes: estimateParsedBytes(json),
-        }
+      ? { event: parsed.value, jsonBytes: json.length, heapBytes: estimateParsedBytes(json) }
       : undefined;
   } catch {
     // The JSON is nested too deeply.
@@ -130,10 +118,7 @@ function parseSizedEvent(input: unknown): SizedEvent | undefined {
 }
 
 function isTruncatedLine(line: string): boolean {
-  return (
-    !line.endsWith("}") ||
-    countCharacters("{", line) !== countCharacters("}", line)
-  );
+  return !line.endsWith("}") || countCharacters("{", line) !== countCharacters("}", line);
 }
 
 interface EventCollector {
@@ -161,8 +146,7 @@ function createEventCollector(): EventCollector {
       heapBytes += event.heapBytes;
       // Evict in batches, because each eviction has to scan all events.
       if (kept.length > 1.1 * MAX_JOURNAL_EVENTS) shrinkTo(MAX_JOURNAL_EVENTS);
-      while (heapBytes > MAX_PARSED_BYTES)
-        shrinkTo(Math.floor(0.9 * kept.length));
+      while (heapBytes > MAX_PARSED_BYTES) shrinkTo(Math.floor(0.9 * kept.length));
     },
     result() {
       shrinkTo(MAX_JOURNAL_EVENTS);

@@ -1,23 +1,10 @@
 // The format of the journal: a first line that identifies the file, then one line of JSON per write.
 import { constants } from "node:fs";
-import {
-  type FileHandle,
-  link,
-  mkdir,
-  open,
-  rename,
-  rm,
-  stat,
-} from "node:fs/promises";
+import { type FileHandle, link, mkdir, open, rename, rm, stat } from "node:fs/promises";
 import { dirname } from "node:path";
 import { UsageError } from "../config/usage-error.ts";
 import { errorCodeOf } from "../text.ts";
-import {
-  type JournalContent,
-  type JournalFileEntry,
-  parseJournalContent,
-  type PatchEntry,
-} from "./content.ts";
+import { type JournalContent, type JournalFileEntry, parseJournalContent, type PatchEntry } from "./content.ts";
 import { MAX_GROWTH_BYTES } from "./size.ts";
 
 /** `flock(2)`, exclusive and non-blocking. Returns false if another process holds the lock. */
@@ -50,10 +37,7 @@ interface JournalFile extends JournalContent {
 }
 
 /** Reads the journal and keeps it open and locked. Rejects if the file is not a journal. */
-export async function readJournalFile(
-  path: string,
-  lock: FileLocker,
-): Promise<JournalFile> {
+export async function readJournalFile(path: string, lock: FileLocker): Promise<JournalFile> {
   if (!(await regularFileExists(path))) {
     return {
       file: undefined,
@@ -71,18 +55,10 @@ export async function readJournalFile(
     const start = await classifyFileStart(file, path);
     const keptAs = start === "zeroes" ? await keepDamagedFile(path) : undefined;
     const { mtimeMs, size } = await file.stat();
-    const content = await parseJournalContent(
-      file.createReadStream({ encoding: "utf8", start: 0, autoClose: false }),
-    );
-    const canAppend =
-      start === "header" &&
-      isWritable &&
-      size - content.eventBytes <= MAX_GROWTH_BYTES;
+    const content = await parseJournalContent(file.createReadStream({ encoding: "utf8", start: 0, autoClose: false }));
+    const canAppend = start === "header" && isWritable && size - content.eventBytes <= MAX_GROWTH_BYTES;
     // A read-only journal counts as stale, because the previous exporter could neither write to it nor mark it.
-    const isStale =
-      content.isStale ||
-      mtimeMs === STALE_MARKER_MTIME.getTime() ||
-      !isWritable;
+    const isStale = content.isStale || mtimeMs === STALE_MARKER_MTIME.getTime() || !isWritable;
     return { ...content, file, canAppend, isStale, keptAs };
   } catch (error) {
     await file.close();
@@ -91,10 +67,7 @@ export async function readJournalFile(
 }
 
 /** Starts a new line first, because a power failure can truncate the last one. */
-export async function appendEntry(
-  file: FileHandle,
-  entry: JournalFileEntry | PatchEntry,
-): Promise<void> {
+export async function appendEntry(file: FileHandle, entry: JournalFileEntry | PatchEntry): Promise<void> {
   await file.appendFile(`\n${JSON.stringify(entry)}`);
 }
 
@@ -107,11 +80,7 @@ export async function markJournalStale(file: FileHandle): Promise<void> {
 }
 
 /** Replaces the file atomically. */
-export async function replaceJournal(
-  path: string,
-  entry: JournalFileEntry,
-  lock: FileLocker,
-): Promise<FileHandle> {
+export async function replaceJournal(path: string, entry: JournalFileEntry, lock: FileLocker): Promise<FileHandle> {
   await mkdir(dirname(path), { recursive: true, mode: 0o750 });
   const temporary = `${path}.tmp`;
   const file = await open(temporary, "w", 0o640);
@@ -159,9 +128,7 @@ async function regularFileExists(path: string): Promise<boolean> {
 }
 
 /** Falls back on opening the file read-only, so that a journal on a read-only disk can still be restored. */
-async function openForAppending(
-  path: string,
-): Promise<{ file: FileHandle; isWritable: boolean }> {
+async function openForAppending(path: string): Promise<{ file: FileHandle; isWritable: boolean }> {
   try {
     const file = await open(path, constants.O_RDWR | constants.O_APPEND);
     return { file, isWritable: true };
@@ -182,20 +149,12 @@ async function keepDamagedFile(path: string): Promise<string> {
 }
 
 /** Reads the start of the file, which a power failure or a bad sector can have filled with zeroes. */
-async function classifyFileStart(
-  file: FileHandle,
-  path: string,
-): Promise<"header" | "empty" | "zeroes"> {
+async function classifyFileStart(file: FileHandle, path: string): Promise<"header" | "empty" | "zeroes"> {
   const { length } = HEADER_PREFIX;
-  const { buffer, bytesRead } = await file.read(Buffer.alloc(length), {
-    position: 0,
-  });
+  const { buffer, bytesRead } = await file.read(Buffer.alloc(length), { position: 0 });
   if (bytesRead === 0) return "empty";
   if (buffer.toString("latin1") === HEADER_PREFIX) return "header";
   const { size } = await file.stat();
-  if (buffer.every((byte) => byte === 0) && size <= MAX_DAMAGED_FILE_BYTES)
-    return "zeroes";
-  throw new UsageError(
-    `--journal.path=${path} is not a journal of this exporter; name another file`,
-  );
+  if (buffer.every((byte) => byte === 0) && size <= MAX_DAMAGED_FILE_BYTES) return "zeroes";
+  throw new UsageError(`--journal.path=${path} is not a journal of this exporter; name another file`);
 }

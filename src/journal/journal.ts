@@ -16,19 +16,9 @@ import type { Instant } from "../instant.ts";
 import { errorText } from "../text.ts";
 import type { JournalFileEntry, PatchEntry } from "./content.ts";
 import { evictExcessEvents } from "../state/history/eviction.ts";
-import {
-  appendEntry,
-  type FileLocker,
-  markJournalStale,
-  readJournalFile,
-  replaceJournal,
-} from "./file.ts";
+import { appendEntry, type FileLocker, markJournalStale, readJournalFile, replaceJournal } from "./file.ts";
 import { createPatch } from "./patch.ts";
-import {
-  MAX_JOURNAL_EVENTS,
-  MAX_GROWTH_BYTES,
-  NEWEST_EVENTS_KEPT,
-} from "./size.ts";
+import { MAX_JOURNAL_EVENTS, MAX_GROWTH_BYTES, NEWEST_EVENTS_KEPT } from "./size.ts";
 
 export interface Journal {
   /**
@@ -87,10 +77,7 @@ const DISK_TIMEOUT_MS = 5_000;
 const DISK_TIMEOUT_ERROR = "the disk does not answer";
 const CLOSE_TIMEOUT_MS = 1_000;
 
-export function openJournal(
-  { path }: { readonly path: string },
-  { log, now, lock }: JournalDeps,
-): Journal {
+export function openJournal({ path }: { readonly path: string }, { log, now, lock }: JournalDeps): Journal {
   let events: readonly RecordedEvent[] = [];
   let knownEvents: readonly KnownEvent[] = [];
   const listeners = new Set<JournalListener>();
@@ -129,10 +116,8 @@ export function openJournal(
       throw error;
     });
     const { damaged, saved, keptAs } = found;
-    if (keptAs !== undefined)
-      log.warn({ path, keptAs }, "The start of the journal is damaged");
-    if (damaged > 0)
-      log.warn({ path, damaged }, "Skipped damaged entries of the journal");
+    if (keptAs !== undefined) log.warn({ path, keptAs }, "The start of the journal is damaged");
+    if (damaged > 0) log.warn({ path, damaged }, "Skipped damaged entries of the journal");
     events = found.events;
     knownEvents = events.filter(isKnownEvent);
     file = found.file;
@@ -149,25 +134,15 @@ export function openJournal(
   function add(changes: readonly Change[]): readonly KnownEvent[] {
     if (changes.length === 0) return [];
     // IDs are based on the time, so that IDs increase even if the old events could not be read.
-    const firstId = Math.max(
-      (events.at(-1)?.id ?? 0) + 1,
-      Math.trunc(now().realtimeMs),
-    );
-    const added = changes.map((change, index) =>
-      toJournalEvent(change, firstId + index),
-    );
+    const firstId = Math.max((events.at(-1)?.id ?? 0) + 1, Math.trunc(now().realtimeMs));
+    const added = changes.map((change, index) => toJournalEvent(change, firstId + index));
     const all = events.concat(added);
     events = eventsWithinLimit(all);
-    knownEvents =
-      events === all ? knownEvents.concat(added) : events.filter(isKnownEvent);
+    knownEvents = events === all ? knownEvents.concat(added) : events.filter(isKnownEvent);
     return added;
   }
 
-  function enqueue(
-    added: readonly RecordedEvent[],
-    saved: unknown,
-    mayBePatch = false,
-  ): void {
+  function enqueue(added: readonly RecordedEvent[], saved: unknown, mayBePatch = false): void {
     unwritten = {
       events: eventsWithinLimit([...(unwritten?.events ?? []), ...added]),
       saved,
@@ -204,8 +179,7 @@ export function openJournal(
         const line = lineFor(entry);
         if (line !== undefined) await appendEntry(file, line);
         const { size, nlink } = await file.stat();
-        if (size - compactBytes > MAX_GROWTH_BYTES || nlink === 0)
-          isNewFileDue = true;
+        if (size - compactBytes > MAX_GROWTH_BYTES || nlink === 0) isNewFileDue = true;
       }
       syncing.start();
     } catch (error) {
@@ -224,10 +198,7 @@ export function openJournal(
   }
 
   /** Returns undefined if the file has this state already. */
-  function lineFor({
-    mayBePatch,
-    ...entry
-  }: PendingWrite): JournalFileEntry | PatchEntry | undefined {
+  function lineFor({ mayBePatch, ...entry }: PendingWrite): JournalFileEntry | PatchEntry | undefined {
     const json = JSON.stringify(entry.saved);
     if (mayBePatch && json === lastJson) return undefined;
     lastJson = json;
@@ -299,10 +270,7 @@ export function openJournal(
       const written = flushed()
         .then(() => file?.close())
         .catch(() => undefined);
-      await Promise.race([
-        written,
-        delay(CLOSE_TIMEOUT_MS, undefined, { ref: false }),
-      ]);
+      await Promise.race([written, delay(CLOSE_TIMEOUT_MS, undefined, { ref: false })]);
     },
   };
 }
@@ -316,11 +284,6 @@ async function rejectAfterDiskTimeout(): Promise<never> {
   throw new Error(DISK_TIMEOUT_ERROR);
 }
 
-function eventsWithinLimit(
-  events: readonly RecordedEvent[],
-): readonly RecordedEvent[] {
-  return evictExcessEvents(events, {
-    maxEvents: MAX_JOURNAL_EVENTS,
-    newestKept: NEWEST_EVENTS_KEPT,
-  });
+function eventsWithinLimit(events: readonly RecordedEvent[]): readonly RecordedEvent[] {
+  return evictExcessEvents(events, { maxEvents: MAX_JOURNAL_EVENTS, newestKept: NEWEST_EVENTS_KEPT });
 }

@@ -7,9 +7,7 @@ type JsonObject = Readonly<Record<string, unknown>>;
 /** Both states are plain JSON. Returns undefined if a patch cannot express the difference, as when a key is added or removed. */
 export function createPatch(before: unknown, after: unknown): unknown {
   const patch = changedValues(before, after);
-  return isObject(patch) && isDeepStrictEqual(applyPatch(before, patch), after)
-    ? patch
-    : undefined;
+  return isObject(patch) && isDeepStrictEqual(applyPatch(before, patch), after) ? patch : undefined;
 }
 
 export function applyPatch(state: unknown, patch: unknown): unknown {

@@ -14,18 +14,12 @@ const sizeLimitedPartSchema = v.fallback(
   v.optional(
     v.pipe(
       v.unknown(),
-      v.check(
-        (value) =>
-          estimateParsedBytes(JSON.stringify(value)) <= MAX_STATE_BYTES,
-      ),
+      v.check((value) => estimateParsedBytes(JSON.stringify(value)) <= MAX_STATE_BYTES),
     ),
   ),
   undefined,
 );
-const savedPartsSchema = v.fallback(
-  v.object({ state: sizeLimitedPartSchema, alert: sizeLimitedPartSchema }),
-  {},
-);
+const savedPartsSchema = v.fallback(v.object({ state: sizeLimitedPartSchema, alert: sizeLimitedPartSchema }), {});
 
 export function parseSavedParts(restored: unknown): SavedParts {
   return v.parse(savedPartsSchema, restored);
@@ -53,10 +47,7 @@ const savedCountersSchema = v.object({
     totalVotesUp: counterSchema,
     totalVotesDown: counterSchema,
     nodes: v.fallback(
-      v.record(
-        v.pipe(v.string(), v.digits()),
-        v.object({ joins: counterSchema, leaves: counterSchema }),
-      ),
+      v.record(v.pipe(v.string(), v.digits()), v.object({ joins: counterSchema, leaves: counterSchema })),
       {},
     ),
     lastQuorumLossMs: millisecondsOrZeroSchema,
@@ -74,9 +65,7 @@ const lastObservationSchema = v.object({
     expectedVotes: v.exactOptional(countSchema),
     totalVotes: v.exactOptional(countSchema),
     isQdeviceVoting: v.exactOptional(v.boolean()),
-    members: v.exactOptional(
-      v.pipe(v.array(countSchema), v.maxLength(MAX_NODES)),
-    ),
+    members: v.exactOptional(v.pipe(v.array(countSchema), v.maxLength(MAX_NODES))),
   }),
   isLost: v.boolean(),
   countedUntilMs: millisecondsSchema,
@@ -90,23 +79,11 @@ const savedConfigSchema = v.object({
     consensusTimeoutSeconds: v.optional(measurementSchema),
     ownNodeId: v.optional(countSchema),
     nodes: v.pipe(
-      v.array(
-        v.object({
-          nodeId: countSchema,
-          name: nameSchema,
-          votes: countSchema,
-          addresses: v.array(v.string()),
-        }),
-      ),
+      v.array(v.object({ nodeId: countSchema, name: nameSchema, votes: countSchema, addresses: v.array(v.string()) })),
       v.maxLength(MAX_NODES),
     ),
     discoveredNodes: v.optional(
-      v.pipe(
-        v.array(
-          v.object({ nodeId: countSchema, addresses: v.array(v.string()) }),
-        ),
-        v.maxLength(MAX_NODES),
-      ),
+      v.pipe(v.array(v.object({ nodeId: countSchema, addresses: v.array(v.string()) })), v.maxLength(MAX_NODES)),
     ),
     transport: v.optional(v.string()),
     links: v.optional(v.array(countSchema)),
@@ -116,10 +93,7 @@ const savedConfigSchema = v.object({
     hasQdevice: v.boolean(),
     isWaitingForAll: v.optional(v.boolean()),
     isReloadFailed: v.optional(v.boolean()),
-    quorum: v.optional(
-      v.record(v.string(), v.union([v.string(), v.number()])),
-      {},
-    ),
+    quorum: v.optional(v.record(v.string(), v.union([v.string(), v.number()])), {}),
   }),
 });
 
@@ -129,17 +103,12 @@ const savedConfigSchema = v.object({
 const lastSignOfLifeSchema = v.object({
   bootId: v.string(),
   savedAtMs: millisecondsSchema,
-  savedAtMonotonicMs: v.exactOptional(
-    v.pipe(millisecondsSchema, v.maxValue(1e13)),
-  ),
+  savedAtMonotonicMs: v.exactOptional(v.pipe(millisecondsSchema, v.maxValue(1e13))),
   isStopping: v.boolean(),
 });
 
 /** @param isStale whether the exporter kept running after it saved this state, so that it is unknown how it stopped */
-export function parseSavedState(
-  input: unknown,
-  { isStale }: { readonly isStale: boolean },
-): SavedState {
+export function parseSavedState(input: unknown, { isStale }: { readonly isStale: boolean }): SavedState {
   function part(schema: v.GenericSchema<unknown, SavedState>): SavedState {
     const result = v.safeParse(schema, input);
     return result.success ? result.output : {};

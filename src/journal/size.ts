@@ -30,10 +30,7 @@ const HEAP_BYTES_PER_JSON_VALUE = 32;
 export function estimateParsedBytes(json: string): number {
   // A single character beyond Latin-1 makes V8 store the whole string as UTF-16.
   const bytesPerCharacter = /[\u0100-\uffff]/.test(json) ? 2 : 1;
-  return (
-    bytesPerCharacter * json.length +
-    HEAP_BYTES_PER_JSON_VALUE * countCharacters(",{[", json)
-  );
+  return bytesPerCharacter * json.length + HEAP_BYTES_PER_JSON_VALUE * countCharacters(",{[", json);
 }
 
 /** How often any of the characters occurs. Does not collect them, as `match` and `split` would. */

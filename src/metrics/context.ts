@@ -7,13 +7,7 @@ import { adaptsExpectedVotes } from "../state/quorum/flags.ts";
 import { configuredExpectedVotes } from "../state/quorum/margin.ts";
 import { nodeName } from "../state/quorum/names.ts";
 import { peerLabelNames, peerLabels } from "./nodes.ts";
-import type {
-  MetricDefinition,
-  MetricsByName,
-  ScrapeSnapshot,
-  MetricSection,
-  MetricValue,
-} from "./section.ts";
+import type { MetricDefinition, MetricsByName, ScrapeSnapshot, MetricSection, MetricValue } from "./section.ts";
 
 const linkMetrics: MetricsByName = {
   corosync_knet_link_connected: linkMetric(
@@ -26,8 +20,7 @@ const linkMetrics: MetricsByName = {
   ),
   corosync_knet_link_down_total: linkMetric(
     "How often a link went down since corosync started (stats.knet.nodeN.linkM.down_count).",
-    ({ downCount }, { state }) =>
-      Math.max(0, downCount - (state.areLinksCleared ? 0 : 1)),
+    ({ downCount }, { state }) => Math.max(0, downCount - (state.areLinksCleared ? 0 : 1)),
   ),
   corosync_knet_link_up_total: linkMetric(
     "How often a link came up since corosync started (stats.knet.nodeN.linkM.up_count).",
@@ -52,10 +45,7 @@ const linkMetrics: MetricsByName = {
   corosync_rrp_ring_faulty: {
     help: "Whether a redundant ring of corosync 2 is marked as faulty (runtime.totem.pg.mrp.rrp.N.faulty).",
     read: ({ stats }) =>
-      stats?.rings.map(({ ring, isFaulty }) => ({
-        labels: { ring: String(ring) },
-        value: isFaulty,
-      })),
+      stats?.rings.map(({ ring, isFaulty }) => ({ labels: { ring: String(ring) }, value: isFaulty })),
     labelNames: ["ring"],
   },
 };
@@ -125,12 +115,7 @@ export const cmapSection: MetricSection = {
   title: "Links, token, scheduling and configuration",
   absent:
     "Absent while cmap cannot be read. With `--no-collector.cmap` only the configuration is available. Link metrics need the knet transport. corosync 2 reports no scheduling pauses or failed reloads, and has `stats.srp` under `runtime.totem.pg.mrp.srp`. Counters are reset when corosync restarts.",
-  metrics: {
-    ...linkMetrics,
-    ...totemMetrics,
-    ...schedulingMetrics,
-    ...configMetrics,
-  },
+  metrics: { ...linkMetrics, ...totemMetrics, ...schedulingMetrics, ...configMetrics },
 };
 
 /** The label `link` is the link number of `corosync-cfgtool -s`. */
@@ -144,10 +129,7 @@ export function linkMetric(
       scrape.stats?.links.map((each) => {
         const { nodeId, link } = each;
         const peer = peerLabels(nodeName(scrape.state.config, nodeId), nodeId);
-        return {
-          labels: { ...peer, link: String(link) },
-          value: value(each, scrape),
-        };
+        return { labels: { ...peer, link: String(link) }, value: value(each, scrape) };
       }),
     labelNames: [...peerLabelNames, "link"],
   };
@@ -159,9 +141,7 @@ function configHash({ config, quorum }: ScrapeSnapshot): number | undefined {
   const { configVersion, nodes } = config;
   const text = [
     `${configVersion ?? 0} ${expectedVotesForHash(config, quorum)}`,
-    ...nodes.map(({ nodeId, name, votes, addresses }) =>
-      [nodeId, name, votes, ...addresses].join(" "),
-    ),
+    ...nodes.map(({ nodeId, name, votes, addresses }) => [nodeId, name, votes, ...addresses].join(" ")),
   ].join("\n");
   // The hash has 48 bits, because samples are floats with 53 exact bits.
   return createHash("sha256").update(text).digest().readUIntBE(0, 6);
@@ -171,12 +151,7 @@ function configHash({ config, quorum }: ScrapeSnapshot): number | undefined {
  * The expected votes for the hash, which must be equal on all nodes. If corosync lowers them as nodes leave, those of
  * corosync.conf are used.
  */
-function expectedVotesForHash(
-  config: ClusterConfig,
-  quorum: CurrentQuorum,
-): number {
+function expectedVotesForHash(config: ClusterConfig, quorum: CurrentQuorum): number {
   const { flags, expectedVotes } = quorum;
-  return adaptsExpectedVotes(flags)
-    ? configuredExpectedVotes(config)
-    : expectedVotes;
+  return adaptsExpectedVotes(flags) ? configuredExpectedVotes(config) : expectedVotes;
 }

@@ -4,8 +4,7 @@ import type { MetricSection } from "./section.ts";
 
 export const countersSection: MetricSection = {
   title: "Changes",
-  absent:
-    "Absent until the journal has been read, or reading it has failed. They survive restarts and reboots.",
+  absent: "Absent until the journal has been read, or reading it has failed. They survive restarts and reboots.",
   metrics: {
     votequorum_quorum_changes_total: {
       help: "How often quorum was gained or lost; starting without quorum is not a loss (quorum callback, votequorum_getinfo).",
@@ -22,8 +21,7 @@ export const countersSection: MetricSection = {
     },
     votequorum_unobserved_seconds_total: {
       help: "Time in which corosync did not answer or the exporter did not run (votequorum_getinfo).",
-      read: ({ counters, state, at }) =>
-        counters && unobservedMs(state, at) / 1000,
+      read: ({ counters, state, at }) => counters && unobservedMs(state, at) / 1000,
     },
     votequorum_expected_votes_changes_total: {
       help: "How often expected votes changed (expected votes callback, votequorum_getinfo).",

@@ -1,20 +1,13 @@
 // Prometheus' text format, by prom-client. Every scrape reads every value, but formatting costs several times as much as
 // reading, so a metric is only formatted again when its samples have changed.
 import { Counter, Gauge, Registry } from "prom-client";
-import type {
-  MetricDefinition,
-  MetricSample,
-  ScrapeSnapshot,
-} from "./section.ts";
+import type { MetricDefinition, MetricSample, ScrapeSnapshot } from "./section.ts";
 
 /** The labels that all metrics have. */
 type CommonLabels = Readonly<Record<"cluster_name" | "node_name", string>>;
 
 /** Reads all values before it returns, so that they belong to one moment. */
-type MetricsRenderer = (
-  scrape: ScrapeSnapshot,
-  origin: CommonLabels,
-) => Promise<string>;
+type MetricsRenderer = (scrape: ScrapeSnapshot, origin: CommonLabels) => Promise<string>;
 
 interface FormattedMetric {
   readonly origin: CommonLabels;
@@ -24,13 +17,9 @@ interface FormattedMetric {
 
 const NO_LABELS = {};
 
-export function createMetricsRenderer(
-  metrics: ReadonlyMap<string, MetricDefinition>,
-): MetricsRenderer {
+export function createMetricsRenderer(metrics: ReadonlyMap<string, MetricDefinition>): MetricsRenderer {
   const registry = new Registry();
-  const parts = [...metrics].map(([name, metric]) =>
-    createCachedMetricRenderer(registry, name, metric),
-  );
+  const parts = [...metrics].map(([name, metric]) => createCachedMetricRenderer(registry, name, metric));
   return async (scrape, origin) => {
     const texts = await Promise.all(parts.map((part) => part(scrape, origin)));
     return `${texts.join("\n\n")}\n`;
@@ -50,10 +39,7 @@ function createCachedMetricRenderer(
     registers: [registry],
   });
 
-  function format(
-    samples: readonly MetricSample[],
-    origin: CommonLabels,
-  ): Promise<string> {
+  function format(samples: readonly MetricSample[], origin: CommonLabels): Promise<string> {
     metric.reset();
     for (const { labels, value } of samples) {
       // prom-client fails the whole scrape for one NaN.
@@ -67,12 +53,8 @@ function createCachedMetricRenderer(
   let last: FormattedMetric | undefined;
   return (scrape, origin) => {
     const value = read(scrape);
-    const samples =
-      typeof value === "object" ? value : [{ labels: NO_LABELS, value }];
-    if (
-      last === undefined ||
-      !hasSameSamples(last, { origin, samples }, labelNames)
-    ) {
+    const samples = typeof value === "object" ? value : [{ labels: NO_LABELS, value }];
+    if (last === undefined || !hasSameSamples(last, { origin, samples }, labelNames)) {
       last = { origin, samples, text: format(samples, origin) };
     }
     return last.text;
@@ -90,10 +72,7 @@ function hasSameSamples(
     samples.length === last.samples.length &&
     samples.every(({ labels, value }, index) => {
       const before = last.samples[index];
-      return (
-        value === before?.value &&
-        labelNames.every((name) => labels[name] === before?.labels[name])
-      );
+      return value === before?.value && labelNames.every((name) => labels[name] === before?.labels[name]);
     })
   );
 }

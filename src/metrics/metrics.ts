@@ -1,9 +1,5 @@
 // Assembles all metrics of a node. Each section, such as quorum or receivers, is defined in a file of its own.
-import {
-  currentQuorumState,
-  currentConfig,
-  currentStats,
-} from "../state/quorum/current.ts";
+import { currentQuorumState, currentConfig, currentStats } from "../state/quorum/current.ts";
 import { ownClusterAndNodeName } from "../state/quorum/names.ts";
 import { cmapSection } from "./context.ts";
 import { countersSection } from "./counters.ts";
@@ -13,11 +9,7 @@ import { exporterSection } from "./process.ts";
 import { quorumSection } from "./quorum.ts";
 import { receiversSection } from "./receivers.ts";
 import { earlyWarningsSection } from "./ring.ts";
-import type {
-  MetricsSources,
-  ScrapeSnapshot,
-  MetricSection,
-} from "./section.ts";
+import type { MetricsSources, ScrapeSnapshot, MetricSection } from "./section.ts";
 
 export const metricSections: readonly MetricSection[] = [
   quorumSection,
@@ -34,9 +26,7 @@ interface ExporterMetrics {
 }
 
 export function createMetrics(sources: MetricsSources): ExporterMetrics {
-  const expose = createMetricsRenderer(
-    new Map(metricSections.flatMap(({ metrics }) => Object.entries(metrics))),
-  );
+  const expose = createMetricsRenderer(new Map(metricSections.flatMap(({ metrics }) => Object.entries(metrics))));
   return {
     render() {
       const scrape = takeScrapeSnapshot(sources);

@@ -1,22 +1,14 @@
 // The nodes of the cluster as seen from this node, including itself.
 import { DEAD, LEAVING, MEMBER } from "../state/quorum/corosync-event.ts";
 import { nodeName } from "../state/quorum/names.ts";
-import type {
-  MetricSample,
-  ScrapeSnapshot,
-  MetricSection,
-  MetricValue,
-} from "./section.ts";
+import type { MetricSample, ScrapeSnapshot, MetricSection, MetricValue } from "./section.ts";
 
 const nodeStateCodes = { member: MEMBER, dead: DEAD, leaving: LEAVING };
 
 export const peerLabelNames = ["peer_name", "peer_id"] as const;
 
 /** The labels include the node ID, because names are not necessarily unique. */
-export function peerLabels(
-  name: string,
-  nodeId: number,
-): Record<(typeof peerLabelNames)[number], string> {
+export function peerLabels(name: string, nodeId: number): Record<(typeof peerLabelNames)[number], string> {
   return { peer_name: name, peer_id: String(nodeId) };
 }
 
@@ -29,25 +21,17 @@ export const nodesSection: MetricSection = {
       help: "1 for the state that a node is in; configured nodes that were never seen are dead (votequorum_info.node_state).",
       read: ({ quorum }) =>
         quorum?.nodes.flatMap((peer) =>
-          Object.entries(nodeStateCodes).map(
-            ([state, number]): MetricSample => {
-              const labels = peerLabels(peer.name, peer.nodeId);
-              return {
-                labels: { ...labels, state },
-                value: peer.state === number,
-              };
-            },
-          ),
+          Object.entries(nodeStateCodes).map(([state, number]): MetricSample => {
+            const labels = peerLabels(peer.name, peer.nodeId);
+            return { labels: { ...labels, state }, value: peer.state === number };
+          }),
         ),
       labelNames: [...peerLabelNames, "state"],
     },
     votequorum_node_votes: {
       help: "Votes of a node; absent until it has been seen (votequorum_info.node_votes).",
       read: ({ quorum }) =>
-        quorum?.nodes.map(({ name, nodeId, votes }) => ({
-          labels: peerLabels(name, nodeId),
-          value: votes,
-        })),
+        quorum?.nodes.map(({ name, nodeId, votes }) => ({ labels: peerLabels(name, nodeId), value: votes })),
       labelNames: peerLabelNames,
     },
     votequorum_node_joins_total: {
@@ -70,10 +54,7 @@ function joinOrLeaveSamples(
   if (counters === undefined) return undefined;
   const configured = state.config?.nodes.map((node) => node.nodeId) ?? [];
   // Without a node list, only nodes that joined or left are known.
-  const nodeIds =
-    configured.length > 0
-      ? configured
-      : Object.keys(counters.nodes).map(Number);
+  const nodeIds = configured.length > 0 ? configured : Object.keys(counters.nodes).map(Number);
   return nodeIds.map((nodeId) => ({
     labels: peerLabels(nodeName(state.config, nodeId), nodeId),
     value: counters.nodes[nodeId]?.[what] ?? 0,

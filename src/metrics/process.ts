@@ -30,10 +30,7 @@ export const exporterSection: MetricSection = {
     votequorum_connection_errors_total: {
       help: "Failed connections to corosync by error code (cs_error_t).",
       read: ({ state }) =>
-        Object.entries(state.connectionErrors).map(([code, count]) => ({
-          labels: { code },
-          value: count,
-        })),
+        Object.entries(state.connectionErrors).map(([code, count]) => ({ labels: { code }, value: count })),
       labelNames: ["code"],
     },
     votequorum_journal_errors_total: {
@@ -52,19 +49,17 @@ export const exporterSection: MetricSection = {
       help: "When a certificate in the exporter's configuration became valid.",
       labelNames: ["certificate"],
       read: ({ sources }) =>
-        sources.certificates().map(({ name, notBeforeMs }) => ({
-          labels: { certificate: name },
-          value: notBeforeMs / 1_000,
-        })),
+        sources
+          .certificates()
+          .map(({ name, notBeforeMs }) => ({ labels: { certificate: name }, value: notBeforeMs / 1_000 })),
     },
     votequorum_exporter_certificate_not_after_timestamp_seconds: {
       help: "When a certificate in the exporter's configuration expires.",
       labelNames: ["certificate"],
       read: ({ sources }) =>
-        sources.certificates().map(({ name, notAfterMs }) => ({
-          labels: { certificate: name },
-          value: notAfterMs / 1_000,
-        })),
+        sources
+          .certificates()
+          .map(({ name, notAfterMs }) => ({ labels: { certificate: name }, value: notAfterMs / 1_000 })),
     },
     votequorum_exporter_build_info: {
       help: "A metric with the constant value 1, labeled by version and revision.",
@@ -84,14 +79,8 @@ export const exporterSection: MetricSection = {
       help: "Start time of the process since unix epoch in seconds.",
       read: () => performance.timeOrigin / 1000,
     },
-    process_resident_memory_bytes: {
-      help: "Resident memory size in bytes.",
-      read: () => process.memoryUsage.rss(),
-    },
-    process_open_fds: {
-      help: "Number of open file descriptors.",
-      read: countOpenFds,
-    },
+    process_resident_memory_bytes: { help: "Resident memory size in bytes.", read: () => process.memoryUsage.rss() },
+    process_open_fds: { help: "Number of open file descriptors.", read: countOpenFds },
     nodejs_heap_size_total_bytes: {
       help: "Process heap size from Node.js in bytes.",
       read: () => process.memoryUsage().heapTotal,
@@ -105,10 +94,7 @@ export const exporterSection: MetricSection = {
 
 function perAlertmanager(value: (status: AlertmanagerStatus) => number) {
   return ({ sources }: ScrapeSnapshot): readonly MetricSample[] =>
-    sources.alertmanagers().map((status) => ({
-      labels: { alertmanager: status.url },
-      value: value(status),
-    }));
+    sources.alertmanagers().map((status) => ({ labels: { alertmanager: status.url }, value: value(status) }));
 }
 
 function countOpenFds(): number | undefined {

@@ -55,11 +55,7 @@ export const quorumSection: MetricSection = {
     votequorum_flag: {
       help: "Whether an option of votequorum(5) is in force (votequorum_info.flags).",
       read: ({ quorum }) =>
-        quorum &&
-        votequorumOptionFlags.map((flag) => ({
-          labels: { flag },
-          value: hasFlag(quorum.flags, flag),
-        })),
+        quorum && votequorumOptionFlags.map((flag) => ({ labels: { flag }, value: hasFlag(quorum.flags, flag) })),
       labelNames: ["flag"],
     },
     votequorum_qdevice_registered: {
@@ -89,8 +85,7 @@ export const quorumSection: MetricSection = {
     votequorum_sync_blocked_seconds: {
       help: "How long cluster membership has been stuck, which blocks services; 0 during a normal membership change (node list and quorum callbacks, stats.srp.gather_entered).",
       read: ({ quorum, at: { monotonicMs } }) =>
-        quorum &&
-        (monotonicMs - (quorum.blockedSince?.monotonicMs ?? monotonicMs)) / 1e3,
+        quorum && (monotonicMs - (quorum.blockedSince?.monotonicMs ?? monotonicMs)) / 1e3,
     },
   },
 };
@@ -101,25 +96,17 @@ export const quorumSection: MetricSection = {
  */
 function isSyncing({ quorum, config }: ScrapeSnapshot): boolean | undefined {
   if (quorum === undefined) return undefined;
-  const awaitsCmap =
-    config === undefined && quorum.observedSeconds < FIRST_CMAP_READ_SECONDS;
+  const awaitsCmap = config === undefined && quorum.observedSeconds < FIRST_CMAP_READ_SECONDS;
   return awaitsCmap && !quorum.isSyncing ? undefined : quorum.isSyncing;
 }
 
-function countMissingVoters({
-  quorum,
-  state,
-}: ScrapeSnapshot): number | undefined {
+function countMissingVoters({ quorum, state }: ScrapeSnapshot): number | undefined {
   if (quorum === undefined) return undefined;
   // Fall back on the configured votes, because votequorum does not know those of a node that never joined.
-  const configured = new Map(
-    state.config?.nodes.map(({ nodeId, votes }) => [nodeId, votes]),
-  );
+  const configured = new Map(state.config?.nodes.map(({ nodeId, votes }) => [nodeId, votes]));
   const missingNodes = quorum.nodes.filter(
-    (node) =>
-      !isMember(node) && (node.votes ?? configured.get(node.nodeId)) !== 0,
+    (node) => !isMember(node) && (node.votes ?? configured.get(node.nodeId)) !== 0,
   );
-  const isQdeviceMissing =
-    state.config?.hasQdevice === true && !quorum.qdevice.castsVote;
+  const isQdeviceMissing = state.config?.hasQdevice === true && !quorum.qdevice.castsVote;
   return missingNodes.length + quorum.unknownVotes + Number(isQdeviceMissing);
 }

@@ -1,10 +1,6 @@
 // The health of each receiver.
 import type { ReceiverStatus } from "../api/status.ts";
-import type {
-  MetricDefinition,
-  MetricSection,
-  MetricValue,
-} from "./section.ts";
+import type { MetricDefinition, MetricSection, MetricValue } from "./section.ts";
 
 export const receiversSection: MetricSection = {
   title: "Receivers",
@@ -33,15 +29,12 @@ export const receiversSection: MetricSection = {
   },
 };
 
-function perReceiver(
-  valueOf: (status: ReceiverStatus) => MetricValue,
-): Omit<MetricDefinition, "help"> {
+function perReceiver(valueOf: (status: ReceiverStatus) => MetricValue): Omit<MetricDefinition, "help"> {
   return {
     labelNames: ["kind", "receiver"],
     read: ({ sources }) =>
-      sources.receivers().map((status) => ({
-        labels: { kind: status.kind, receiver: status.name },
-        value: valueOf(status),
-      })),
+      sources
+        .receivers()
+        .map((status) => ({ labels: { kind: status.kind, receiver: status.name }, value: valueOf(status) })),
   };
 }

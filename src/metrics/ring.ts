@@ -1,9 +1,6 @@
 // Early signs of a quorum loss, which the exporter measures itself. docs/alerting/alerts.md has the method.
 import { findLink, type KnetLink } from "../state/cmap/cmap-stats.ts";
-import {
-  type LinkQuality,
-  recentLatencySeconds,
-} from "../state/ring/link-quality.ts";
+import { type LinkQuality, recentLatencySeconds } from "../state/ring/link-quality.ts";
 import { longestGapMs, type TokenGaps } from "../state/ring/token-gaps.ts";
 import { linkMetric } from "./context.ts";
 import type { ScrapeSnapshot, MetricSection } from "./section.ts";
@@ -49,17 +46,11 @@ export const earlyWarningsSection: MetricSection = {
 };
 
 /** Token gaps are exported only if corosync's counters do not lag behind, because that would hide short ones. */
-function measuredTokenGaps({
-  state,
-  stats,
-}: ScrapeSnapshot): TokenGaps | undefined {
+function measuredTokenGaps({ state, stats }: ScrapeSnapshot): TokenGaps | undefined {
   const isMeasured = stats !== undefined && state.token.sample?.lagMs === 0;
   return isMeasured ? state.tokenGaps : undefined;
 }
 
-function measuredLinkQuality(
-  link: KnetLink,
-  { state }: ScrapeSnapshot,
-): LinkQuality | undefined {
+function measuredLinkQuality(link: KnetLink, { state }: ScrapeSnapshot): LinkQuality | undefined {
   return link.pings && findLink(state.linkQualities, link);
 }

@@ -37,9 +37,7 @@ export type MetricsByName = Readonly<Record<string, MetricDefinition>>;
 export interface MetricDefinition {
   /** The help text ends with the source: a call or field of votequorum, or a key of cmap. */
   readonly help: string;
-  readonly read: (
-    scrape: ScrapeSnapshot,
-  ) => MetricValue | readonly MetricSample[];
+  readonly read: (scrape: ScrapeSnapshot) => MetricValue | readonly MetricSample[];
   /** The labels in addition to `cluster_name` and `node_name`, which all metrics have. */
   readonly labelNames?: readonly string[];
 }

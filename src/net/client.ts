@@ -1,15 +1,8 @@
 // The HTTP client of receivers and commands: TLS, login, redirects, and limits on time and size.
 import type { IncomingMessage } from "node:http";
-import {
-  type HttpClient,
-  authHeaderFromUrl,
-} from "../config/client/http-client.ts";
+import { type HttpClient, authHeaderFromUrl } from "../config/client/http-client.ts";
 import { withDeadline } from "./deadline.ts";
-import {
-  type PreparedRequest,
-  sendPreparedRequest,
-  type ConnectionRoute,
-} from "./exchange.ts";
+import { type PreparedRequest, sendPreparedRequest, type ConnectionRoute } from "./exchange.ts";
 import { lowPriorityLookup } from "./lookup.ts";
 import { createNetwork, type Network } from "./network.ts";
 import { RequestError, toRequestError } from "./request-error.ts";
@@ -66,10 +59,7 @@ export function isSuccess({ status }: HttpResponse): boolean {
   return status >= 200 && status <= 299;
 }
 
-export function createHttpClient(
-  { client }: HasClientConfig,
-  network: Network = createNetwork(),
-): HttpSender {
+export function createHttpClient({ client }: HasClientConfig, network: Network = createNetwork()): HttpSender {
   return async (request) => {
     try {
       return await sendRequest(request, client, network);
@@ -81,24 +71,15 @@ export function createHttpClient(
   };
 }
 
-async function sendRequest(
-  request: HttpRequest,
-  client: HttpClient,
-  network: Network,
-): Promise<HttpResponse> {
+async function sendRequest(request: HttpRequest, client: HttpClient, network: Network): Promise<HttpResponse> {
   const { method, route, body, timeoutMs = client.timeoutMs } = request;
   const url = new URL(request.url);
   const login = request.authorization ?? authHeaderFromUrl(url);
-  const headers = {
-    ...client.headers,
-    ...(login !== undefined && { Authorization: [login] }),
-  };
+  const headers = { ...client.headers, ...(login !== undefined && { Authorization: [login] }) };
   return withDeadline(timeoutMs, request.signal, async (signal) => {
     const response = await followRedirects({
       client: { ...client, headers },
-      network: request.isLowPriority
-        ? { ...network, lookup: lowPriorityLookup }
-        : network,
+      network: request.isLowPriority ? { ...network, lookup: lowPriorityLookup } : network,
       method,
       url: withoutLogin(url),
       route,
@@ -111,13 +92,10 @@ async function sendRequest(
   });
 }
 
-async function followRedirects(
-  first: PreparedRequest,
-): Promise<IncomingMessage> {
+async function followRedirects(first: PreparedRequest): Promise<IncomingMessage> {
   // A POST follows only 307 and 308. The others turn it into a GET without a body, which would succeed and deliver
   // nothing.
-  const statuses =
-    first.method === "GET" ? [301, 302, 303, 307, 308] : [307, 308];
+  const statuses = first.method === "GET" ? [301, 302, 303, 307, 308] : [307, 308];
   const limit = first.client.followRedirects ? MAX_REDIRECTS : 0;
   let next = first;
   for (let count = 0; ; count += 1) {
@@ -130,10 +108,7 @@ async function followRedirects(
   }
 }
 
-function redirectedRequest(
-  from: PreparedRequest,
-  location: string,
-): PreparedRequest {
+function redirectedRequest(from: PreparedRequest, location: string): PreparedRequest {
   if (!URL.canParse(location, from.url.href)) {
     throw new RequestError("redirect", "redirects to an invalid URL");
   }
@@ -143,9 +118,7 @@ function redirectedRequest(
   }
   if (url.hostname === from.url.hostname) return { ...from, url };
   // The login is meant for the configured host, so as in Prometheus, a redirect to another does not carry it.
-  const headers = Object.entries(from.client.headers).filter(
-    ([name]) => !/^(?:authorization|cookie)$/i.test(name),
-  );
+  const headers = Object.entries(from.client.headers).filter(([name]) => !/^(?:authorization|cookie)$/i.test(name));
   const client = { ...from.client, headers: Object.fromEntries(headers) };
   return { ...from, client, url, route: undefined };
 }
@@ -161,9 +134,7 @@ async function readResponse(
   const { statusCode = 0, headers } = response;
   return {
     status: statusCode,
-    text: isBodyOptional
-      ? await readOptionalBody(response)
-      : await readBody(response, maxBytes),
+    text: isBodyOptional ? await readOptionalBody(response) : await readBody(response, maxBytes),
     contentType: headers["content-type"] ?? "",
     date: headers.date,
     retryAfterMs: parseRetryAfterMs(headers["retry-after"], headers.date),
@@ -181,10 +152,7 @@ async function readOptionalBody(response: IncomingMessage): Promise<string> {
  * Reads up to `maxBytes`, or else only the first chunk. Leaving the loop closes the connection, even if the body is
  * endless.
  */
-async function readBody(
-  body: AsyncIterable<Buffer>,
-  maxBytes: number | undefined,
-): Promise<string> {
+async function readBody(body: AsyncIterable<Buffer>, maxBytes: number | undefined): Promise<string> {
   const chunks: Buffer[] = [];
   let bytes = 0;
   for await (const chunk of body) {

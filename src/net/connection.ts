@@ -21,9 +21,7 @@ export async function openConnection(
   lookup: HostLookup,
   signal: AbortSignal,
 ): Promise<Socket> {
-  const addresses = isIP(host)
-    ? [host]
-    : await resolveHostname(host, lookup, signal);
+  const addresses = isIP(host) ? [host] : await resolveHostname(host, lookup, signal);
   signal.throwIfAborted();
   return connectToFastestAddress(interleaveIpFamilies(addresses), port, signal);
 }
@@ -33,41 +31,26 @@ export function hostOf({ hostname }: URL): string {
 }
 
 /** Takes IPv6 and IPv4 addresses in turn, because those of one family tend to fail together. */
-export function interleaveIpFamilies(
-  addresses: readonly string[],
-): readonly string[] {
+export function interleaveIpFamilies(addresses: readonly string[]): readonly string[] {
   const family = isIP(addresses[0] ?? "");
   const preferred = addresses.filter((each) => isIP(each) === family);
   const others = addresses.filter((each) => isIP(each) !== family);
-  return addresses
-    .flatMap((_, index) => [preferred[index], others[index]])
-    .filter((address) => address !== undefined);
+  return addresses.flatMap((_, index) => [preferred[index], others[index]]).filter((address) => address !== undefined);
 }
 
-async function resolveHostname(
-  hostname: string,
-  lookup: HostLookup,
-  signal: AbortSignal,
-): Promise<readonly string[]> {
+async function resolveHostname(hostname: string, lookup: HostLookup, signal: AbortSignal): Promise<readonly string[]> {
   try {
     return await unlessAborted(lookup(hostname), signal);
   } catch (error) {
     const code = errorCodeOf(error);
     if (code === "aborted") throw error;
-    const reason =
-      code === "timeout" || code === "EAI_AGAIN"
-        ? "no answer from the name servers"
-        : code;
+    const reason = code === "timeout" || code === "EAI_AGAIN" ? "no answer from the name servers" : code;
     const message = `cannot resolve ${hostname} (${reason})`;
     throw new RequestError("unknown-host", message);
   }
 }
 
-function connectToFastestAddress(
-  addresses: readonly string[],
-  port: number,
-  signal: AbortSignal,
-): Promise<Socket> {
+function connectToFastestAddress(addresses: readonly string[], port: number, signal: AbortSignal): Promise<Socket> {
   return new Promise((resolve, reject) => {
     const untried = [...addresses];
     const sockets: Socket[] = [];

@@ -19,8 +19,7 @@ export async function withDeadline<Result>(
     return await work(stop.signal);
   } catch (error) {
     // Keep the error of the work itself if it says what it was waiting for, such as a name server.
-    const isExplained =
-      error instanceof RequestError && error.code !== "aborted";
+    const isExplained = error instanceof RequestError && error.code !== "aborted";
     if (!isExplained) stop.signal.throwIfAborted();
     throw error;
   } finally {
@@ -30,10 +29,7 @@ export async function withDeadline<Result>(
 }
 
 /** Waits for work that cannot be cancelled, but rejects with the reason of the signal as soon as that is aborted. */
-export async function unlessAborted<Result>(
-  work: Promise<Result>,
-  signal: AbortSignal,
-): Promise<Result> {
+export async function unlessAborted<Result>(work: Promise<Result>, signal: AbortSignal): Promise<Result> {
   let giveUp = (): void => undefined;
   const aborted = new Promise<never>((_, reject) => {
     giveUp = () => reject(toRequestError(signal.reason));

@@ -31,9 +31,7 @@ export interface PreparedRequest {
 }
 
 /** Resolves when the headers of the response have arrived. */
-export async function sendPreparedRequest(
-  what: PreparedRequest,
-): Promise<IncomingMessage> {
+export async function sendPreparedRequest(what: PreparedRequest): Promise<IncomingMessage> {
   const { client, network, method, url, route, body, signal } = what;
   const { proxy, tls } = client;
   const isTls = url.protocol === "https:";
@@ -48,30 +46,19 @@ export async function sendPreparedRequest(
     },
     servername: tls.servername,
     rejectUnauthorized: tls.rejectUnauthorized,
-    secureContext: isTls
-      ? await loadSecureContext(network, tls, signal)
-      : undefined,
+    secureContext: isTls ? await loadSecureContext(network, tls, signal) : undefined,
   };
   if (proxy === undefined || route !== undefined) {
     return requestOverSocket(url, options, await openSocket(url, what), what);
   }
-  if (isTls)
-    return requestOverSocket(
-      url,
-      options,
-      await openProxyTunnel(proxy, what),
-      what,
-    );
+  if (isTls) return requestOverSocket(url, options, await openProxyTunnel(proxy, what), what);
   const headers = { ...options.headers, ...proxy.headers };
   const path = url.origin + url.pathname + url.search;
   const socket = await openSocket(new URL(proxy.origin), what);
   return requestOverSocket(url, { ...options, path, headers }, socket, what);
 }
 
-async function openSocket(
-  url: URL,
-  { route, network, signal }: PreparedRequest,
-): Promise<Duplex> {
+async function openSocket(url: URL, { route, network, signal }: PreparedRequest): Promise<Duplex> {
   if (route !== undefined && "socketPath" in route) {
     const socket = connect({ path: route.socketPath, signal });
     await once(socket, "connect");
@@ -85,22 +72,13 @@ function portOf({ protocol, port }: URL): number {
   return Number(port || (protocol === "https:" ? 443 : 80));
 }
 
-async function openProxyTunnel(
-  proxy: HttpProxy,
-  what: PreparedRequest,
-): Promise<Duplex> {
+async function openProxyTunnel(proxy: HttpProxy, what: PreparedRequest): Promise<Duplex> {
   const { url, signal } = what;
   const toProxy = await openSocket(new URL(proxy.origin), what);
   const path = `${url.hostname}:${portOf(url)}`;
   const headers = { ...proxy.headers, Host: path };
   const createConnection = () => toProxy;
-  const options = {
-    createConnection,
-    signal,
-    method: "CONNECT",
-    path,
-    headers,
-  };
+  const options = { createConnection, signal, method: "CONNECT", path, headers };
   return new Promise((resolve, reject) => {
     http
       .request(proxy.origin, options)
@@ -127,15 +105,9 @@ async function requestOverSocket(
   // node:https is loaded only for TLS, because it takes memory.
   const protocol = isTls ? await import("node:https") : http;
   // The agent of HTTPS starts TLS on the socket, and checks the certificate against the host of the URL.
-  const connection = isTls
-    ? { agent: false, socket }
-    : { createConnection: () => socket, defaultPort: 80 };
+  const connection = isTls ? { agent: false, socket } : { createConnection: () => socket, defaultPort: 80 };
   return new Promise<IncomingMessage>((resolve, reject) => {
-    const outgoing = protocol.request(
-      url,
-      { ...connection, ...options },
-      resolve,
-    );
+    const outgoing = protocol.request(url, { ...connection, ...options }, resolve);
     outgoing
       .on("error", reject)
       .on("finish", () => {

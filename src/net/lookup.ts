@@ -11,9 +11,7 @@ const MAX_LOW_PRIORITY_LOOKUPS = 4;
 export const systemLookup = createDeduplicatedLookup(Infinity);
 
 /** The lookup for requests to many hosts, which must leave threads to the receivers. */
-export const lowPriorityLookup = createDeduplicatedLookup(
-  MAX_LOW_PRIORITY_LOOKUPS,
-);
+export const lowPriorityLookup = createDeduplicatedLookup(MAX_LOW_PRIORITY_LOOKUPS);
 
 /**
  * The resolver is created at startup, because that reads /etc/resolv.conf on the main thread, which must not delay a
@@ -26,21 +24,11 @@ const resolver = new dns.promises.Resolver({ tries: 1 });
  * nsswitch.conf, such as `myhostname`, getaddrinfo(3) reports the same error while all name servers are down. So they
  * are asked directly.
  */
-export async function isNonexistentHostname(
-  hostname: string,
-  lookupError: unknown,
-): Promise<boolean> {
+export async function isNonexistentHostname(hostname: string, lookupError: unknown): Promise<boolean> {
   if (errorCodeOf(lookupError) !== dns.NOTFOUND) return false;
   const denials: readonly string[] = [dns.NOTFOUND, dns.NODATA];
-  const answers = await Promise.allSettled([
-    resolver.resolve4(hostname),
-    resolver.resolve6(hostname),
-  ]);
-  return answers.every(
-    (answer) =>
-      answer.status === "rejected" &&
-      denials.includes(errorCodeOf(answer.reason)),
-  );
+  const answers = await Promise.allSettled([resolver.resolve4(hostname), resolver.resolve6(hostname)]);
+  return answers.every((answer) => answer.status === "rejected" && denials.includes(errorCodeOf(answer.reason)));
 }
 
 /**
@@ -53,8 +41,7 @@ function createDeduplicatedLookup(limit: number): HostLookup {
   const queue: (() => void)[] = [];
 
   async function lookUpInTurn(hostname: string): Promise<readonly string[]> {
-    if (lookups.size >= limit)
-      await new Promise<void>((resolve) => queue.push(resolve));
+    if (lookups.size >= limit) await new Promise<void>((resolve) => queue.push(resolve));
     try {
       return await getaddrinfo(hostname);
     } finally {
@@ -72,11 +59,8 @@ function createDeduplicatedLookup(limit: number): HostLookup {
 
 function getaddrinfo(hostname: string): Promise<readonly string[]> {
   return new Promise((resolve, reject) => {
-    dns.lookup(
-      hostname,
-      { all: true, hints: dns.ADDRCONFIG },
-      (error, found) =>
-        error ? reject(error) : resolve(found.map(({ address }) => address)),
+    dns.lookup(hostname, { all: true, hints: dns.ADDRCONFIG }, (error, found) =>
+      error ? reject(error) : resolve(found.map(({ address }) => address)),
     );
   });
 }

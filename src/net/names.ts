@@ -32,9 +32,7 @@ const cachedHostSchema = v.object({
   resolvedAtMs: v.number(),
 });
 
-const savedDnsCacheSchema = v.object({
-  addresses: v.pipe(v.array(cachedHostSchema), v.maxLength(MAX_CACHED_HOSTS)),
-});
+const savedDnsCacheSchema = v.object({ addresses: v.pipe(v.array(cachedHostSchema), v.maxLength(MAX_CACHED_HOSTS)) });
 
 type CachedHost = Parsed<typeof cachedHostSchema>;
 export type SavedDnsCache = Parsed<typeof savedDnsCacheSchema>;
@@ -63,12 +61,8 @@ export function createDnsCache(deps: DnsCacheDeps): DnsCache {
   /** The entries whose renewal has failed, which is logged once. */
   const stale = new WeakSet<CachedHost>();
 
-  const unexpired = () =>
-    names.filter(
-      (each) => now().realtimeMs - each.resolvedAtMs <= MAX_ADDRESS_AGE_MS,
-    );
-  const lastKnown = (hostname: string) =>
-    unexpired().find((each) => each.hostname === hostname);
+  const unexpired = () => names.filter((each) => now().realtimeMs - each.resolvedAtMs <= MAX_ADDRESS_AGE_MS);
+  const lastKnown = (hostname: string) => unexpired().find((each) => each.hostname === hostname);
 
   async function renew(hostname: string): Promise<readonly string[]> {
     try {
@@ -83,12 +77,8 @@ export function createDnsCache(deps: DnsCacheDeps): DnsCache {
 
   function remember(hostname: string, found: readonly string[]): void {
     const previous = lastKnown(hostname);
-    if (previous !== undefined && stale.has(previous))
-      log.info({ hostname }, "The name is resolved again");
-    const addresses = interleaveIpFamilies(found).slice(
-      0,
-      MAX_ADDRESSES_PER_HOST,
-    );
+    if (previous !== undefined && stale.has(previous)) log.info({ hostname }, "The name is resolved again");
+    const addresses = interleaveIpFamilies(found).slice(0, MAX_ADDRESSES_PER_HOST);
     names = [
       ...names.filter((each) => each.hostname !== hostname),
       { hostname, addresses, resolvedAtMs: now().realtimeMs },
@@ -119,9 +109,7 @@ export function createDnsCache(deps: DnsCacheDeps): DnsCache {
     restore(saved) {
       const { success, output } = v.safeParse(savedDnsCacheSchema, saved);
       if (!success) return;
-      const older = output.addresses.filter(
-        ({ hostname }) => lastKnown(hostname) === undefined,
-      );
+      const older = output.addresses.filter(({ hostname }) => lastKnown(hostname) === undefined);
       names = [...older, ...names].slice(-MAX_CACHED_HOSTS);
     },
   };

@@ -6,10 +6,7 @@ import { hostOf } from "./connection.ts";
 import { unlessAborted } from "./deadline.ts";
 import { type HostLookup, systemLookup } from "./lookup.ts";
 import { RequestError } from "./request-error.ts";
-import {
-  createSecureContextCache,
-  type SecureContextCache,
-} from "./secure-context.ts";
+import { createSecureContextCache, type SecureContextCache } from "./secure-context.ts";
 
 export interface Network {
   readonly lookup: HostLookup;
@@ -49,11 +46,7 @@ export async function loadSecureContext(
   try {
     return await unlessAborted(secureContexts.get(tls), signal);
   } catch (error) {
-    if (!(error instanceof RequestError && error.code === "timeout"))
-      throw error;
-    throw new RequestError(
-      "other",
-      "cannot read the system's certificate authorities in time: check this node's disk",
-    );
+    if (!(error instanceof RequestError && error.code === "timeout")) throw error;
+    throw new RequestError("other", "cannot read the system's certificate authorities in time: check this node's disk");
   }
 }

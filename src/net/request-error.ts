@@ -87,9 +87,7 @@ export function toRequestError(error: unknown): RequestError {
     : new RequestError(code, text);
 }
 
-const certificateErrorSchema = v.object({
-  cert: v.object({ subjectaltname: v.string() }),
-});
+const certificateErrorSchema = v.object({ cert: v.object({ subjectaltname: v.string() }) });
 
 function dnsNameInCertificate(error: unknown): string | undefined {
   if (!v.is(certificateErrorSchema, error)) return undefined;

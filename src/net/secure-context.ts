@@ -18,9 +18,7 @@ export interface SecureContextCache {
 /** The cache is limited, because each renewal of a client certificate adds a context. */
 const MAX_CONTEXTS = 8;
 
-export function createSecureContextCache(
-  readAuthorities = readSystemCaBundles,
-): SecureContextCache {
+export function createSecureContextCache(readAuthorities = readSystemCaBundles): SecureContextCache {
   /** The contexts, by their settings. The one that was used longest ago comes first. */
   const contexts = new Map<string, SecureContext>();
   let authorities: Promise<Buffer[] | undefined> | undefined;
@@ -31,9 +29,7 @@ export function createSecureContextCache(
     const ca = tls.ca ?? (await (authorities ??= readAuthorities()));
     const key = JSON.stringify(tls);
     // Prometheus accepts an intermediate CA or the server's own certificate in `ca_file`, whereas OpenSSL wants the root.
-    const context =
-      contexts.get(key) ??
-      createSecureContext({ ...tls, ca, allowPartialTrustChain: true });
+    const context = contexts.get(key) ?? createSecureContext({ ...tls, ca, allowPartialTrustChain: true });
     contexts.delete(key);
     contexts.set(key, context);
     const [oldest = ""] = contexts.keys();

@@ -29,9 +29,7 @@ export type QueryResult<Value> =
 /** The largest answer, a page of 1,000 events, has a few hundred KiB. */
 const MAX_RESPONSE_BYTES = 4 * 2 ** 20;
 
-const failureCodeByLogin: Readonly<
-  Record<TargetResponse["login"], FailureCode>
-> = {
+const failureCodeByLogin: Readonly<Record<TargetResponse["login"], FailureCode>> = {
   none: "login-required",
   sent: "login-refused",
   withheld: "login-needs-tls",
@@ -53,17 +51,11 @@ export async function queryExporter<Value>(
 ): Promise<QueryResult<Value>> {
   let response: TargetResponse;
   try {
-    response = await sendToExporter(target, {
-      method,
-      path,
-      timeoutMs,
-      maxBytes: MAX_RESPONSE_BYTES,
-    });
+    response = await sendToExporter(target, { method, path, timeoutMs, maxBytes: MAX_RESPONSE_BYTES });
   } catch (error) {
     return { failure: requestFailure(target, toRequestError(error)) };
   }
-  if (response.status !== 200)
-    return { failure: httpStatusFailure(target, response) };
+  if (response.status !== 200) return { failure: httpStatusFailure(target, response) };
   let json: unknown;
   try {
     json = JSON.parse(response.text);
@@ -84,18 +76,11 @@ export function parseExporterResponse<Value>(
   return { failure: failureForTarget(target, "damaged", reason) };
 }
 
-function requestFailure(
-  target: ExporterTarget,
-  error: RequestError,
-): QueryFailure {
+function requestFailure(target: ExporterTarget, error: RequestError): QueryFailure {
   const { code, message, certifiedName } = error;
   const address = target.kind === "port" ? target.address : undefined;
   if (code === "no-permission" && target.kind === "socket") {
-    return failureForTarget(
-      target,
-      code,
-      "only root and the service can open it",
-    );
+    return failureForTarget(target, code, "only root and the service can open it");
   }
   // An exporter checks the client's certificate after the handshake, and then just closes the connection.
   if (code === "closed" && address?.scheme === "https") {
@@ -105,30 +90,13 @@ function requestFailure(
     return failureForTarget(target, "no-interface");
   }
   if (certifiedName !== undefined) {
-    return failureForTarget(
-      target,
-      code,
-      `the certificate is for ${certifiedName}`,
-    );
+    return failureForTarget(target, code, `the certificate is for ${certifiedName}`);
   }
-  const withDetails: readonly FailureCode[] = [
-    "tls",
-    "proxy",
-    "redirect",
-    "too-large",
-    "other",
-  ];
-  return failureForTarget(
-    target,
-    code,
-    withDetails.includes(code) ? message : undefined,
-  );
+  const withDetails: readonly FailureCode[] = ["tls", "proxy", "redirect", "too-large", "other"];
+  return failureForTarget(target, code, withDetails.includes(code) ? message : undefined);
 }
 
-function httpStatusFailure(
-  target: ExporterTarget,
-  { status, login }: TargetResponse,
-): QueryFailure {
+function httpStatusFailure(target: ExporterTarget, { status, login }: TargetResponse): QueryFailure {
   switch (status) {
     case 401:
       return failureForTarget(target, failureCodeByLogin[login]);

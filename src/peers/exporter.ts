@@ -1,16 +1,8 @@
 // The status of one exporter, and how its clock compares with this host's.
 import * as v from "valibot";
-import {
-  type ReceivedStatus,
-  type StatusDocument,
-  statusSchema,
-} from "../api/status.ts";
+import { type ReceivedStatus, type StatusDocument, statusSchema } from "../api/status.ts";
 import { upgradeStatus } from "../api/upgrade-status.ts";
-import {
-  type QueryResult,
-  queryExporter,
-  parseExporterResponse,
-} from "./ask.ts";
+import { type QueryResult, queryExporter, parseExporterResponse } from "./ask.ts";
 import { failureForTarget, portTarget, type ExporterTarget } from "./target.ts";
 
 export interface ReachedExporter {
@@ -38,14 +30,9 @@ const MAX_JSON_DEPTH = 32;
 /** Tells a damaged status from the JSON of another program. */
 const minimalStatusSchema = v.object({ quorum: v.unknown() });
 
-export async function fetchExporterStatus(
-  target: ExporterTarget,
-): Promise<QueryResult<ReachedExporter>> {
+export async function fetchExporterStatus(target: ExporterTarget): Promise<QueryResult<ReachedExporter>> {
   const startMs = performance.now();
-  const answer = await queryExporter(target, {
-    path: "/api/v1/status",
-    schema: v.unknown(),
-  });
+  const answer = await queryExporter(target, { path: "/api/v1/status", schema: v.unknown() });
   const uncertaintyMs = (performance.now() - startMs) / 2;
   const middleMs = Date.now() - uncertaintyMs;
   if (answer.failure) return answer;
@@ -53,28 +40,18 @@ export async function fetchExporterStatus(
   if (!v.is(minimalStatusSchema, json) || isDeeperThan(MAX_JSON_DEPTH, json)) {
     return { failure: failureForTarget(target, "foreign") };
   }
-  const parsed = parseExporterResponse<ReceivedStatus>(
-    target,
-    statusSchema,
-    json,
-  );
+  const parsed = parseExporterResponse<ReceivedStatus>(target, statusSchema, json);
   if (parsed.failure) return parsed;
   const status = upgradeStatus(parsed.value);
   const offsetMs = Date.parse(status.time) - middleMs;
-  return {
-    value: { target, status, json, clock: { offsetMs, uncertaintyMs } },
-  };
+  return { value: { target, status, json, clock: { offsetMs, uncertaintyMs } } };
 }
 
 /** Sends one request to one address of an exporter. Never rejects. */
-export type ExporterQuery<Value> = (
-  target: ExporterTarget,
-) => Promise<QueryResult<Value>>;
+export type ExporterQuery<Value> = (target: ExporterTarget) => Promise<QueryResult<Value>>;
 
 /** Like `fetchExporterStatus`, but tries again with TLS if the port closes a plain connection. */
-export function fetchStatusDetectingTls(
-  target: ExporterTarget,
-): Promise<QueryResult<ReachedExporter>> {
+export function fetchStatusDetectingTls(target: ExporterTarget): Promise<QueryResult<ReachedExporter>> {
   return withTlsIfNeeded(target, fetchExporterStatus);
 }
 
@@ -84,28 +61,19 @@ export async function withTlsIfNeeded<Value>(
   query: ExporterQuery<Value>,
 ): Promise<QueryResult<Value>> {
   const plain = await query(target);
-  if (target.kind === "socket" || plain.failure?.code !== "closed")
-    return plain;
+  if (target.kind === "socket" || plain.failure?.code !== "closed") return plain;
   const { address, access } = target;
-  const secure = await query(
-    portTarget({ ...address, scheme: "https" }, access),
-  );
+  const secure = await query(portTarget({ ...address, scheme: "https" }, access));
   return secure.failure?.code === "not-tls" ? plain : secure;
 }
 
 /** Whether the exporter uses TLS, or undefined if it does not report its listeners. */
-export function servesTls({
-  target,
-  status,
-}: ReachedExporter): boolean | undefined {
+export function servesTls({ target, status }: ReachedExporter): boolean | undefined {
   if (target.kind === "port" && target.address.scheme === "https") return true;
   return status.listeners?.some(({ scheme }) => scheme === "https");
 }
 
 function isDeeperThan(depth: number, json: unknown): boolean {
   if (typeof json !== "object" || json === null) return false;
-  return (
-    depth === 0 ||
-    Object.values(json).some((child) => isDeeperThan(depth - 1, child))
-  );
+  return depth === 0 || Object.values(json).some((child) => isDeeperThan(depth - 1, child));
 }

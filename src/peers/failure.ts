@@ -41,16 +41,7 @@ interface FailureDetails {
  * The stages at which a request can fail, in order. If all addresses of a node fail, the latest stage is the most
  * informative.
  */
-const requestStages = [
-  "name",
-  "route",
-  "port",
-  "protocol",
-  "identity",
-  "trust",
-  "login",
-  "content",
-] as const;
+const requestStages = ["name", "route", "port", "protocol", "identity", "trust", "login", "content"] as const;
 
 interface FailureDescription {
   readonly stage: (typeof requestStages)[number];
@@ -59,47 +50,21 @@ interface FailureDescription {
   readonly fix?: (file: string) => string;
 }
 
-const setAddressAdvice = (file: string) =>
-  `Set the address of the node's exporter under "peers" in ${file}.`;
+const setAddressAdvice = (file: string) => `Set the address of the node's exporter under "peers" in ${file}.`;
 const checkNetworkAdvice = (file: string) =>
   `Check that the node is up and that no firewall blocks the port. To use another network, set "peers" in ${file}.`;
-const checkLogAdvice = () =>
-  `Check "journalctl -u votequorum-exporter" on that node.`;
+const checkLogAdvice = () => `Check "journalctl -u votequorum-exporter" on that node.`;
 
 const descriptionsByCode: Readonly<Record<FailureCode, FailureDescription>> = {
-  "no-address": {
-    stage: "name",
-    reason: "no usable address",
-    fix: setAddressAdvice,
-  },
-  "unknown-host": {
-    stage: "name",
-    reason: "host name not found",
-    fix: setAddressAdvice,
-  },
+  "no-address": { stage: "name", reason: "no usable address", fix: setAddressAdvice },
+  "unknown-host": { stage: "name", reason: "host name not found", fix: setAddressAdvice },
   "no-socket": { stage: "name", reason: "does not exist" },
   aborted: { stage: "name", reason: "cancelled" },
   "no-permission": { stage: "route", reason: "permission denied" },
-  "no-interface": {
-    stage: "route",
-    reason: "address without interface",
-    fix: setAddressAdvice,
-  },
-  unreachable: {
-    stage: "route",
-    reason: "host unreachable",
-    fix: checkNetworkAdvice,
-  },
-  timeout: {
-    stage: "route",
-    reason: "no answer in time",
-    fix: checkNetworkAdvice,
-  },
-  proxy: {
-    stage: "route",
-    reason: "the proxy refused",
-    fix: (file) => `Check proxy_url in ${file}.`,
-  },
+  "no-interface": { stage: "route", reason: "address without interface", fix: setAddressAdvice },
+  unreachable: { stage: "route", reason: "host unreachable", fix: checkNetworkAdvice },
+  timeout: { stage: "route", reason: "no answer in time", fix: checkNetworkAdvice },
+  proxy: { stage: "route", reason: "the proxy refused", fix: (file) => `Check proxy_url in ${file}.` },
   refused: {
     stage: "port",
     reason: "connection refused",
@@ -107,54 +72,30 @@ const descriptionsByCode: Readonly<Record<FailureCode, FailureDescription>> = {
       `Check that the exporter is running. If it listens on another address or port, set "peers" in ${file}.`,
   },
   other: { stage: "protocol", reason: "the request failed" },
-  closed: {
-    stage: "protocol",
-    reason: "connection closed",
-    fix: checkLogAdvice,
-  },
-  redirect: {
-    stage: "protocol",
-    reason: "invalid redirect",
-    fix: setAddressAdvice,
-  },
-  "not-http": {
-    stage: "protocol",
-    reason: "the response is not HTTP",
-    fix: setAddressAdvice,
-  },
-  foreign: {
-    stage: "protocol",
-    reason: "the response is not from votequorum-exporter",
-    fix: setAddressAdvice,
-  },
-  "too-large": {
-    stage: "protocol",
-    reason: "the response is too large",
-    fix: setAddressAdvice,
-  },
+  closed: { stage: "protocol", reason: "connection closed", fix: checkLogAdvice },
+  redirect: { stage: "protocol", reason: "invalid redirect", fix: setAddressAdvice },
+  "not-http": { stage: "protocol", reason: "the response is not HTTP", fix: setAddressAdvice },
+  foreign: { stage: "protocol", reason: "the response is not from votequorum-exporter", fix: setAddressAdvice },
+  "too-large": { stage: "protocol", reason: "the response is too large", fix: setAddressAdvice },
   "not-tls": {
     stage: "protocol",
     reason: "the port does not use TLS",
-    fix: () =>
-      "Enable TLS there with --web.config.file, or use an http:// URL.",
+    fix: () => "Enable TLS there with --web.config.file, or use an http:// URL.",
   },
   "other-cluster": {
     stage: "identity",
     reason: "belongs to another cluster",
-    fix: (file) =>
-      `Compare corosync.conf on both nodes, or set the right address under "peers" in ${file}.`,
+    fix: (file) => `Compare corosync.conf on both nodes, or set the right address under "peers" in ${file}.`,
   },
   "other-node": {
     stage: "identity",
     reason: "another node answers",
-    fix: (file) =>
-      `Compare the node IDs in corosync.conf, or set the right address under "peers" in ${file}.`,
+    fix: (file) => `Compare the node IDs in corosync.conf, or set the right address under "peers" in ${file}.`,
   },
   "wrong-name": {
     stage: "identity",
     reason: "the certificate is for another name",
-    fix: (file) =>
-      `List each node with the name in its certificate under "peers" in ${file}.`,
+    fix: (file) => `List each node with the name in its certificate under "peers" in ${file}.`,
   },
   tls: {
     stage: "trust",
@@ -177,64 +118,39 @@ const descriptionsByCode: Readonly<Record<FailureCode, FailureDescription>> = {
     fix: (file) =>
       `The exporter probably requires a client certificate that it trusts: set tls_config.cert_file and key_file in ${file}. Its log has the reason.`,
   },
-  "login-required": {
-    stage: "login",
-    reason: "a login is required",
-    fix: (file) => `Set basic_auth in ${file}.`,
-  },
+  "login-required": { stage: "login", reason: "a login is required", fix: (file) => `Set basic_auth in ${file}.` },
   "login-needs-tls": {
     stage: "login",
     reason: "asks for a login without TLS",
-    fix: () =>
-      "No password was sent, because this cluster uses TLS. Enable TLS there with --web.config.file.",
+    fix: () => "No password was sent, because this cluster uses TLS. Enable TLS there with --web.config.file.",
   },
   "login-refused": {
     stage: "content",
     reason: "the login was refused",
-    fix: (file) =>
-      `Compare the login in --url, ${file} or ~/.netrc with basic_auth_users in the node's web config.`,
+    fix: (file) => `Compare the login in --url, ${file} or ~/.netrc with basic_auth_users in the node's web config.`,
   },
   "rate-limited": {
     stage: "content",
     reason: "too many requests",
     fix: () => "Try again, or raise rate_limit in the node's web config.",
   },
-  "http-status": {
-    stage: "content",
-    reason: "HTTP error",
-    fix: checkLogAdvice,
-  },
-  damaged: {
-    stage: "content",
-    reason: "invalid response",
-    fix: checkLogAdvice,
-  },
+  "http-status": { stage: "content", reason: "HTTP error", fix: checkLogAdvice },
+  damaged: { stage: "content", reason: "invalid response", fix: checkLogAdvice },
 };
 
 /** The reason for a failure is cut off here, because it can quote the peer's response. */
 const MAX_REASON_LENGTH = 200;
 
-export function createQueryFailure(
-  code: FailureCode,
-  where: string,
-  details: FailureDetails = {},
-): QueryFailure {
+export function createQueryFailure(code: FailureCode, where: string, details: FailureDetails = {}): QueryFailure {
   const kind = descriptionsByCode[code];
-  const {
-    reason = kind.reason,
-    port,
-    clientFile = DEFAULT_CLIENT_FILE,
-  } = details;
+  const { reason = kind.reason, port, clientFile = DEFAULT_CLIENT_FILE } = details;
   const fix = kind.fix?.(clientFile) ?? "";
   return { code, where, port, reason: reason.slice(0, MAX_REASON_LENGTH), fix };
 }
 
 /** The failure of the request that got furthest, or the first of several such. */
-export function mostUsefulFailure(
-  failures: readonly QueryFailure[],
-): QueryFailure | undefined {
-  const progress = ({ code }: QueryFailure) =>
-    requestStages.indexOf(descriptionsByCode[code].stage);
+export function mostUsefulFailure(failures: readonly QueryFailure[]): QueryFailure | undefined {
+  const progress = ({ code }: QueryFailure) => requestStages.indexOf(descriptionsByCode[code].stage);
   return [...failures].sort((a, b) => progress(b) - progress(a))[0];
 }
 
@@ -244,15 +160,10 @@ export function failureText({ where, reason, fix }: QueryFailure): string {
 
 /** One paragraph for each fix: "Cannot query node2 and node3: connection refused on port 10064. Check …" */
 export function explainFailures(
-  nodes: readonly {
-    readonly name: string;
-    readonly failure: QueryFailure | null;
-  }[],
+  nodes: readonly { readonly name: string; readonly failure: QueryFailure | null }[],
 ): string[] {
   const failed = nodes.flatMap(({ name, failure }) =>
-    failure
-      ? [{ name, reason: reasonWithPort(failure), fix: failure.fix }]
-      : [],
+    failure ? [{ name, reason: reasonWithPort(failure), fix: failure.fix }] : [],
   );
   return [...new Set(failed.map(({ fix }) => fix))].map((fix) => {
     const group = failed.filter((node) => node.fix === fix);
@@ -275,7 +186,5 @@ function reasonWithPort(failure: QueryFailure): string {
   const { code, reason, port } = failure;
   if (port === undefined) return reason;
   if (isUnreachableFailure(failure)) return `${reason} on port ${port}`;
-  return descriptionsByCode[code].stage === "protocol"
-    ? `${reason} (port ${port})`
-    : reason;
+  return descriptionsByCode[code].stage === "protocol" ? `${reason} (port ${port})` : reason;
 }

@@ -50,17 +50,10 @@ export async function fetchPeerJournal(
 
   for (let pages = 0; ranges[0] && events.size < MAX_JOURNAL_EVENTS; pages++) {
     const [range] = ranges;
-    const timeoutMs = Math.min(
-      PAGE_TIMEOUT_MS,
-      Math.ceil(deadlineMs - performance.now()),
-    );
+    const timeoutMs = Math.min(PAGE_TIMEOUT_MS, Math.ceil(deadlineMs - performance.now()));
     const answer: QueryResult<{ events: unknown[] }> =
       timeoutMs > 0 && pages < MAX_PAGES
-        ? await queryExporter(target, {
-            path: eventsPagePath(range, pagesById),
-            schema: eventListSchema,
-            timeoutMs,
-          })
+        ? await queryExporter(target, { path: eventsPagePath(range, pagesById), schema: eventListSchema, timeoutMs })
         : { failure: failureForTarget(target, "timeout") };
     if (answer.failure) {
       ({ failure } = answer);
@@ -72,27 +65,16 @@ export async function fetchPeerJournal(
     isDamaged ||= page.length < received.length;
     ranges.shift();
     if (received.length === PAGE_SIZE) {
-      ranges.unshift(
-        ...(pagesById
-          ? remainingRangesById(page)
-          : remainingRangesByTime(page, range, neededSinceMs)),
-      );
+      ranges.unshift(...(pagesById ? remainingRangesById(page) : remainingRangesByTime(page, range, neededSinceMs)));
     }
   }
 
   const all = [...events.values()].sort((a, b) => a.id - b.id);
-  if (isDamaged && all.length === 0)
-    return { failure: failureForTarget(target, "foreign") };
+  if (isDamaged && all.length === 0) return { failure: failureForTarget(target, "foreign") };
   // If only a later page fails, keep the newest events, which have been read.
   if (failure && all.length === 0) return { failure };
-  const isTruncated =
-    failure !== undefined ||
-    all.length >= MAX_JOURNAL_EVENTS ||
-    wereOldestEventsEvicted(all);
-  const journal = eventsOfCurrentIdentity(
-    all.filter(isKnownEvent),
-    status.nodeId ?? undefined,
-  );
+  const isTruncated = failure !== undefined || all.length >= MAX_JOURNAL_EVENTS || wereOldestEventsEvicted(all);
+  const journal = eventsOfCurrentIdentity(all.filter(isKnownEvent), status.nodeId ?? undefined);
   return { value: { journal, isTruncated, isDamaged } };
 }
 
@@ -103,23 +85,16 @@ function validEvents(received: readonly unknown[]): readonly RecordedEvent[] {
     .map(({ value }) => value);
 }
 
-function eventsPagePath(
-  { beforeId, sinceMs, untilMs }: PageRange,
-  hasNewKinds: boolean,
-): string {
+function eventsPagePath({ beforeId, sinceMs, untilMs }: PageRange, hasNewKinds: boolean): string {
   const query = new URLSearchParams({ limit: String(PAGE_SIZE) });
   if (hasNewKinds) query.set("kind", "all");
   if (beforeId !== undefined) query.set("before", String(beforeId));
-  if (sinceMs !== undefined)
-    query.set("since", new Date(sinceMs).toISOString());
-  if (untilMs !== undefined)
-    query.set("until", new Date(untilMs).toISOString());
+  if (sinceMs !== undefined) query.set("since", new Date(sinceMs).toISOString());
+  if (untilMs !== undefined) query.set("until", new Date(untilMs).toISOString());
   return `/api/v1/events?${query.toString()}`;
 }
 
-function remainingRangesById(
-  page: readonly RecordedEvent[],
-): readonly PageRange[] {
+function remainingRangesById(page: readonly RecordedEvent[]): readonly PageRange[] {
   return page.slice(-1).map(({ id }) => ({ beforeId: id }));
 }
 
@@ -138,7 +113,5 @@ function remainingRangesByTime(
   if (nearOldestMs === undefined || sinceMs >= untilMs) return [];
   const splitMs = Math.min(nearOldestMs, untilMs - 1);
   const older = { ...range, untilMs: splitMs };
-  return untilMs < neededSinceMs
-    ? [older]
-    : [{ ...range, sinceMs: splitMs + 1 }, older];
+  return untilMs < neededSinceMs ? [older] : [{ ...range, sinceMs: splitMs + 1 }, older];
 }

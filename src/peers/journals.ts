@@ -1,9 +1,6 @@
 // Collects what `why` needs from the exporters of all nodes: journals, clocks, timers and current views.
 import type { StatusDocument } from "../api/status.ts";
-import {
-  significantClockOffsetMs,
-  medianClock,
-} from "../why/clocks/offsets.ts";
+import { significantClockOffsetMs, medianClock } from "../why/clocks/offsets.ts";
 import {
   type ClusterRecords,
   type CurrentNodeView,
@@ -44,32 +41,20 @@ export async function fetchClusterJournals(
   const reached = await Promise.all(
     answers
       .filter((node) => node.failure === null)
-      .map(async (node) => ({
-        ...node,
-        exporter: await remeasureClockIfOff(node.exporter),
-      })),
+      .map(async (node) => ({ ...node, exporter: await remeasureClockIfOff(node.exporter) })),
   );
   const reference = medianClock(reached.map(({ exporter }) => exporter.clock));
   const nowMs = Math.round(Date.now() + reference.offsetMs);
   const sinceMs = Math.max(0, nowMs - lookBackMs);
   const read = await Promise.all(
     reached.map(async (node) => {
-      const clockOffsetMs = significantClockOffsetMs(
-        node.exporter.clock,
-        reference,
-      );
-      return {
-        ...node,
-        clockOffsetMs,
-        answer: await fetchPeerJournal(node.exporter, sinceMs + clockOffsetMs),
-      };
+      const clockOffsetMs = significantClockOffsetMs(node.exporter.clock, reference);
+      return { ...node, clockOffsetMs, answer: await fetchPeerJournal(node.exporter, sinceMs + clockOffsetMs) };
     }),
   );
 
   const records = new Map<NodeId, NodeRecord>();
-  const unread: UnreadJournal[] = answers.filter(
-    (node) => node.failure !== null,
-  );
+  const unread: UnreadJournal[] = answers.filter((node) => node.failure !== null);
   const damaged: NodeId[] = [];
   for (const { nodeId, name, status, clockOffsetMs, answer } of read) {
     if (answer.failure) {
@@ -82,8 +67,7 @@ export async function fetchClusterJournals(
       isTruncated,
       clockOffsetMs,
       ...(status.monotonicSeconds !== undefined && {
-        monotonicZeroMs:
-          Date.parse(status.time) - status.monotonicSeconds * 1000,
+        monotonicZeroMs: Date.parse(status.time) - status.monotonicSeconds * 1000,
       }),
       view: currentView(status),
     });
@@ -95,23 +79,17 @@ export async function fetchClusterJournals(
     records,
     totem: configs.find(({ totem }) => totem)?.totem ?? undefined,
     isTwoNode: configs.some(({ quorum }) => isTwoNode(quorum)),
-    syncTimeoutMs: configs
-      .map(({ quorum }) => syncTimeoutMs(quorum))
-      .find((ms) => ms !== undefined),
+    syncTimeoutMs: configs.map(({ quorum }) => syncTimeoutMs(quorum)).find((ms) => ms !== undefined),
     nowMs,
   };
   return { cluster, sinceMs, unread, damaged };
 }
 
 /** Measures the exporter's clock again if needed, because connecting and logging in slowed down its first answer. */
-async function remeasureClockIfOff(
-  first: ReachedExporter,
-): Promise<ReachedExporter> {
+async function remeasureClockIfOff(first: ReachedExporter): Promise<ReachedExporter> {
   if (Math.abs(first.clock.offsetMs) < SUSPECT_CLOCK_OFFSET_MS) return first;
   const { value: second = first } = await fetchExporterStatus(first.target);
-  return second.clock.uncertaintyMs < first.clock.uncertaintyMs
-    ? second
-    : first;
+  return second.clock.uncertaintyMs < first.clock.uncertaintyMs ? second : first;
 }
 
 function currentView({ quorum, links }: StatusDocument): CurrentNodeView {

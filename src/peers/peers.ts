@@ -1,28 +1,13 @@
 // Finds the exporters of all nodes, and makes sure that each answer comes from the node that was meant.
 import { isIPv6 } from "node:net";
-import {
-  findNodesByName,
-  type NamedNode,
-  namedNodes,
-  ownNodeId,
-} from "../api/node-names.ts";
+import { findNodesByName, type NamedNode, namedNodes, ownNodeId } from "../api/node-names.ts";
 import type { NodeIdentity } from "../api/identity.ts";
 import { cleanlyStoppedNodeIds } from "../api/members.ts";
 import type { StatusDocument, StatusListener } from "../api/status.ts";
 import type { PeerAddress } from "../config/client/client-file.ts";
 import type { QueryResult } from "./ask.ts";
-import {
-  fetchExporterStatus,
-  type ReachedExporter,
-  type ExporterQuery,
-  withTlsIfNeeded,
-} from "./exporter.ts";
-import {
-  type QueryFailure,
-  createQueryFailure,
-  isUnreachableFailure,
-  mostUsefulFailure,
-} from "./failure.ts";
+import { fetchExporterStatus, type ReachedExporter, type ExporterQuery, withTlsIfNeeded } from "./exporter.ts";
+import { type QueryFailure, createQueryFailure, isUnreachableFailure, mostUsefulFailure } from "./failure.ts";
 import type { EntryPointExporter } from "./find-exporter.ts";
 import {
   type ExporterAddress,
@@ -34,23 +19,12 @@ import {
 
 export type NodeStatusResult = NamedNode &
   (
-    | {
-        readonly exporter: ReachedExporter;
-        readonly status: StatusDocument;
-        readonly failure: null;
-      }
-    | {
-        readonly exporter: null;
-        readonly status: null;
-        readonly failure: QueryFailure;
-      }
+    | { readonly exporter: ReachedExporter; readonly status: StatusDocument; readonly failure: null }
+    | { readonly exporter: null; readonly status: null; readonly failure: QueryFailure }
   );
 
 /** The exporter whose node list and settings are used to find the others. `target` is missing if it is this process. */
-export type QueryingExporter = Pick<
-  EntryPointExporter,
-  "status" | "isLocal" | "access"
-> &
+export type QueryingExporter = Pick<EntryPointExporter, "status" | "isLocal" | "access"> &
   Partial<Pick<EntryPointExporter, "target">>;
 
 /** An answer that says where it came from. */
@@ -60,45 +34,33 @@ export interface IdentifiedAnswer {
 }
 
 /** Asks all nodes of corosync's node list concurrently. Never rejects. */
-export async function fetchAllNodeStatuses(
-  first: EntryPointExporter,
-): Promise<readonly NodeStatusResult[]> {
+export async function fetchAllNodeStatuses(first: EntryPointExporter): Promise<readonly NodeStatusResult[]> {
   const answers = await Promise.all(
     namedNodes(first.status).map(async (node): Promise<NodeStatusResult> => {
       const { value: exporter, failure } =
-        node.nodeId === ownNodeId(first.status)
-          ? { value: first }
-          : await fetchPeerStatus(first, node);
+        node.nodeId === ownNodeId(first.status) ? { value: first } : await fetchPeerStatus(first, node);
       return failure
         ? { ...node, exporter: null, status: null, failure }
         : { ...node, exporter, status: exporter.status, failure: null };
     }),
   );
-  const hostnames = new Map(
-    answers.map(({ nodeId, status }) => [nodeId, status?.hostname]),
-  );
+  const hostnames = new Map(answers.map(({ nodeId, status }) => [nodeId, status?.hostname]));
   const named = namedNodes(first.status, hostnames);
   const stopped = cleanlyStoppedNodeIds(answers);
   return answers.map((answer, index) => ({
-    ...(stopped.includes(answer.nodeId)
-      ? withoutNetworkAdvice(answer)
-      : answer),
+    ...(stopped.includes(answer.nodeId) ? withoutNetworkAdvice(answer) : answer),
     ...named[index],
   }));
 }
 
 /** Removes the advice to check the firewall, for a node that is known to have been shut down. */
 function withoutNetworkAdvice(answer: NodeStatusResult): NodeStatusResult {
-  if (answer.failure === null || !isUnreachableFailure(answer.failure))
-    return answer;
+  if (answer.failure === null || !isUnreachableFailure(answer.failure)) return answer;
   return { ...answer, failure: { ...answer.failure, fix: "" } };
 }
 
 /** Asks one node for its status. */
-export function fetchPeerStatus(
-  first: QueryingExporter,
-  node: NamedNode,
-): Promise<QueryResult<ReachedExporter>> {
+export function fetchPeerStatus(first: QueryingExporter, node: NamedNode): Promise<QueryResult<ReachedExporter>> {
   return queryPeer(first, node, fetchExporterStatus);
 }
 
@@ -109,70 +71,44 @@ export async function queryPeer<Value extends IdentifiedAnswer>(
   query: ExporterQuery<Value>,
 ): Promise<QueryResult<Value>> {
   const peers = peerAddresses(first, node);
-  const tryAt = (base: ExporterAddress) =>
-    peers.map((peer) => queryPeerAddress(first, node, base, peer, query));
-  const [likely = DEFAULT_LOCAL_ADDRESS, ...others] =
-    likelySchemesAndPorts(first);
+  const tryAt = (base: ExporterAddress) => peers.map((peer) => queryPeerAddress(first, node, base, peer, query));
+  const [likely = DEFAULT_LOCAL_ADDRESS, ...others] = likelySchemesAndPorts(first);
   const attempts = tryAt(likely);
   const hasPort = peers.some(({ port }) => port !== undefined);
-  const value = await firstSuccess([
-    ...attempts,
-    ...(hasPort ? [] : others.flatMap(tryAt)),
-  ]);
+  const value = await firstSuccess([...attempts, ...(hasPort ? [] : others.flatMap(tryAt))]);
   if (value) return { value };
   // Only failures on the most likely port are reported, because the other ports are expected to be closed.
-  const failures = (await Promise.all(attempts)).flatMap(
-    ({ failure }) => failure ?? [],
-  );
+  const failures = (await Promise.all(attempts)).flatMap(({ failure }) => failure ?? []);
   const clientFile = first.access.file.path;
-  return {
-    failure:
-      mostUsefulFailure(failures) ??
-      createQueryFailure("no-address", node.name, { clientFile }),
-  };
+  return { failure: mostUsefulFailure(failures) ?? createQueryFailure("no-address", node.name, { clientFile }) };
 }
 
 /** The addresses of a node under `peers` in the client file, or else its ring addresses and its name. */
-function peerAddresses(
-  { access, status }: QueryingExporter,
-  node: NamedNode,
-): readonly PeerAddress[] {
+function peerAddresses({ access, status }: QueryingExporter, node: NamedNode): readonly PeerAddress[] {
   const nodes = access.file.peers.size > 0 ? namedNodes(status) : [];
   const listed = [...access.file.peers]
-    .filter(([word]) =>
-      findNodesByName(nodes, word).some(({ nodeId }) => nodeId === node.nodeId),
-    )
+    .filter(([word]) => findNodesByName(nodes, word).some(({ nodeId }) => nodeId === node.nodeId))
     .map(([, address]) => address);
   if (listed.length > 0) return listed;
   // The label of a node without a name is its ID, which a resolver would take for an IPv4 address.
-  const isHost = (text: string) =>
-    isIPv6(text) || /^(?!\d+$)[\w.-]+$/.test(text);
-  return [...new Set([...node.addresses, node.label])]
-    .filter(isHost)
-    .map((host) => ({ host }));
+  const isHost = (text: string) => isIPv6(text) || /^(?!\d+$)[\w.-]+$/.test(text);
+  return [...new Set([...node.addresses, node.label])].filter(isHost).map((host) => ({ host }));
 }
 
 /**
  * The schemes and ports to try on a peer, the most likely first: those of the exporter that was asked first, then the
  * default.
  */
-function likelySchemesAndPorts({
-  isLocal,
-  target,
-  status,
-}: QueryingExporter): readonly ExporterAddress[] {
-  const reached =
-    target?.kind === "port" ? target.address : DEFAULT_LOCAL_ADDRESS;
+function likelySchemesAndPorts({ isLocal, target, status }: QueryingExporter): readonly ExporterAddress[] {
+  const reached = target?.kind === "port" ? target.address : DEFAULT_LOCAL_ADDRESS;
   if (!isLocal) return [reached];
-  const isLoopback = ({ host }: StatusListener) =>
-    /^(?:127\.[\d.]+|::1)$/.test(host ?? "");
+  const isLoopback = ({ host }: StatusListener) => /^(?:127\.[\d.]+|::1)$/.test(host ?? "");
   const listeners = [...(status.listeners ?? [])]
     .sort((a, b) => Number(isLoopback(a)) - Number(isLoopback(b)))
     .map(({ scheme, port }) => ({ ...DEFAULT_LOCAL_ADDRESS, scheme, port }));
   const scheme = listeners[0]?.scheme ?? reached.scheme;
   return [...listeners, { ...reached, scheme }].filter(
-    ({ port }, index, all) =>
-      all.findIndex((each) => each.port === port) === index,
+    ({ port }, index, all) => all.findIndex((each) => each.port === port) === index,
   );
 }
 
@@ -188,13 +124,9 @@ async function queryPeerAddress<Value extends IdentifiedAnswer>(
   let answer = await withTlsIfNeeded(portTarget(address, access), query);
   // Fall back on plain HTTP unless TLS was asked for, because a cluster enables TLS node by node. No password is sent
   // then.
-  const isTlsDemanded =
-    !isLocal || peer.scheme === "https" || access.file.hasTlsConfig;
+  const isTlsDemanded = !isLocal || peer.scheme === "https" || access.file.hasTlsConfig;
   if (answer.failure?.code === "not-tls" && !isTlsDemanded) {
-    answer = await withTlsIfNeeded(
-      portTarget({ ...address, scheme: "http" }, access),
-      query,
-    );
+    answer = await withTlsIfNeeded(portTarget({ ...address, scheme: "http" }, access), query);
   }
   if (answer.failure) return answer;
   const failure = checkIdentity(first.status, node, peer.host, answer.value);
@@ -216,37 +148,24 @@ function checkIdentity(
     return failureForTarget(target, "other-cluster", reason);
   }
   // Compare the ring addresses too, because many clusters keep the same default name.
-  if (
-    !node.addresses.includes(host) &&
-    haveDisjointRingAddresses(own, status)
-  ) {
+  if (!node.addresses.includes(host) && haveDisjointRingAddresses(own, status)) {
     return failureForTarget(target, "other-cluster");
   }
-  const isMeant =
-    nodeId === null
-      ? nodeName === null || nodeName === node.label
-      : nodeId === node.nodeId;
+  const isMeant = nodeId === null ? nodeName === null || nodeName === node.label : nodeId === node.nodeId;
   if (isMeant) return undefined;
   const reason = `${host} is ${nodeName}, which runs with ID ${nodeId ?? "unknown"}`;
   return failureForTarget(target, "other-node", reason);
 }
 
 function haveDisjointRingAddresses(a: NodeIdentity, b: NodeIdentity): boolean {
-  const ringAddresses = ({ config }: NodeIdentity) =>
-    config?.nodes.flatMap(({ addresses }) => addresses) ?? [];
+  const ringAddresses = ({ config }: NodeIdentity) => config?.nodes.flatMap(({ addresses }) => addresses) ?? [];
   const ours = new Set(ringAddresses(a));
   const theirs = ringAddresses(b);
-  return (
-    ours.size > 0 &&
-    theirs.length > 0 &&
-    !theirs.some((address) => ours.has(address))
-  );
+  return ours.size > 0 && theirs.length > 0 && !theirs.some((address) => ours.has(address));
 }
 
 /** Resolves as soon as one attempt succeeds, or with undefined when all have failed. */
-function firstSuccess<Value>(
-  attempts: readonly Promise<QueryResult<Value>>[],
-): Promise<Value | undefined> {
+function firstSuccess<Value>(attempts: readonly Promise<QueryResult<Value>>[]): Promise<Value | undefined> {
   const values = attempts.map(async (attempt) => {
     const { value, failure } = await attempt;
     if (failure) throw new Error(failure.reason);

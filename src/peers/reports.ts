@@ -5,22 +5,14 @@ import { type ReceiverReport, receiverReportsSchema } from "../api/messages.ts";
 import { namedNodes } from "../api/node-names.ts";
 import { identitySchema } from "../api/identity.ts";
 import type { StatusDocument } from "../api/status.ts";
-import {
-  type ClientFile,
-  readClientFile,
-} from "../config/client/client-file.ts";
+import { type ClientFile, readClientFile } from "../config/client/client-file.ts";
 import { withBoundedWait } from "../runtime/background.ts";
 import type { Log } from "../runtime/log.ts";
 import { createHttpClient } from "../net/client.ts";
 import type { Network } from "../net/network.ts";
 import { errorText } from "../text.ts";
 import { type QueryResult, queryExporter } from "./ask.ts";
-import {
-  type QueryingExporter,
-  type IdentifiedAnswer,
-  queryPeer,
-  fetchPeerStatus,
-} from "./peers.ts";
+import { type QueryingExporter, type IdentifiedAnswer, queryPeer, fetchPeerStatus } from "./peers.ts";
 import { batchPeerRequests } from "./rounds.ts";
 import type { ExporterTarget } from "./target.ts";
 
@@ -32,10 +24,7 @@ const CLIENT_FILE_TIMEOUT_MS = 100;
 /** An older version ignores the parameter, and answers with its whole status. */
 const MESSAGES_PATH = "/api/v1/status?view=messages";
 
-const messagesResponseSchema = v.object({
-  ...identitySchema.entries,
-  messages: v.fallback(receiverReportsSchema, []),
-});
+const messagesResponseSchema = v.object({ ...identitySchema.entries, messages: v.fallback(receiverReportsSchema, []) });
 
 interface MessagesResponse extends IdentifiedAnswer {
   readonly reports: readonly ReceiverReport[];
@@ -100,10 +89,7 @@ export function createPeerClient({
     } catch (error) {
       const reason = errorText(error);
       if (failures.get(nodeId) !== reason) {
-        log.info(
-          { nodeId, reason },
-          "Cannot ask a node which messages it has sent, so they may arrive twice",
-        );
+        log.info({ nodeId, reason }, "Cannot ask a node which messages it has sent, so they may arrive twice");
       }
       failures.set(nodeId, reason);
       return [];
@@ -136,25 +122,15 @@ export function createPeerClient({
   };
 }
 
-async function fetchReportsOfNode(
-  asker: QueryingExporter,
-  nodeId: number,
-): Promise<readonly ReceiverReport[]> {
+async function fetchReportsOfNode(asker: QueryingExporter, nodeId: number): Promise<readonly ReceiverReport[]> {
   const node = namedNodes(asker.status).find((each) => each.nodeId === nodeId);
   if (node === undefined) return [];
-  const { value, failure } = await queryPeer(
-    asker,
-    node,
-    fetchReportsFromTarget,
-  );
+  const { value, failure } = await queryPeer(asker, node, fetchReportsFromTarget);
   if (failure) throw new Error(failure.reason);
   return value.reports;
 }
 
-async function fetchStatusOfNode(
-  asker: QueryingExporter,
-  nodeId: number,
-): Promise<StatusDocument> {
+async function fetchStatusOfNode(asker: QueryingExporter, nodeId: number): Promise<StatusDocument> {
   const node = namedNodes(asker.status).find((each) => each.nodeId === nodeId);
   if (node === undefined) throw new Error("it is not in the node list");
   const { value, failure } = await fetchPeerStatus(asker, node);
@@ -162,23 +138,14 @@ async function fetchStatusOfNode(
   return value.status;
 }
 
-async function fetchReportsFromTarget(
-  target: ExporterTarget,
-): Promise<QueryResult<MessagesResponse>> {
-  const answer = await queryExporter(target, {
-    path: MESSAGES_PATH,
-    schema: messagesResponseSchema,
-  });
+async function fetchReportsFromTarget(target: ExporterTarget): Promise<QueryResult<MessagesResponse>> {
+  const answer = await queryExporter(target, { path: MESSAGES_PATH, schema: messagesResponseSchema });
   if (answer.failure) return answer;
   const { messages: reports, ...status } = answer.value;
   return { value: { target, status, reports } };
 }
 
-function toQueryingExporter(
-  status: StatusDocument,
-  file: ClientFile,
-  network: Network,
-): QueryingExporter {
+function toQueryingExporter(status: StatusDocument, file: ClientFile, network: Network): QueryingExporter {
   // Allow passwords without TLS only if this exporter itself serves plain HTTP, and so not before it is listening.
   const isPlain = status.listeners?.some(({ scheme }) => scheme === "http");
   return {

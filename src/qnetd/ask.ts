@@ -19,26 +19,18 @@ const reasonByErrorCode: Readonly<Record<string, string>> = {
  * Resolves with the connected clusters, or rejects with a message for operators. There is no timeout, because each
  * abandoned connection would stay in the listen backlog of a frozen corosync-qnetd, which has room for only 10.
  */
-export async function queryConnectedClusters(
-  path: string,
-): Promise<readonly Cluster[]> {
+export async function queryConnectedClusters(path: string): Promise<readonly Cluster[]> {
   let list = "";
   for (let attempt = 1; attempt <= MAX_ATTEMPTS; attempt += 1) {
     list = await sendQnetdCommand("list verbose", path);
-    const clusters = parseConnectedClusters(
-      list,
-      await sendQnetdCommand("status verbose", path),
-    );
+    const clusters = parseConnectedClusters(list, await sendQnetdCommand("status verbose", path));
     if (clusters !== undefined) return clusters;
   }
   throw new Error(`incomplete or unknown answer: ${list.slice(0, 60)}`);
 }
 
 /** Sends a command and returns the reply. Only these two are allowed, because the same socket also accepts `shutdown`. */
-async function sendQnetdCommand(
-  question: "list verbose" | "status verbose",
-  path: string,
-): Promise<string> {
+async function sendQnetdCommand(question: "list verbose" | "status verbose", path: string): Promise<string> {
   const socket = connect(path);
   const chunks: Buffer[] = [];
   let bytes = 0;

@@ -47,14 +47,10 @@ export function parseSavedClusters(saved: unknown = []): SavedClusters {
   for (const entry of saved) {
     if (!v.is(savedClusterSchema, entry)) continue;
     const { name, nodes } = entry;
-    const bytes =
-      (SERIES_PER_CLUSTER + nodes.length) * (BYTES_PER_SERIES + name.length);
+    const bytes = (SERIES_PER_CLUSTER + nodes.length) * (BYTES_PER_SERIES + name.length);
     if (totalBytes + bytes > MAX_SERIES_BYTES) continue;
     totalBytes += bytes;
-    clusters.push({
-      name,
-      nodes: nodes.map(({ nodeId }) => disconnectedNode(nodeId)),
-    });
+    clusters.push({ name, nodes: nodes.map(({ nodeId }) => disconnectedNode(nodeId)) });
   }
   return { clusters, skipped: saved.length - clusters.length };
 }

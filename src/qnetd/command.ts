@@ -6,25 +6,15 @@ import * as v from "valibot";
 import type { Command, CommandDeps } from "../runtime/command.ts";
 import { qnetdUnit } from "../config/flags/environment-file.ts";
 import type { ReadOptions } from "../config/files/yaml.ts";
-import {
-  type CommandLine,
-  readCommandLine,
-} from "../config/flags/command-line.ts";
+import { type CommandLine, readCommandLine } from "../config/flags/command-line.ts";
 import { controlSocketPath } from "../config/control-socket.ts";
 import { type FlagsOf, flagTable } from "../config/flags/flag-table.ts";
-import {
-  readServerFlags,
-  type ServerConfig,
-} from "../config/flags/server-flags.ts";
+import { readServerFlags, type ServerConfig } from "../config/flags/server-flags.ts";
 import { UsageError } from "../config/usage-error.ts";
 import { readWebConfig } from "../config/web/web-config.ts";
 import { now } from "../runtime/clock.ts";
 import { loadAddon, type ProcessAddon } from "../corosync/addon.ts";
-import {
-  type AddRoutes,
-  METRICS_CONTENT_TYPE,
-  sendText,
-} from "../service/http/app.ts";
+import { type AddRoutes, METRICS_CONTENT_TYPE, sendText } from "../service/http/app.ts";
 import { addDocsAndAssetRoutes } from "../service/http/runbooks.ts";
 import { startServer } from "../service/http/server.ts";
 import { openJournal } from "../journal/journal.ts";
@@ -32,11 +22,7 @@ import type { Log } from "../runtime/log.ts";
 import { runService, type Service } from "../service/lifecycle.ts";
 import { queryConnectedClusters } from "./ask.ts";
 import { parseSavedClusters } from "./cluster.ts";
-import {
-  createQnetdMonitor,
-  type QnetdMonitor,
-  POLL_INTERVAL_MS,
-} from "./device.ts";
+import { createQnetdMonitor, type QnetdMonitor, POLL_INTERVAL_MS } from "./device.ts";
 import { renderQnetdMetrics } from "./metrics.ts";
 
 interface Config extends ServerConfig {
@@ -62,14 +48,9 @@ export const command: Command<"qnetd"> = {
     }
     if (!config.isCheck) {
       const addon = loadAddon(deps.addonDirectory, "process");
-      return runService(config, { ...deps, addon }, (log) =>
-        startQnetdExporter(config, addon, log),
-      );
+      return runService(config, { ...deps, addon }, (log) => startQnetdExporter(config, addon, log));
     }
-    const isOnlyFlag = isDeepStrictEqual(
-      line.flags,
-      readCommandLine(["--config.check"], flagTable.qnetd).flags,
-    );
+    const isOnlyFlag = isDeepStrictEqual(line.flags, readCommandLine(["--config.check"], flagTable.qnetd).flags);
     if (isOnlyFlag) return checkServiceConfig(deps);
     await checkFiles(config, deps);
     return 0;
@@ -94,22 +75,15 @@ async function checkFiles(
   print("The flags and files are valid");
 }
 
-function readFlags(
-  line: CommandLine<FlagsOf<"qnetd">>,
-  { env }: CommandDeps,
-): Config {
+function readFlags(line: CommandLine<FlagsOf<"qnetd">>, { env }: CommandDeps): Config {
   // systemd creates the folders and sets the variables for the service.
   const name = "votequorum-exporter-qnetd";
   const stateFolder = env["STATE_DIRECTORY"] ?? `/var/lib/${name}`;
   return {
     ...readServerFlags(line, env),
     qnetdSocket: line.flags["qnetd.socket"],
-    journalPath:
-      line.flags["journal.path"] ?? join(stateFolder, "journal.jsonl"),
-    controlSocket: controlSocketPath({
-      RUNTIME_DIRECTORY: `/run/${name}`,
-      ...env,
-    }),
+    journalPath: line.flags["journal.path"] ?? join(stateFolder, "journal.jsonl"),
+    controlSocket: controlSocketPath({ RUNTIME_DIRECTORY: `/run/${name}`, ...env }),
   };
 }
 
@@ -128,8 +102,7 @@ async function startQnetdExporter(
   });
   void journal.restored.then((saved) => {
     const { clusters, skipped } = parseSavedClusters(saved);
-    if (skipped > 0)
-      log.warn({ path, skipped }, "Skipped damaged clusters in the journal");
+    if (skipped > 0) log.warn({ path, skipped }, "Skipped damaged clusters in the journal");
     device.restore(clusters);
   });
   await journal.ready;
@@ -147,10 +120,7 @@ async function startQnetdExporter(
   };
 }
 
-function createQnetdRoutes(
-  device: QnetdMonitor,
-  telemetryPath: string,
-): AddRoutes {
+function createQnetdRoutes(device: QnetdMonitor, telemetryPath: string): AddRoutes {
   return (app, { isControl }) => {
     app.get(telemetryPath, async (_request, response) => {
       const metrics = await renderQnetdMetrics(device.clusters());
@@ -162,10 +132,7 @@ function createQnetdRoutes(
     addDocsAndAssetRoutes(app);
     if (!isControl) return;
     app.get("/-/status", (_request, response) => {
-      response.json({
-        up: device.clusters() !== undefined,
-        summary: device.summary(),
-      });
+      response.json({ up: device.clusters() !== undefined, summary: device.summary() });
     });
     app.post("/-/forget/:name", (request, response) => {
       response.json({ error: device.forget(request.params.name) });
@@ -187,9 +154,7 @@ async function forgetCluster(
     path,
     schema: forgetResponseSchema,
   });
-  const error = failure
-    ? `No exporter at ${socketPath}: ${failure.reason}`
-    : value.error;
+  const error = failure ? `No exporter at ${socketPath}: ${failure.reason}` : value.error;
   print(error ?? `Cluster "${name}" is forgotten until it connects`);
   return error === undefined ? 0 : 1;
 }

@@ -90,16 +90,10 @@ function isDisconnected({ nodes }: Cluster): boolean {
 }
 
 /** The clusters that are no longer connected, most recent first. */
-function disconnectedClusters(
-  known: readonly Cluster[],
-  connected: readonly Cluster[],
-): readonly Cluster[] {
+function disconnectedClusters(known: readonly Cluster[], connected: readonly Cluster[]): readonly Cluster[] {
   const connectedNames = new Set(connected.map(({ name }) => name));
   return known
     .filter(({ name }) => !connectedNames.has(name))
     .slice(0, MAX_DISCONNECTED_CLUSTERS)
-    .map(({ name, nodes }) => ({
-      name,
-      nodes: nodes.map(({ nodeId }) => disconnectedNode(nodeId)),
-    }));
+    .map(({ name, nodes }) => ({ name, nodes: nodes.map(({ nodeId }) => disconnectedNode(nodeId)) }));
 }

@@ -3,17 +3,14 @@ import { Gauge, Registry } from "prom-client";
 import type { Cluster } from "./cluster.ts";
 
 /** @param clusters undefined if corosync-qnetd does not answer */
-export function renderQnetdMetrics(
-  clusters: readonly Cluster[] | undefined,
-): Promise<string> {
+export function renderQnetdMetrics(clusters: readonly Cluster[] | undefined): Promise<string> {
   const registry = new Registry();
   const gauge = (name: string, help: string, labelNames: string[] = []) =>
     new Gauge({ name, help, labelNames, registers: [registry] });
 
-  gauge(
-    "corosync_qnetd_up",
-    "Whether corosync-qnetd answered within the last 10 seconds.",
-  ).set(Number(clusters !== undefined));
+  gauge("corosync_qnetd_up", "Whether corosync-qnetd answered within the last 10 seconds.").set(
+    Number(clusters !== undefined),
+  );
   const configured = gauge(
     "corosync_qnetd_cluster_configured_nodes",
     "Nodes of a cluster, as its configuration said when it was last connected.",
@@ -24,16 +21,14 @@ export function renderQnetdMetrics(
     "Nodes of a cluster that are connected to the quorum device.",
     ["cluster_name"],
   );
-  const nodeConnected = gauge(
-    "corosync_qnetd_node_connected",
-    "Whether a node is connected to the quorum device.",
-    ["cluster_name", "peer_id"],
-  );
-  const nodeVote = gauge(
-    "corosync_qnetd_node_vote",
-    "Whether a node has the vote of the quorum device.",
-    ["cluster_name", "peer_id"],
-  );
+  const nodeConnected = gauge("corosync_qnetd_node_connected", "Whether a node is connected to the quorum device.", [
+    "cluster_name",
+    "peer_id",
+  ]);
+  const nodeVote = gauge("corosync_qnetd_node_vote", "Whether a node has the vote of the quorum device.", [
+    "cluster_name",
+    "peer_id",
+  ]);
   for (const { name, nodes } of clusters ?? []) {
     const cluster = { cluster_name: name };
     configured.set(cluster, nodes.length);

@@ -20,26 +20,17 @@ const CLIENT_BLOCK = /^ {4}Node ID (\d+):\n((?: {5}.*\n)*)/gm;
  * the later reply to `status` has the same number of clusters. Client counts cannot be compared, because `status`
  * includes port checks and refused nodes.
  */
-export function parseConnectedClusters(
-  list: string,
-  status: string,
-): readonly Cluster[] | undefined {
+export function parseConnectedClusters(list: string, status: string): readonly Cluster[] | undefined {
   if (!list.startsWith("OK\n") || !list.endsWith("\n")) return undefined;
-  const listed = Array.from(
-    list.matchAll(CLUSTER_BLOCK),
-    ([, name = "", lines = ""]) => ({
-      // Copy the name, because V8 keeps the whole reply in memory for as long as a substring of it is referenced.
-      name: structuredClone(name),
-      clients: parseClients(lines),
-    }),
-  );
+  const listed = Array.from(list.matchAll(CLUSTER_BLOCK), ([, name = "", lines = ""]) => ({
+    // Copy the name, because V8 keeps the whole reply in memory for as long as a substring of it is referenced.
+    name: structuredClone(name),
+    clients: parseClients(lines),
+  }));
   const clusterCount = /^Connected clusters:\s*(\d+)\n/m.exec(status)?.[1];
   const isComplete =
     Number(clusterCount) === listed.length &&
-    listed.every(
-      ({ clients }) =>
-        clients.length > 0 && !clients.some((client) => client.isTruncated),
-    );
+    listed.every(({ clients }) => clients.length > 0 && !clients.some((client) => client.isTruncated));
   if (!isComplete) return undefined;
   return listed
     .map(({ name, clients }) => ({ name, nodes: nodesFromClients(clients) }))
@@ -47,21 +38,16 @@ export function parseConnectedClusters(
 }
 
 function parseClients(cluster: string): readonly Client[] {
-  return Array.from(
-    cluster.matchAll(CLIENT_BLOCK),
-    ([, nodeId, lines = ""]) => {
-      const configured = clientFieldValue(lines, "Configured node list");
-      return {
-        nodeId: Number(nodeId),
-        // The number of a data center can follow each ID: "1 (2), 3 (2)".
-        configuredIds:
-          configured?.split(",").map((id) => parseInt(id, 10)) ?? [],
-        hasVote: parseVote(clientFieldValue(lines, "Vote") ?? ""),
-        isTruncated:
-          (configured ?? clientFieldValue(lines, "Ring ID")) === undefined,
-      };
-    },
-  );
+  return Array.from(cluster.matchAll(CLIENT_BLOCK), ([, nodeId, lines = ""]) => {
+    const configured = clientFieldValue(lines, "Configured node list");
+    return {
+      nodeId: Number(nodeId),
+      // The number of a data center can follow each ID: "1 (2), 3 (2)".
+      configuredIds: configured?.split(",").map((id) => parseInt(id, 10)) ?? [],
+      hasVote: parseVote(clientFieldValue(lines, "Vote") ?? ""),
+      isTruncated: (configured ?? clientFieldValue(lines, "Ring ID")) === undefined,
+    };
+  });
 }
 
 function clientFieldValue(lines: string, name: string): string | undefined {
@@ -81,13 +67,9 @@ function parseVote(text: string): boolean | undefined {
 function nodesFromClients(clients: readonly Client[]): readonly ClusterNode[] {
   // A node counts as connected only once it has sent its configuration, because until then it takes no part in voting.
   const active = clients.filter((client) => client.configuredIds.length > 0);
-  const nodeIds = new Set(
-    active.flatMap(({ configuredIds, nodeId }) => [...configuredIds, nodeId]),
-  );
+  const nodeIds = new Set(active.flatMap(({ configuredIds, nodeId }) => [...configuredIds, nodeId]));
   return [...nodeIds].map((nodeId) => {
     const client = active.find((each) => each.nodeId === nodeId);
-    return client === undefined
-      ? disconnectedNode(nodeId)
-      : { nodeId, isConnected: true, hasVote: client.hasVote };
+    return client === undefined ? disconnectedNode(nodeId) : { nodeId, isConnected: true, hasVote: client.hasVote };
   });
 }

@@ -28,20 +28,14 @@ export function createSerialTask(task: () => Promise<void>): BackgroundTask {
  * resolves when it has ended, but at most `limitMs` after it began. So while the task hangs, later calls neither start
  * another nor wait.
  */
-export function withBoundedWait(
-  limitMs: number,
-  task: () => Promise<void>,
-): () => Promise<void> {
+export function withBoundedWait(limitMs: number, task: () => Promise<void>): () => Promise<void> {
   let waiting: Promise<void> | undefined;
   const run = () => task().finally(() => (waiting = undefined));
   return () => (waiting ??= waitAtMost(limitMs, run()));
 }
 
 /** Resolves when `work` has succeeded or failed, or when the time is up. */
-export function waitAtMost(
-  limitMs: number,
-  work: Promise<unknown>,
-): Promise<void> {
+export function waitAtMost(limitMs: number, work: Promise<unknown>): Promise<void> {
   return new Promise((resolve) => {
     const timer = setTimeout(resolve, limitMs);
     const end = () => {

@@ -1,18 +1,11 @@
 // What all commands have in common. Each has a file with its name, which exports `command`.
 import type { CommandLine, Environment } from "../config/flags/command-line.ts";
-import type {
-  CommandName,
-  FlagsOf,
-  flagTable,
-} from "../config/flags/flag-table.ts";
+import type { CommandName, FlagsOf, flagTable } from "../config/flags/flag-table.ts";
 
 export interface Command<Name extends CommandName> {
   readonly flags: (typeof flagTable)[Name];
   /** Returns the exit code. */
-  readonly run: (
-    line: CommandLine<FlagsOf<Name>>,
-    deps: CommandDeps,
-  ) => Promise<number>;
+  readonly run: (line: CommandLine<FlagsOf<Name>>, deps: CommandDeps) => Promise<number>;
   /** Whether the command runs as a service with these flags. Warnings about the command line then go to its log. */
   readonly hasLog?: (flags: FlagsOf<Name>) => boolean;
   /**

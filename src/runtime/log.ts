@@ -22,15 +22,8 @@ interface LogFields extends Readonly<Record<string, unknown>> {
 const MAX_BUFFERED_BYTES = 256 * 1024;
 const FLUSH_TIMEOUT_MS = 200;
 
-export function createLog(
-  { logLevel, logFormat }: Pick<ServerConfig, "logLevel" | "logFormat">,
-  fd = 2,
-): LogOutput {
-  const output = pino.destination({
-    fd,
-    sync: false,
-    maxLength: MAX_BUFFERED_BYTES,
-  });
+export function createLog({ logLevel, logFormat }: Pick<ServerConfig, "logLevel" | "logFormat">, fd = 2): LogOutput {
+  const output = pino.destination({ fd, sync: false, maxLength: MAX_BUFFERED_BYTES });
   const hasPriorities = isConnectedToJournald(fd, process.env);
   let isWritten = true;
   let dropped = 0;
@@ -81,8 +74,7 @@ function logfmt({ time, level, msg, ...fields }: LogFields): string {
 }
 
 function logfmtValue(value: unknown): string {
-  const isPlainList =
-    Array.isArray(value) && value.every((item) => typeof item !== "object");
+  const isPlainList = Array.isArray(value) && value.every((item) => typeof item !== "object");
   if (isPlainList) return logfmtValue(value.join(","));
   const text = typeof value === "string" ? value : JSON.stringify(value);
   return /^[^\s"=\\]+$/.test(text) ? text : JSON.stringify(text);

@@ -1,22 +1,10 @@
 // Runs `--config.check` under the conditions of the systemd service: with its flags, its user and its sandbox.
 import { spawnSync } from "node:child_process";
 import { existsSync, readFileSync } from "node:fs";
-import {
-  readBytes,
-  readErrorText,
-  type ReadFile,
-} from "../config/files/read.ts";
-import {
-  sandboxRules,
-  explainHiddenBySandbox,
-} from "../config/files/sandbox.ts";
+import { readBytes, readErrorText, type ReadFile } from "../config/files/read.ts";
+import { sandboxRules, explainHiddenBySandbox } from "../config/files/sandbox.ts";
 import type { Environment } from "../config/flags/command-line.ts";
-import {
-  parseEnvironmentFile,
-  SERVICE_NAME,
-  splitWords,
-  type SystemdUnit,
-} from "../config/flags/environment-file.ts";
+import { parseEnvironmentFile, SERVICE_NAME, splitWords, type SystemdUnit } from "../config/flags/environment-file.ts";
 import { UsageError } from "../config/usage-error.ts";
 
 /**
@@ -44,18 +32,11 @@ export async function runCheckAsService(
   // environment files itself.
   const hasVariables = env["USER"] === unit.user && env["ARGS"] !== undefined;
   const files = hasVariables ? [] : unit.environmentFiles.filter(existsSync);
-  const variables = Object.fromEntries(
-    files.flatMap((path) => Object.entries(readEnvironmentFile(path))),
-  );
+  const variables = Object.fromEntries(files.flatMap((path) => Object.entries(readEnvironmentFile(path))));
   const ARGS = (hasVariables ? env : variables)["ARGS"] ?? "";
   const unitEnv = { ...env, ...variables, ARGS };
-  if (files.length > 0 && canRunAsUnitUser(unit))
-    return rerunAsUnitUser(unit, unitEnv);
-  await check({
-    argv: splitWords(ARGS),
-    env: unitEnv,
-    read: createSandboxedReader(env[SANDBOX_VARIABLE] ?? ""),
-  });
+  if (files.length > 0 && canRunAsUnitUser(unit)) return rerunAsUnitUser(unit, unitEnv);
+  await check({ argv: splitWords(ARGS), env: unitEnv, read: createSandboxedReader(env[SANDBOX_VARIABLE] ?? "") });
   return 0;
 }
 
@@ -76,52 +57,28 @@ function canRunAsUnitUser({ user }: SystemdUnit): boolean {
  * Runs this command again as the service's user, because root can read files that the service cannot, and returns the
  * exit code. It needs a new process, because Node.js refuses setuid() where libuv may use io_uring, as on Debian 13.
  */
-function rerunAsUnitUser(
-  { name, user }: SystemdUnit,
-  env: Environment,
-): number {
+function rerunAsUnitUser({ name, user }: SystemdUnit, env: Environment): number {
   // Add the group votequorum-exporter to the user's own groups, because the node and qnetd services both run with it.
-  const groups =
-    `${programOutput("id", "-G", user)} ${programOutput("id", "-g", SERVICE_NAME)}`
-      .trim()
-      .split(" ");
-  const identity = [
-    `--reuid=${user}`,
-    `--regid=${programOutput("id", "-g", user)}`,
-    `--groups=${groups.join()}`,
-  ];
-  const sandbox = programOutput(
-    "systemctl",
-    "show",
-    "--property=ProtectHome,PrivateTmp",
-    name,
-  );
-  const { status, error } = spawnSync(
-    "setpriv",
-    [...identity, ...process.argv],
-    {
-      env: { ...env, USER: user, [SANDBOX_VARIABLE]: sandbox },
-      cwd: "/",
-      stdio: "inherit",
-    },
-  );
+  const groups = `${programOutput("id", "-G", user)} ${programOutput("id", "-g", SERVICE_NAME)}`.trim().split(" ");
+  const identity = [`--reuid=${user}`, `--regid=${programOutput("id", "-g", user)}`, `--groups=${groups.join()}`];
+  const sandbox = programOutput("systemctl", "show", "--property=ProtectHome,PrivateTmp", name);
+  const { status, error } = spawnSync("setpriv", [...identity, ...process.argv], {
+    env: { ...env, USER: user, [SANDBOX_VARIABLE]: sandbox },
+    cwd: "/",
+    stdio: "inherit",
+  });
   if (error !== undefined) throw error;
   return status ?? 1;
 }
 
 /** Returns "" if the program fails. */
 function programOutput(program: string, ...args: readonly string[]): string {
-  const { status, stdout } = spawnSync(program, args, {
-    encoding: "utf8",
-    timeout: TOOL_TIMEOUT_MS,
-  });
+  const { status, stdout } = spawnSync(program, args, { encoding: "utf8", timeout: TOOL_TIMEOUT_MS });
   return status === 0 ? stdout.trim() : "";
 }
 
 function createSandboxedReader(settings: string): ReadFile {
-  const rules = sandboxRules.filter(({ setting }) =>
-    settings.split("\n").includes(setting),
-  );
+  const rules = sandboxRules.filter(({ setting }) => settings.split("\n").includes(setting));
   return async (path, maxKib) => {
     const hidden = await explainHiddenBySandbox(path, rules);
     if (hidden !== undefined) throw new Error(hidden);

@@ -9,16 +9,11 @@ type ValidityPeriod = Omit<Certificate, "name">;
 interface TlsSettings {
   readonly server: TlsFiles | undefined;
   /** The TLS settings of clients, each with the name of what it connects to. */
-  readonly clients: readonly {
-    readonly name: string;
-    readonly tls: TlsFiles;
-  }[];
+  readonly clients: readonly { readonly name: string; readonly tls: TlsFiles }[];
 }
 
 /** The returned function is called for every scrape, so it parses a certificate only when that has changed. */
-export function trackCertificates(
-  settings: () => TlsSettings,
-): () => readonly Certificate[] {
+export function trackCertificates(settings: () => TlsSettings): () => readonly Certificate[] {
   let parsed: ReadonlyMap<string, readonly ValidityPeriod[]> = new Map();
 
   return () => {
@@ -32,13 +27,10 @@ export function trackCertificates(
     }
     // Only the first certificate of a chain counts, because the rest can have an expired cross-signature that nobody
     // needs.
-    const own = (name: string, pem: TlsFiles["cert"]) =>
-      all(name, pem).slice(0, 1);
+    const own = (name: string, pem: TlsFiles["cert"]) => all(name, pem).slice(0, 1);
     // Report the CA certificate that expires last, because during a rotation the file has both the old and the new one.
     const authority = (name: string, pem: TlsFiles["ca"]) =>
-      [...all(name, pem)]
-        .sort((a, b) => b.notAfterMs - a.notAfterMs)
-        .slice(0, 1);
+      [...all(name, pem)].sort((a, b) => b.notAfterMs - a.notAfterMs).slice(0, 1);
 
     const { server, clients } = settings();
     const found = [
@@ -62,10 +54,7 @@ function parseValidityPeriods(pem: string): readonly ValidityPeriod[] {
   return blocks.flatMap((block) => {
     try {
       const { validFrom, validTo } = new X509Certificate(block);
-      const [notBeforeMs, notAfterMs] = [
-        Date.parse(validFrom),
-        Date.parse(validTo),
-      ];
+      const [notBeforeMs, notAfterMs] = [Date.parse(validFrom), Date.parse(validTo)];
       return notBeforeMs <= notAfterMs ? { notBeforeMs, notAfterMs } : [];
     } catch {
       // Skip a damaged certificate, as the TLS library does at the end of a bundle.

@@ -1,10 +1,5 @@
 // `--config.check`: reads flags and files as the exporter would, and prints what it found.
-import {
-  type Config,
-  defaultConfigFile,
-  readExporterConfig,
-  receiverLines,
-} from "../config/config.ts";
+import { type Config, defaultConfigFile, readExporterConfig, receiverLines } from "../config/config.ts";
 import type { ReadOptions } from "../config/files/yaml.ts";
 import { nodeUnit } from "../config/flags/environment-file.ts";
 import { readWebConfig } from "../config/web/web-config.ts";
@@ -18,37 +13,22 @@ import { runCheckAsService } from "./as-unit.ts";
 export function checkServiceConfig(deps: CommandDeps): Promise<number> {
   const { print } = deps;
   return runCheckAsService(nodeUnit, deps.env, async ({ argv, env, read }) => {
-    const config = await readExporterConfig(
-      ["--config.check", ...argv],
-      env,
-      defaultConfigFile(env),
-      { read },
-    );
+    const config = await readExporterConfig(["--config.check", ...argv], env, defaultConfigFile(env), { read });
     await printCheckResult(config, print, { read });
-    if (hasNoAlertReceivers(config))
-      print("Warning: this node will page nobody");
+    if (hasNoAlertReceivers(config)) print("Warning: this node will page nobody");
   });
 }
 
 /** Checks the flags on the command line, and only the files that they name. Rejects with a `UsageError`. */
-export async function checkFlags(
-  config: Config,
-  { print }: CommandDeps,
-): Promise<void> {
+export async function checkFlags(config: Config, { print }: CommandDeps): Promise<void> {
   await printCheckResult(config, print);
   // Do not warn about missing receivers if only the web config is checked: the service's other flags were not given.
-  const isWebOnly =
-    config.webConfigFile !== undefined && config.receiverFiles.length === 0;
-  if (!isWebOnly && hasNoAlertReceivers(config))
-    print("Warning: with these flags alone, this node will page nobody");
+  const isWebOnly = config.webConfigFile !== undefined && config.receiverFiles.length === 0;
+  if (!isWebOnly && hasNoAlertReceivers(config)) print("Warning: with these flags alone, this node will page nobody");
 }
 
 /** Prints the result of the check. Only the web config is validated here: the receiver files were read with the flags. */
-async function printCheckResult(
-  config: Config,
-  print: CommandDeps["print"],
-  options: ReadOptions = {},
-): Promise<void> {
+async function printCheckResult(config: Config, print: CommandDeps["print"], options: ReadOptions = {}): Promise<void> {
   print("The flags are valid");
   for (const { path } of config.receiverFiles) print(`${path} is valid`);
   for (const line of receiverLines(config)) print(line);
@@ -61,10 +41,6 @@ async function printCheckResult(
   print(`${config.webConfigFile} is valid`);
 }
 
-function hasNoAlertReceivers({
-  alertmanagers,
-  notifiers,
-  webhooks,
-}: Config): boolean {
+function hasNoAlertReceivers({ alertmanagers, notifiers, webhooks }: Config): boolean {
   return [...alertmanagers, ...notifiers, ...webhooks].length === 0;
 }

@@ -8,21 +8,11 @@ import {
   readExporterConfig,
   readConfigWithReceivers,
 } from "../config/config.ts";
-import {
-  type Environment,
-  readCommandLine,
-} from "../config/flags/command-line.ts";
+import { type Environment, readCommandLine } from "../config/flags/command-line.ts";
 import { flagTable } from "../config/flags/flag-table.ts";
-import {
-  readReceiversFile,
-  type ReceiversFile,
-} from "../config/receivers/receivers-file.ts";
+import { readReceiversFile, type ReceiversFile } from "../config/receivers/receivers-file.ts";
 import { UsageError } from "../config/usage-error.ts";
-import {
-  configCopyPath,
-  readConfigCopy,
-  saveConfigCopy,
-} from "./last-valid-config.ts";
+import { configCopyPath, readConfigCopy, saveConfigCopy } from "./last-valid-config.ts";
 
 /**
  * If reading takes longer at startup, the last valid copy is used. The file may be on a cluster file system that hangs,
@@ -50,25 +40,18 @@ export interface ConfigLoadFailure {
   readonly inForce: "last valid file" | "valid parts";
 }
 
-export function createConfigSource(
-  argv: readonly string[],
-  env: Environment,
-): ConfigSource {
+export function createConfigSource(argv: readonly string[], env: Environment): ConfigSource {
   const { flags } = readCommandLine(argv, flagTable.exporter);
   const isDefault = flags["config.file"] === undefined;
   const path = flags["config.file"] ?? defaultConfigFile(env);
-  const copyPath = configCopyPath(
-    flags["journal.path"] ?? defaultJournalPath(env),
-  );
+  const copyPath = configCopyPath(flags["journal.path"] ?? defaultJournalPath(env));
   const readFiles = () => readExporterConfig(argv, env, defaultConfigFile(env));
   const missing = `--config.file: ${path} does not exist`;
 
   async function start(): Promise<StartupConfig> {
     const reading = readFiles();
     try {
-      const copy = (await exceedsReadTimeout(reading))
-        ? await lastValid()
-        : undefined;
+      const copy = (await exceedsReadTimeout(reading)) ? await lastValid() : undefined;
       if (copy !== undefined)
         return await fallBack(
           `Cannot read ${path} and the files that it names within ${READ_TIMEOUT_MS / 1_000} s`,
@@ -90,15 +73,8 @@ export function createConfigSource(
   /**
    * Uses the last valid copy of `--config.file`, or else its valid parts. Rejects if a flag or another file is invalid.
    */
-  async function fallBack(
-    reason: string,
-    copy: ReceiversFile | undefined,
-  ): Promise<StartupConfig> {
-    const main =
-      copy ??
-      (await readReceiversFile(path, env, { skipsMistakes: true }).catch(
-        () => undefined,
-      ));
+  async function fallBack(reason: string, copy: ReceiversFile | undefined): Promise<StartupConfig> {
+    const main = copy ?? (await readReceiversFile(path, env, { skipsMistakes: true }).catch(() => undefined));
     return {
       config: await readConfigWithReceivers(argv, env, main),
       refusal: { reason, inForce: copy ? "last valid file" : "valid parts" },
@@ -121,8 +97,5 @@ export function createConfigSource(
 }
 
 function exceedsReadTimeout(reading: Promise<Config>): Promise<boolean> {
-  return Promise.race([
-    reading.then(() => false),
-    sleep(READ_TIMEOUT_MS, true, { ref: false }),
-  ]);
+  return Promise.race([reading.then(() => false), sleep(READ_TIMEOUT_MS, true, { ref: false })]);
 }

@@ -17,10 +17,7 @@ import { openJournal } from "../journal/journal.ts";
 import { runService } from "./lifecycle.ts";
 
 /** Returns the exit code. */
-export async function run(
-  argv: readonly string[],
-  deps: CommandDeps,
-): Promise<number> {
+export async function run(argv: readonly string[], deps: CommandDeps): Promise<number> {
   const { flags } = readCommandLine(argv, flagTable.exporter);
   if (!flags["config.check"]) return runExporter(argv, deps);
   if (argv.length === 1) return checkServiceConfig(deps);
@@ -29,22 +26,15 @@ export async function run(
 }
 
 /** Resolves after SIGTERM or SIGINT. */
-async function runExporter(
-  argv: readonly string[],
-  { env, addonDirectory, build }: CommandDeps,
-): Promise<number> {
+async function runExporter(argv: readonly string[], { env, addonDirectory, build }: CommandDeps): Promise<number> {
   const configSource = createConfigSource(argv, env);
   const { config, refusal: configRefusal } = await configSource.start();
   const addon = loadAddon(addonDirectory, "process");
   return runService(config, { env, addon, build }, async (log) => {
     log.info(loggableSettings(config), "Settings");
     // Validate the web config first. systemd retries a failed start, so it must fail before alerts or events are written.
-    if (config.webConfigFile !== undefined)
-      await readWebConfig(config.webConfigFile);
-    const journal = openJournal(
-      { path: config.journalPath },
-      { log, now, lock: addon.flock },
-    );
+    if (config.webConfigFile !== undefined) await readWebConfig(config.webConfigFile);
+    const journal = openJournal({ path: config.journalPath }, { log, now, lock: addon.flock });
     const controlSocket = controlSocketPath(env);
     const exporter = await startExporter(config, {
       build,
@@ -52,9 +42,7 @@ async function runExporter(
       bootId: readFileSync("/proc/sys/kernel/random/boot_id", "utf8").trim(),
       hostname: hostname(),
       // systemd creates the folder. Without it there is no control socket, and commands use the port.
-      controlSocket: existsSync(dirname(controlSocket))
-        ? controlSocket
-        : undefined,
+      controlSocket: existsSync(dirname(controlSocket)) ? controlSocket : undefined,
       configSource,
       configRefusal,
       journal,

@@ -24,14 +24,8 @@ import type { PeerReportsFetcher } from "../alerting/delivery/send-lock.ts";
 import { createPager, type Pager } from "../alerting/delivery/pager.ts";
 import type { Instant } from "../instant.ts";
 import { currentQuorumState } from "../state/quorum/current.ts";
-import {
-  certificateFindings,
-  configFindings,
-} from "../state/health/exporter-findings.ts";
-import {
-  findingDefinitionOf,
-  sortFindingsWorstFirst,
-} from "../state/health/table.ts";
+import { certificateFindings, configFindings } from "../state/health/exporter-findings.ts";
+import { findingDefinitionOf, sortFindingsWorstFirst } from "../state/health/table.ts";
 import { quorumSummaryText } from "../state/health/explain.ts";
 import { initialState, SAVE_INTERVAL_MS } from "../state/quorum/state.ts";
 import { createStore } from "../state/store.ts";
@@ -70,24 +64,14 @@ interface RunningExporter {
 }
 
 /** Starts the exporter, even if corosync, the disk or receivers are unavailable. Rejects only if it cannot listen. */
-export async function startExporter(
-  config: Config,
-  deps: ExporterDeps,
-): Promise<RunningExporter> {
+export async function startExporter(config: Config, deps: ExporterDeps): Promise<RunningExporter> {
   const { build, journal, log, now } = deps;
   const freshForMs = config.pollIntervalMs + config.timeoutMs;
-  const names = createDnsCache({
-    lookup: systemLookup,
-    isNoSuchName: isNonexistentHostname,
-    log,
-    now,
-  });
+  const names = createDnsCache({ lookup: systemLookup, isNoSuchName: isNonexistentHostname, log, now });
   const network = createNetwork(names.lookup);
   let peers: PeerClient | undefined;
   await loadPeersFor(config);
-  const store = createStore(
-    initialState(now(), { freshForMs, bootId: deps.bootId }),
-  );
+  const store = createStore(initialState(now(), { freshForMs, bootId: deps.bootId }));
   let isStopping = false;
   /** The server is undefined until it listens on all addresses. */
   let server: Server | undefined = undefined;
@@ -96,24 +80,17 @@ export async function startExporter(
     now,
     network,
     createClient: createHttpClient,
-    generatorUrl: () =>
-      config.externalUrl ?? statusPageUrl(config, deps.hostname, server),
+    generatorUrl: () => config.externalUrl ?? statusPageUrl(config, deps.hostname, server),
     onChange: () => persistence.save(),
     explainer: {
-      whyMissing: (nodeIds, state) =>
-        explainMissingNodes(nodeIds, state, journal.knownEvents()),
+      whyMissing: (nodeIds, state) => explainMissingNodes(nodeIds, state, journal.knownEvents()),
       whyReset: (state) => explainReset(state, journal.knownEvents()),
     },
-    askPeer:
-      deps.askPeer ?? ((nodeId) => peers?.ask(nodeId) ?? Promise.resolve([])),
-    askStatus: (nodeId) =>
-      peers?.askStatus(nodeId) ?? Promise.reject(new Error("no peers")),
+    askPeer: deps.askPeer ?? ((nodeId) => peers?.ask(nodeId) ?? Promise.resolve([])),
+    askStatus: (nodeId) => peers?.askStatus(nodeId) ?? Promise.reject(new Error("no peers")),
     whyUnreachable: (target) => preloader.whyUnreachable(target),
     setupFindings: () => [
-      ...configFindings([
-        ...reloader.problems(),
-        ...(server?.configProblems() ?? []),
-      ]),
+      ...configFindings([...reloader.problems(), ...(server?.configProblems() ?? [])]),
       ...certificateFindings(certificates(), now().realtimeMs),
     ],
   });
@@ -124,14 +101,7 @@ export async function startExporter(
       { name: "other nodes", tls: peers?.clientFile()?.client.tls ?? {} },
     ],
   }));
-  const persistence = startPersistence({
-    journal,
-    store,
-    pager,
-    names,
-    now,
-    isStopping: () => isStopping,
-  });
+  const persistence = startPersistence({ journal, store, pager, names, now, isStopping: () => isStopping });
   const preloader = startDeliveryPreloader({
     network,
     reloadTargets: pager.reloadTargets,
@@ -162,9 +132,7 @@ export async function startExporter(
     missed: pager.missed,
     isConfigLoaded: reloader.isLoaded,
     isWebConfigLoaded: () =>
-      config.webConfigFile === undefined
-        ? undefined
-        : (server?.configProblems() ?? []).length === 0,
+      config.webConfigFile === undefined ? undefined : (server?.configProblems() ?? []).length === 0,
     certificates,
     build,
   });
@@ -212,8 +180,7 @@ export async function startExporter(
 
   /** Loads the code for asking peers only where it is needed, because it takes memory. */
   async function loadPeersFor({ notifiers, webhooks }: Config): Promise<void> {
-    if (deps.askPeer !== undefined || notifiers.length + webhooks.length === 0)
-      return;
+    if (deps.askPeer !== undefined || notifiers.length + webhooks.length === 0) return;
     const { createPeerClient } = await import("../peers/reports.ts");
     peers ??= createPeerClient({ status, network, log });
   }
@@ -231,11 +198,7 @@ export async function startExporter(
         certificates: certificates(),
         watchesPeers: pager.watchesPeers(),
         listeners: server?.listeners() ?? [],
-        problems: [
-          ...reloader.problems(),
-          ...(server?.problems() ?? []),
-          ...journal.problems(),
-        ],
+        problems: [...reloader.problems(), ...(server?.problems() ?? []), ...journal.problems()],
       },
       now(),
     );
@@ -245,13 +208,9 @@ export async function startExporter(
     summary(): string {
       const state = store.state();
       const quorum = currentQuorumState(state, now());
-      const headlines = sortFindingsWorstFirst(pager.findings()).map(
-        (each) => findingDefinitionOf(each).headline,
-      );
+      const headlines = sortFindingsWorstFirst(pager.findings()).map((each) => findingDefinitionOf(each).headline);
       return [
-        quorum === undefined
-          ? explainUnknownQuorum(state)
-          : quorumSummaryText(quorum),
+        quorum === undefined ? explainUnknownQuorum(state) : quorumSummaryText(quorum),
         ...new Set(headlines),
       ].join("; ");
     },
@@ -272,13 +231,8 @@ export async function startExporter(
  * The URL of the status page, or "" if the exporter listens on Unix sockets only. The port of a socket from systemd is
  * known only once the server runs.
  */
-function statusPageUrl(
-  { listen }: Config,
-  hostname: string,
-  server: Server | undefined,
-): string {
-  const address =
-    server?.listeners()[0] ?? listen.find((each) => each.kind === "tcp");
+function statusPageUrl({ listen }: Config, hostname: string, server: Server | undefined): string {
+  const address = server?.listeners()[0] ?? listen.find((each) => each.kind === "tcp");
   if (address === undefined) return "";
   const scheme = server?.isTls() === true ? "https" : "http";
   return `${scheme}://${hostname}:${address.port}/`;

@@ -5,11 +5,7 @@ import { dirname, join } from "node:path";
 import * as v from "valibot";
 import { readBytes } from "../config/files/read.ts";
 import type { Environment } from "../config/flags/command-line.ts";
-import {
-  allReceivers,
-  readReceiversFile,
-  type ReceiversFile,
-} from "../config/receivers/receivers-file.ts";
+import { allReceivers, readReceiversFile, type ReceiversFile } from "../config/receivers/receivers-file.ts";
 
 /** This size allows for the largest configuration file plus several CA bundles, and still fits into the heap. */
 const MAX_CONFIG_COPY_KIB = 8 * 1_024;
@@ -22,20 +18,15 @@ export function configCopyPath(journalPath: string): string {
 }
 
 /** Saves the copy, or removes it if the configuration file is missing or empty. */
-export async function saveConfigCopy(
-  copyPath: string,
-  file: ReceiversFile | undefined,
-): Promise<void> {
+export async function saveConfigCopy(copyPath: string, file: ReceiversFile | undefined): Promise<void> {
   const draftPath = `${copyPath}.new`;
   await rm(draftPath, { force: true });
-  if (file === undefined || hasNoSettings(file))
-    return rm(copyPath, { force: true });
+  if (file === undefined || hasNoSettings(file)) return rm(copyPath, { force: true });
   const files = [...file.files]
     .sort(([a], [b]) => (a < b ? -1 : 1))
     .map(([path, bytes]) => [path, bytes.toString("base64")] as const);
   const text = JSON.stringify({ files: Object.fromEntries(files) });
-  if (text.length > MAX_CONFIG_COPY_KIB * 1_024)
-    throw new Error(`it would be larger than ${MAX_CONFIG_COPY_KIB} KiB`);
+  if (text.length > MAX_CONFIG_COPY_KIB * 1_024) throw new Error(`it would be larger than ${MAX_CONFIG_COPY_KIB} KiB`);
   if (text === (await readOwnedFile(copyPath).catch(() => undefined))) return;
   await mkdir(dirname(copyPath), { recursive: true });
   const draft = await open(draftPath, "wx", 0o600);
@@ -49,15 +40,8 @@ export async function saveConfigCopy(
 }
 
 /** Rejects unless there is an intact copy of the file at `path`. */
-export async function readConfigCopy(
-  copyPath: string,
-  path: string,
-  env: Environment,
-): Promise<ReceiversFile> {
-  const { files } = v.parse(
-    configCopySchema,
-    JSON.parse(await readOwnedFile(copyPath)),
-  );
+export async function readConfigCopy(copyPath: string, path: string, env: Environment): Promise<ReceiversFile> {
+  const { files } = v.parse(configCopySchema, JSON.parse(await readOwnedFile(copyPath)));
   let isLoaded = false;
   const file = await readReceiversFile(path, env, {
     read(name) {
@@ -77,9 +61,7 @@ export async function readConfigCopy(
 /** Whether a file configures nothing. Labels and relabel rules count, because they also apply to receivers from flags. */
 export function hasNoSettings(file: ReceiversFile): boolean {
   const { externalLabels, relabelRules = [] } = file;
-  return [allReceivers(file), Object.keys(externalLabels), relabelRules].every(
-    ({ length }) => length === 0,
-  );
+  return [allReceivers(file), Object.keys(externalLabels), relabelRules].every(({ length }) => length === 0);
 }
 
 /** Reads a file only if this user owns it. In a shared folder, another user could otherwise plant their own receivers. */

@@ -51,9 +51,7 @@ async function serveUntilSignal(
   { env, addon, build }: ServiceDeps,
   start: (log: Log) => Promise<Service>,
 ): Promise<void> {
-  const signal: Promise<unknown[]> = Promise.race(
-    ["SIGTERM", "SIGINT"].map((name) => once(process, name)),
-  );
+  const signal: Promise<unknown[]> = Promise.race(["SIGTERM", "SIGINT"].map((name) => once(process, name)));
   log.info({ ...build, node: process.version }, "Starting votequorum-exporter");
   if (process.geteuid?.() === 0) {
     log.warn("Running as root, which is not necessary: see docs/footprint.md");

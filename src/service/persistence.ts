@@ -3,11 +3,7 @@
 import type { Pager } from "../alerting/delivery/pager.ts";
 import type { Instant } from "../instant.ts";
 import type { Journal } from "../journal/journal.ts";
-import {
-  parseSavedState,
-  type SavedParts,
-  parseSavedParts,
-} from "../journal/saved-state.ts";
+import { parseSavedState, type SavedParts, parseSavedParts } from "../journal/saved-state.ts";
 import type { DnsCache, SavedDnsCache } from "../net/names.ts";
 import { toSavedState } from "../state/quorum/state.ts";
 import type { Store } from "../state/store.ts";
@@ -33,14 +29,7 @@ export interface Persistence {
 }
 
 /** Call it before subscribing the pager to the store, because alerts are explained from the journal's events. */
-export function startPersistence({
-  journal,
-  store,
-  pager,
-  names,
-  now,
-  isStopping,
-}: PersistenceDeps): Persistence {
+export function startPersistence({ journal, store, pager, names, now, isStopping }: PersistenceDeps): Persistence {
   const saved = (): SavedParts & SavedDnsCache => ({
     state: toSavedState(store.state(), now(), isStopping()),
     alert: pager.saved(),

@@ -35,15 +35,8 @@ export function startDeliveryPreloader({
   /** The number of consecutive failed DNS lookups, by receiver URL. */
   let failures: ReadonlyMap<string, number> = new Map();
 
-  async function prepareOne({
-    url,
-    client,
-  }: ReceiverTarget): Promise<readonly [string, number]> {
-    const { hasAddress } = await prepareConnection(
-      network,
-      new URL(url),
-      client,
-    );
+  async function prepareOne({ url, client }: ReceiverTarget): Promise<readonly [string, number]> {
+    const { hasAddress } = await prepareConnection(network, new URL(url), client);
     return [url, hasAddress ? 0 : (failures.get(url) ?? 0) + 1];
   }
 
@@ -60,9 +53,7 @@ export function startDeliveryPreloader({
   return {
     renew,
     whyUnreachable: ({ url }) =>
-      (failures.get(url) ?? 0) >= LOOKUP_FAILURE_THRESHOLD
-        ? UNRESOLVED_HOST_MESSAGE
-        : undefined,
+      (failures.get(url) ?? 0) >= LOOKUP_FAILURE_THRESHOLD ? UNRESOLVED_HOST_MESSAGE : undefined,
     close: () => clearInterval(timer),
   };
 }

@@ -2,21 +2,13 @@
 // succeeds.
 import { isDeepStrictEqual } from "node:util";
 import type { ConfigReport } from "../api/config.ts";
-import {
-  type Config,
-  receiverLines,
-  loggableSettings,
-} from "../config/config.ts";
+import { type Config, receiverLines, loggableSettings } from "../config/config.ts";
 import { allReceivers } from "../config/receivers/receivers-file.ts";
 import { UsageError } from "../config/usage-error.ts";
 import { createSerialTask, waitAtMost } from "../runtime/background.ts";
 import type { Log } from "../runtime/log.ts";
 import { errorText } from "../text.ts";
-import type {
-  ConfigLoadFailure,
-  ConfigSource,
-  StartupConfig,
-} from "./config-source.ts";
+import type { ConfigLoadFailure, ConfigSource, StartupConfig } from "./config-source.ts";
 import { hasNoSettings } from "./last-valid-config.ts";
 
 const RETRY_MS = 15_000;
@@ -47,20 +39,14 @@ interface ReloaderDeps extends Pick<ConfigSource, "read" | "keep"> {
   readonly log: Log;
 }
 
-const fallbackDescriptions: Readonly<
-  Record<ConfigLoadFailure["inForce"], string>
-> = {
+const fallbackDescriptions: Readonly<Record<ConfigLoadFailure["inForce"], string>> = {
   "last valid file": "the last valid one is still used",
   "valid parts": "some or all of its receivers are not notified",
 };
 
-const RUN_DOCTOR_ADVICE =
-  'Run "votequorum-exporter doctor" as root on that node to see the mistake.';
+const RUN_DOCTOR_ADVICE = 'Run "votequorum-exporter doctor" as root on that node to see the mistake.';
 
-export function createReloader(
-  first: StartupConfig,
-  { read, keep, apply, log }: ReloaderDeps,
-): Reloader {
+export function createReloader(first: StartupConfig, { read, keep, apply, log }: ReloaderDeps): Reloader {
   let { config, refusal } = first;
   let isRequested = false;
   let timer: NodeJS.Timeout | undefined;
@@ -85,11 +71,7 @@ export function createReloader(
     schedule();
   }
 
-  async function load({
-    wasRequested,
-  }: {
-    readonly wasRequested: boolean;
-  }): Promise<void> {
+  async function load({ wasRequested }: { readonly wasRequested: boolean }): Promise<void> {
     try {
       const next = await read();
       if (!wasRequested) assertNoFileEmptied(config, next);
@@ -115,17 +97,11 @@ export function createReloader(
 
   function schedule(): void {
     clearTimeout(timer);
-    if (!isClosed)
-      timer = setTimeout(
-        reading.start,
-        refusal ? RETRY_MS : CONFIG_COPY_INTERVAL_MS,
-      );
+    if (!isClosed) timer = setTimeout(reading.start, refusal ? RETRY_MS : CONFIG_COPY_INTERVAL_MS);
   }
 
   function logRefusal({ reason, inForce }: ConfigLoadFailure): void {
-    log.error(
-      `The configuration is invalid, so ${fallbackDescriptions[inForce]}: ${reason}`,
-    );
+    log.error(`The configuration is invalid, so ${fallbackDescriptions[inForce]}: ${reason}`);
   }
 
   function report(): ConfigReport {
@@ -133,10 +109,7 @@ export function createReloader(
       needsReload: false,
       receivers: receiverLines(config),
       warnings: config.warnings,
-      timeoutMs: Math.max(
-        0,
-        ...allReceivers(config).map(({ client }) => client.timeoutMs),
-      ),
+      timeoutMs: Math.max(0, ...allReceivers(config).map(({ client }) => client.timeoutMs)),
     };
   }
 
@@ -154,18 +127,13 @@ export function createReloader(
     },
     check: () =>
       read().then(
-        (next) => ({
-          ...report(),
-          needsReload: hasConfigFileChanged(config, next),
-        }),
+        (next) => ({ ...report(), needsReload: hasConfigFileChanged(config, next) }),
         (error: unknown) => ({ ...report(), error: errorText(error) }),
       ),
     isLoaded: () => refusal === undefined,
     problems: () =>
       refusal
-        ? [
-            `The configuration is invalid, so ${fallbackDescriptions[refusal.inForce]}. ${RUN_DOCTOR_ADVICE}`,
-          ]
+        ? [`The configuration is invalid, so ${fallbackDescriptions[refusal.inForce]}. ${RUN_DOCTOR_ADVICE}`]
         : [],
     close() {
       isClosed = true;
@@ -181,14 +149,9 @@ export function createReloader(
  */
 function assertNoFileEmptied(before: Config, after: Config): void {
   const filled = ({ receiverFiles }: Config) =>
-    receiverFiles
-      .filter((file) => !hasNoSettings(file))
-      .map(({ path }) => path);
+    receiverFiles.filter((file) => !hasNoSettings(file)).map(({ path }) => path);
   const emptied = filled(before).find((path) => !filled(after).includes(path));
-  if (emptied !== undefined)
-    throw new UsageError(
-      `${emptied} is empty or missing now; reload to remove its receivers`,
-    );
+  if (emptied !== undefined) throw new UsageError(`${emptied} is empty or missing now; reload to remove its receivers`);
 }
 
 /**
@@ -196,7 +159,6 @@ function assertNoFileEmptied(before: Config, after: Config): void {
  * reload.
  */
 function hasConfigFileChanged(before: Config, after: Config): boolean {
-  const contents = ({ receiverFiles }: Config) =>
-    receiverFiles.map(({ path, files }) => files.get(path));
+  const contents = ({ receiverFiles }: Config) => receiverFiles.map(({ path, files }) => files.get(path));
   return !isDeepStrictEqual(contents(before), contents(after));
 }

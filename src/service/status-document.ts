@@ -9,32 +9,17 @@ import {
   isMember,
   type SeenNode,
 } from "../state/quorum/current.ts";
-import {
-  type ClusterConfig,
-  totemSettings,
-} from "../state/cmap/cluster-config.ts";
+import { type ClusterConfig, totemSettings } from "../state/cmap/cluster-config.ts";
 import type { Instant } from "../instant.ts";
 import { DEAD, LEAVING } from "../state/quorum/corosync-event.ts";
-import {
-  detectAllFindings,
-  nonMemberNames,
-  nonMemberIds,
-  quorumSummaryText,
-} from "../state/health/explain.ts";
+import { detectAllFindings, nonMemberNames, nonMemberIds, quorumSummaryText } from "../state/health/explain.ts";
 import { assessLinks, LOSS_WINDOW_MS } from "../state/ring/degradation.ts";
 import { type Finding, findingText } from "../state/health/finding.ts";
-import {
-  type MissingNodesReason,
-  wasNodeStoppedCleanly,
-} from "../state/health/redundancy-findings.ts";
+import { type MissingNodesReason, wasNodeStoppedCleanly } from "../state/health/redundancy-findings.ts";
 import type { Certificate } from "../state/health/exporter-findings.ts";
 import { sortFindingsWorstFirst } from "../state/health/table.ts";
 import { lossRatio } from "../state/ring/link-quality.ts";
-import {
-  type VotequorumFlag,
-  flagBits,
-  hasFlag,
-} from "../state/quorum/flags.ts";
+import { type VotequorumFlag, flagBits, hasFlag } from "../state/quorum/flags.ts";
 import { ownClusterAndNodeName, nodeName } from "../state/quorum/names.ts";
 import type { State } from "../state/quorum/state.ts";
 import { faultsOfMissingNodes } from "../why/own-journal.ts";
@@ -66,17 +51,12 @@ interface StatusSources {
   readonly watchesPeers: boolean;
 }
 
-export function statusDocument(
-  sources: StatusSources,
-  now: Instant,
-): StatusDocument {
+export function statusDocument(sources: StatusSources, now: Instant): StatusDocument {
   const { version, state, isRestored, alertmanagers, problems } = sources;
   const quorum = currentQuorumState(state, now);
   const { clusterName, nodeName: ownName } = ownClusterAndNodeName(state);
-  const absences =
-    quorum === undefined ? [] : explainAbsentNodes(sources, quorum);
-  const found =
-    quorum === undefined ? [] : detectAllFindings(state, quorum, now, absences);
+  const absences = quorum === undefined ? [] : explainAbsentNodes(sources, quorum);
+  const found = quorum === undefined ? [] : detectAllFindings(state, quorum, now, absences);
   return {
     version,
     time: new Date(now.realtimeMs).toISOString(),
@@ -84,21 +64,12 @@ export function statusDocument(
     clusterName: clusterName || null,
     nodeName: ownName || null,
     up: quorum !== undefined,
-    summary:
-      quorum === undefined
-        ? explainUnknownQuorum(state)
-        : quorumSummaryText(quorum),
-    quorum:
-      quorum === undefined
-        ? null
-        : statusQuorum(state, quorum, found, absences),
+    summary: quorum === undefined ? explainUnknownQuorum(state) : quorumSummaryText(quorum),
+    quorum: quorum === undefined ? null : statusQuorum(state, quorum, found, absences),
     config: state.config === undefined ? null : statusConfig(state.config),
     links: statusLinks(state, now),
     counters: isRestored
-      ? {
-          quorumLost: state.counters.quorumLost,
-          lastQuorumLoss: isoTimeOrNull(state.counters.lastQuorumLossMs),
-        }
+      ? { quorumLost: state.counters.quorumLost, lastQuorumLoss: isoTimeOrNull(state.counters.lastQuorumLossMs) }
       : null,
     alertmanagers,
     problems,
@@ -108,22 +79,17 @@ export function statusDocument(
     eventKinds: changeKinds,
     findings: sortFindingsWorstFirst([...found, ...sources.exporterFindings]),
     receivers: sources.receivers,
-    certificates: sources.certificates.map(
-      ({ name, notBeforeMs, notAfterMs }) => ({
-        name,
-        notBefore: new Date(notBeforeMs).toISOString(),
-        notAfter: new Date(notAfterMs).toISOString(),
-      }),
-    ),
+    certificates: sources.certificates.map(({ name, notBeforeMs, notAfterMs }) => ({
+      name,
+      notBefore: new Date(notBeforeMs).toISOString(),
+      notAfter: new Date(notAfterMs).toISOString(),
+    })),
     watchesPeers: sources.watchesPeers,
   };
 }
 
 /** Explains why the current quorum state is unknown. */
-export function explainUnknownQuorum({
-  connection,
-  isUndeclared,
-}: State): string {
+export function explainUnknownQuorum({ connection, isUndeclared }: State): string {
   if (connection.kind === "answering" && isUndeclared) {
     return "corosync is forming a new membership";
   }
@@ -133,43 +99,33 @@ export function explainUnknownQuorum({
       return "corosync has not answered yet";
     case "answering":
     case "timeout":
-      return explainConnectionFailure({
-        call: "votequorum_getinfo",
-        code: "TIMEOUT",
-      });
+      return explainConnectionFailure({ call: "votequorum_getinfo", code: "TIMEOUT" });
     case "disconnected":
       return explainConnectionFailure(connection);
   }
 }
 
-function explainAbsentNodes(
-  { state, events }: StatusSources,
-  quorum: CurrentQuorum,
-): readonly MissingNodesReason[] {
+function explainAbsentNodes({ state, events }: StatusSources, quorum: CurrentQuorum): readonly MissingNodesReason[] {
   const allIds = nonMemberIds(quorum);
-  return faultsOfMissingNodes(allIds, state, events).map(
-    ({ cause, nodeIds, message }) => ({
-      nodeIds: cause === "alone" ? allIds : nodeIds,
-      message,
-      isStopped: cause === "seems-stopped",
-    }),
-  );
+  return faultsOfMissingNodes(allIds, state, events).map(({ cause, nodeIds, message }) => ({
+    nodeIds: cause === "alone" ? allIds : nodeIds,
+    message,
+    isStopped: cause === "seems-stopped",
+  }));
 }
 
 function statusLinks(state: State, now: Instant): readonly StatusLink[] {
   if (currentStats(state, now) === undefined) return [];
-  return assessLinks(state, LOSS_WINDOW_MS, now).map(
-    ({ link, loss, recentLatencySeconds = null }) => ({
-      nodeId: link.nodeId,
-      nodeName: nodeName(state.config, link.nodeId),
-      link: link.link,
-      connected: link.connected,
-      latencySeconds: link.latencySeconds ?? null,
-      lossRatio: lossRatio(loss) ?? null,
-      recentLatencySeconds: link.connected ? recentLatencySeconds : null,
-      mtuBytes: link.mtuBytes ?? null,
-    }),
-  );
+  return assessLinks(state, LOSS_WINDOW_MS, now).map(({ link, loss, recentLatencySeconds = null }) => ({
+    nodeId: link.nodeId,
+    nodeName: nodeName(state.config, link.nodeId),
+    link: link.link,
+    connected: link.connected,
+    latencySeconds: link.latencySeconds ?? null,
+    lossRatio: lossRatio(loss) ?? null,
+    recentLatencySeconds: link.connected ? recentLatencySeconds : null,
+    mtuBytes: link.mtuBytes ?? null,
+  }));
 }
 
 function statusQuorum(
@@ -188,14 +144,9 @@ function statusQuorum(
     nodeFailuresTolerated: quorum.nodeFailuresTolerated,
     missing: nonMemberNames(quorum),
     causes: found.map(findingText),
-    flags: (Object.keys(flagBits) as VotequorumFlag[]).filter((flag) =>
-      hasFlag(flags, flag),
-    ),
-    qdevice: hasQdevice
-      ? { votes: qdevice.votes, voting: qdevice.castsVote }
-      : null,
-    ringRepresentative:
-      ringNodeId === undefined ? null : nodeName(state.config, ringNodeId),
+    flags: (Object.keys(flagBits) as VotequorumFlag[]).filter((flag) => hasFlag(flags, flag)),
+    qdevice: hasQdevice ? { votes: qdevice.votes, voting: qdevice.castsVote } : null,
+    ringRepresentative: ringNodeId === undefined ? null : nodeName(state.config, ringNodeId),
     syncInProgress: quorum.isSyncing,
     blockedSince: isoTimeOrNull(quorum.blockedSince?.realtimeMs ?? 0),
     observedSeconds: Math.floor(quorum.observedSeconds),
@@ -206,10 +157,8 @@ function statusQuorum(
       state: nodeState(node),
       votes: node.votes ?? null,
       expectedVotes: node.expectedVotes ?? null,
-      ...(hasQdevice &&
-        isMember(node) && { qdeviceVoting: node.hasQdeviceVote }),
-      ...(!isMember(node) &&
-        wasNodeStoppedCleanly(absences, node.nodeId) && { stopped: true }),
+      ...(hasQdevice && isMember(node) && { qdeviceVoting: node.hasQdeviceVote }),
+      ...(!isMember(node) && wasNodeStoppedCleanly(absences, node.nodeId) && { stopped: true }),
     })),
     unknownVotes: quorum.unknownVotes,
   };
@@ -222,21 +171,11 @@ function nodeState(node: SeenNode): StatusNode["state"] {
 }
 
 function statusConfig(config: ClusterConfig): StatusConfig {
-  const {
-    isAuthenticated = false,
-    isReloaded,
-    boundAddresses,
-    discoveredNodes,
-    knetPingTimeoutSeconds,
-  } = config;
+  const { isAuthenticated = false, isReloaded, boundAddresses, discoveredNodes, knetPingTimeoutSeconds } = config;
   const totem = totemSettings(config);
   return {
     version: config.configVersion ?? null,
-    nodes: config.nodes.map(({ nodeId, name, addresses }) => ({
-      nodeId,
-      name,
-      addresses,
-    })),
+    nodes: config.nodes.map(({ nodeId, name, addresses }) => ({ nodeId, name, addresses })),
     ...(discoveredNodes !== undefined && { discoveredNodes }),
     quorum: config.quorum,
     totem:
@@ -245,9 +184,7 @@ function statusConfig(config: ClusterConfig): StatusConfig {
         : {
             ...totem,
             authenticated: isAuthenticated,
-            ...(knetPingTimeoutSeconds !== undefined && {
-              knetPingTimeoutSeconds,
-            }),
+            ...(knetPingTimeoutSeconds !== undefined && { knetPingTimeoutSeconds }),
           },
     ...(boundAddresses !== undefined && { boundAddresses }),
     ...(isReloaded !== undefined && { reloaded: isReloaded }),

@@ -43,7 +43,5 @@ export function notifySystemd(
 /** systemd is notified at least three times per WatchdogSec=, so that one may be late. */
 function notifyIntervalMs({ WATCHDOG_USEC }: Environment): number {
   const watchdogMs = Number(WATCHDOG_USEC ?? 0) / 1_000;
-  return watchdogMs > 0
-    ? Math.min(MAX_NOTIFY_INTERVAL_MS, watchdogMs / 3)
-    : MAX_NOTIFY_INTERVAL_MS;
+  return watchdogMs > 0 ? Math.min(MAX_NOTIFY_INTERVAL_MS, watchdogMs / 3) : MAX_NOTIFY_INTERVAL_MS;
 }

@@ -6,12 +6,7 @@ import { applyCorosyncEvent } from "./quorum/apply.ts";
 import type { Change } from "./quorum/change.ts";
 import type { CorosyncEvent } from "./quorum/corosync-event.ts";
 import { rebaseCounters } from "./quorum/counters.ts";
-import {
-  resumeFromSavedState,
-  type SavedState,
-  type State,
-  type StateTransition,
-} from "./quorum/state.ts";
+import { resumeFromSavedState, type SavedState, type State, type StateTransition } from "./quorum/state.ts";
 
 export interface Store {
   readonly state: () => State;
@@ -32,11 +27,7 @@ export interface Store {
  * @param revised the corrected list of all changes since the start. It is passed once, when the journal has been read,
  * and only if listeners were notified before that.
  */
-type Listener = (
-  changes: readonly Change[],
-  state: State,
-  revised?: readonly Change[],
-) => void;
+type Listener = (changes: readonly Change[], state: State, revised?: readonly Change[]) => void;
 
 /** What has happened before the journal was read. */
 interface PreRestoreBacklog {
@@ -65,10 +56,7 @@ export function createStore(initial: State): Store {
   };
   const listeners: Listener[] = [];
 
-  function notify(
-    changes: readonly Change[],
-    revised?: readonly Change[],
-  ): void {
+  function notify(changes: readonly Change[], revised?: readonly Change[]): void {
     for (const listener of listeners) listener(changes, state, revised);
   }
   function stopWaiting(): void {
@@ -85,16 +73,12 @@ export function createStore(initial: State): Store {
       state = applied.state;
       if (backlog !== undefined) addToBacklog(backlog, events, applied);
       if (!isWaiting) notify(applied.changes);
-      else if (applied.changes.some(({ kind }) => kind === "quorum-lost"))
-        stopWaiting();
+      else if (applied.changes.some(({ kind }) => kind === "quorum-lost")) stopWaiting();
     },
     restore(saved) {
       if (backlog === undefined) return;
       const { firstEvents, first, laterChanges } = backlog;
-      const replayed = applyAll(
-        resumeFromSavedState(initial, saved),
-        firstEvents,
-      );
+      const replayed = applyAll(resumeFromSavedState(initial, saved), firstEvents);
       const all = [...replayed.changes, ...laterChanges];
       state =
         state === first.state
@@ -102,17 +86,12 @@ export function createStore(initial: State): Store {
           : {
               ...state,
               config: state.config ?? replayed.state.config,
-              counters: rebaseCounters(
-                state.counters,
-                first.state.counters,
-                replayed.state.counters,
-              ),
+              counters: rebaseCounters(state.counters, first.state.counters, replayed.state.counters),
             };
       const hasNotified = !isWaiting;
       backlog = undefined;
       isWaiting = false;
-      if (hasNotified)
-        notify(unreportedChanges(replayed.changes, first.changes), all);
+      if (hasNotified) notify(unreportedChanges(replayed.changes, first.changes), all);
       else notify(all);
     },
     stopWaiting,
@@ -122,10 +101,7 @@ export function createStore(initial: State): Store {
   };
 }
 
-function applyAll(
-  from: StateTransition,
-  events: readonly CorosyncEvent[],
-): StateTransition {
+function applyAll(from: StateTransition, events: readonly CorosyncEvent[]): StateTransition {
   let { state } = from;
   const changes = [...from.changes];
   for (const event of events) {
@@ -145,9 +121,7 @@ function addToBacklog(
     backlog.firstEvents.push(...events);
     backlog.first = { state, changes: [...backlog.first.changes, ...changes] };
   } else if (changes.length > 0) {
-    backlog.laterChanges = [...backlog.laterChanges, ...changes].slice(
-      -MAX_BACKLOG_CHANGES,
-    );
+    backlog.laterChanges = [...backlog.laterChanges, ...changes].slice(-MAX_BACKLOG_CHANGES);
   }
 }
 
@@ -155,10 +129,7 @@ function addToBacklog(
  * Returns the changes that have not been reported yet. Details that the saved state adds, such as the name of a node, do
  * not make a change new.
  */
-function unreportedChanges(
-  changes: readonly Change[],
-  reported: readonly Change[],
-): readonly Change[] {
+function unreportedChanges(changes: readonly Change[], reported: readonly Change[]): readonly Change[] {
   const keyOf = ({ kind, at }: Change) => `${kind} ${at.monotonicMs}`;
   const reportedKeys = new Set(reported.map(keyOf));
   return changes.filter((change) => !reportedKeys.has(keyOf(change)));

@@ -10,22 +10,11 @@ const FORMER_NODE_ID_OFFSET = 2 ** 32;
 type NodeAddition = Extract<KnownEvent, { kind: "node-added" }>;
 
 export function renumberReplacedNodes(cluster: ClusterRecords): ClusterRecords {
-  const additions = [...cluster.records.values()].flatMap(({ journal }) =>
-    journal.filter(isNodeAddedEvent),
-  );
+  const additions = [...cluster.records.values()].flatMap(({ journal }) => journal.filter(isNodeAddedEvent));
   if (additions.length === 0) return cluster;
   const records = [...cluster.records].map(
     ([by, record]) =>
-      [
-        by,
-        {
-          ...record,
-          journal: renumberInJournal(
-            record.journal.filter(isAnalyzedEvent),
-            additions,
-          ),
-        },
-      ] as const,
+      [by, { ...record, journal: renumberInJournal(record.journal.filter(isAnalyzedEvent), additions) }] as const,
   );
   return { ...cluster, records: new Map(records) };
 }
@@ -44,24 +33,17 @@ function isNodeAddedEvent(event: KnownEvent): event is NodeAddition {
  * the node list again, so the old node's events end when that ID last left.
  * @param additions from all journals
  */
-function renumberInJournal(
-  journal: NodeJournal,
-  additions: readonly NodeAddition[],
-): NodeJournal {
+function renumberInJournal(journal: NodeJournal, additions: readonly NodeAddition[]): NodeJournal {
   let result = journal;
   for (const nodeId of new Set(additions.map((each) => each.nodeId))) {
     for (const position of nodeAdditionIndexes(nodeId, journal, additions)) {
       const lastLoss = journal
         .slice(0, position)
         .findLastIndex(
-          (event) =>
-            (event.kind === "node-left" || event.kind === "link-down") &&
-            event.nodeId === nodeId,
+          (event) => (event.kind === "node-left" || event.kind === "link-down") && event.nodeId === nodeId,
         );
       result = result.map((event, index) =>
-        index <= lastLoss &&
-        "nodeId" in event &&
-        originalNodeId(event.nodeId) === nodeId
+        index <= lastLoss && "nodeId" in event && originalNodeId(event.nodeId) === nodeId
           ? { ...event, nodeId: event.nodeId + FORMER_NODE_ID_OFFSET }
           : event,
       );
@@ -79,9 +61,7 @@ function nodeAdditionIndexes(
   journal: NodeJournal,
   additions: readonly NodeAddition[],
 ): readonly number[] {
-  const own = journal.flatMap((event, index) =>
-    isNodeAddedEvent(event) && event.nodeId === nodeId ? index : [],
-  );
+  const own = journal.flatMap((event, index) => (isNodeAddedEvent(event) && event.nodeId === nodeId ? index : []));
   if (own.length > 0) return own;
   const addedAt = additions.find((each) => each.nodeId === nodeId)?.time ?? "";
   const position = journal.findIndex(({ time }) => time >= addedAt);

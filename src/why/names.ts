@@ -13,15 +13,11 @@ interface NodeWithName {
  * The labels of nodes, as in metrics and alerts. A node that is no longer configured keeps the label that it has in the
  * journals.
  */
-export function createNodeLabelLookup(
-  configured: readonly NodeWithName[],
-  cluster: ClusterRecords,
-): NodeNameLookup {
+export function createNodeLabelLookup(configured: readonly NodeWithName[], cluster: ClusterRecords): NodeNameLookup {
   const labels = new Map<NodeId, string>();
   for (const { journal } of renumberReplacedNodes(cluster).records.values()) {
     for (const event of journal) {
-      if ("nodeName" in event && isAnalyzedEvent(event))
-        labels.set(event.nodeId, event.nodeName);
+      if ("nodeName" in event && isAnalyzedEvent(event)) labels.set(event.nodeId, event.nodeName);
     }
   }
   for (const { nodeId, name } of configured) labels.set(nodeId, name);
@@ -31,10 +27,7 @@ export function createNodeLabelLookup(
 /**
  * Returns a lookup of node names for sentences. An unnamed node becomes "node 3", because a bare ID reads like a count.
  */
-export function createNodeNameLookup(
-  configured: readonly NodeWithName[],
-  cluster: ClusterRecords,
-): NodeNameLookup {
+export function createNodeNameLookup(configured: readonly NodeWithName[], cluster: ClusterRecords): NodeNameLookup {
   const labelOf = createNodeLabelLookup(configured, cluster);
   return (nodeId) => {
     const label = labelOf(nodeId);

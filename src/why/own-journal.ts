@@ -21,23 +21,14 @@ import {
   type NodeId,
   syncTimeoutMs,
 } from "./records.ts";
-import {
-  type ExplainedIncident,
-  explainFault,
-  explainIncident,
-} from "./text/text.ts";
+import { type ExplainedIncident, explainFault, explainIncident } from "./text/text.ts";
 import { buildTimeline } from "./timeline/build.ts";
 
 const MAX_EVENTS_FOR_ALERTS = 300;
 export const MAX_EVENTS_FOR_STATUS_PAGE = 500;
 
 /** From its own journal alone, a node can find only these causes for the absence of another. */
-const causesVisibleToPeers: readonly Cause[] = [
-  "vanished",
-  "seems-stopped",
-  "seems-hung",
-  "link",
-];
+const causesVisibleToPeers: readonly Cause[] = ["vanished", "seems-stopped", "seems-hung", "link"];
 
 interface MissingNodeFault {
   readonly cause: Cause;
@@ -47,14 +38,8 @@ interface MissingNodeFault {
 }
 
 /** Why these nodes are missing, in words. */
-export function explainMissingNodes(
-  missing: readonly NodeId[],
-  state: State,
-  events: NodeJournal,
-): readonly string[] {
-  return faultsOfMissingNodes(missing, state, events).map(
-    ({ message }) => message,
-  );
+export function explainMissingNodes(missing: readonly NodeId[], state: State, events: NodeJournal): readonly string[] {
+  return faultsOfMissingNodes(missing, state, events).map(({ message }) => message);
 }
 
 /** Returns the ongoing faults in the local journal that explain why these nodes are missing. */
@@ -63,71 +48,34 @@ export function faultsOfMissingNodes(
   state: State,
   events: NodeJournal,
 ): readonly MissingNodeFault[] {
-  if (missing.length === 0 || !wereLinksReadSinceNodeLeft(state, events))
-    return [];
-  const { cluster, nameOf } = localAnalysisInput(
-    state,
-    events,
-    MAX_EVENTS_FOR_ALERTS,
-  );
+  if (missing.length === 0 || !wereLinksReadSinceNodeLeft(state, events)) return [];
+  const { cluster, nameOf } = localAnalysisInput(state, events, MAX_EVENTS_FOR_ALERTS);
   const isRelevant = ({ cause, nodes }: Fault) =>
-    cause === "alone" ||
-    (causesVisibleToPeers.includes(cause) &&
-      nodes.some((node) => missing.includes(node)));
+    cause === "alone" || (causesVisibleToPeers.includes(cause) && nodes.some((node) => missing.includes(node)));
   return faultsIn(cluster)
-    .filter(
-      (fault) =>
-        fault.endMs === Infinity &&
-        fault.uncertainty === undefined &&
-        isRelevant(fault),
-    )
-    .map((fault) => ({
-      cause: fault.cause,
-      nodeIds: fault.nodes,
-      message: explainFault(fault, nameOf).message,
-    }));
+    .filter((fault) => fault.endMs === Infinity && fault.uncertainty === undefined && isRelevant(fault))
+    .map((fault) => ({ cause: fault.cause, nodeIds: fault.nodes, message: explainFault(fault, nameOf).message }));
 }
 
 /** What happened before the latest reset of this host. */
-export function explainReset(
-  state: State,
-  events: NodeJournal,
-): readonly string[] {
-  const { cluster, nameOf } = localAnalysisInput(
-    state,
-    events,
-    MAX_EVENTS_FOR_ALERTS,
-  );
+export function explainReset(state: State, events: NodeJournal): readonly string[] {
+  const { cluster, nameOf } = localAnalysisInput(state, events, MAX_EVENTS_FOR_ALERTS);
   // A journal has only the resets of its own host.
-  const fault = faultsIn(cluster).findLast(({ downtimes }) =>
-    downtimes.some(({ kind }) => kind === "reset"),
-  );
+  const fault = faultsIn(cluster).findLast(({ downtimes }) => downtimes.some(({ kind }) => kind === "reset"));
   return fault ? [explainFault(fault, nameOf).message] : [];
 }
 
 /** Returns the incidents in the newest events of the local journal, oldest first. */
-export function incidentsInLocalJournal(
-  state: State,
-  events: NodeJournal,
-): readonly ExplainedIncident[] {
-  const { cluster, nameOf } = localAnalysisInput(
-    state,
-    events,
-    MAX_EVENTS_FOR_STATUS_PAGE,
-  );
-  return findIncidents(cluster).map((incident) =>
-    explainIncident(incident, nameOf),
-  );
+export function incidentsInLocalJournal(state: State, events: NodeJournal): readonly ExplainedIncident[] {
+  const { cluster, nameOf } = localAnalysisInput(state, events, MAX_EVENTS_FOR_STATUS_PAGE);
+  return findIncidents(cluster).map((incident) => explainIncident(incident, nameOf));
 }
 
 /**
  * Whether the link states have been read since a node last left. That takes a moment, and an alert that fires sooner is
  * sent without a cause rather than delayed.
  */
-function wereLinksReadSinceNodeLeft(
-  { statsAt }: State,
-  events: NodeJournal,
-): boolean {
+function wereLinksReadSinceNodeLeft({ statsAt }: State, events: NodeJournal): boolean {
   const left = events.findLast(({ kind }) => kind === "node-left");
   return (
     left !== undefined &&
@@ -147,19 +95,12 @@ interface LocalAnalysisInput {
   readonly nameOf: NodeNameLookup;
 }
 
-function localAnalysisInput(
-  state: State,
-  events: NodeJournal,
-  limit: number,
-): LocalAnalysisInput {
+function localAnalysisInput(state: State, events: NodeJournal, limit: number): LocalAnalysisInput {
   const { config, infos } = state;
   const nodes = config?.discoveredNodes ?? config?.nodes ?? [];
   const ownId = infos[0]?.nodeId ?? config?.ownNodeId ?? 0;
   const { countedUntil, connectedAt } = state;
-  const now =
-    countedUntil.monotonicMs > connectedAt.monotonicMs
-      ? countedUntil
-      : connectedAt;
+  const now = countedUntil.monotonicMs > connectedAt.monotonicMs ? countedUntil : connectedAt;
   const used = eventsOfCurrentIdentity(events, ownId).filter(isAnalyzedEvent);
   const record = {
     journal: used.slice(-limit),
@@ -177,24 +118,15 @@ function localAnalysisInput(
     isTwoNode: isTwoNode(config?.quorum ?? {}),
   };
   const self = { nodeId: ownId, name: "This node" };
-  const named = nodes.map(({ nodeId }) => ({
-    nodeId,
-    name: displayName(config, nodeId),
-  }));
+  const named = nodes.map(({ nodeId }) => ({ nodeId, name: displayName(config, nodeId) }));
   return { cluster, nameOf: createNodeNameLookup([self, ...named], cluster) };
 }
 
-function currentView({
-  connection,
-  known,
-  config,
-  stats,
-}: State): CurrentNodeView | undefined {
+function currentView({ connection, known, config, stats }: State): CurrentNodeView | undefined {
   if (connection.kind !== "answering") return undefined;
   return {
     isQuorate: known.quorate === true,
-    lacksQdeviceVote:
-      config?.hasQdevice === true && known.isQdeviceVoting !== true,
+    lacksQdeviceVote: config?.hasQdevice === true && known.isQdeviceVoting !== true,
     members: known.members ?? [],
     links: stats?.links ?? [],
   };

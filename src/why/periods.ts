@@ -17,42 +17,30 @@ export interface PeriodIndex<Item extends Period> {
   /** The periods that overlap a time. */
   readonly during: OverlapSearch<Item>;
   /** The periods of one node that overlap a time. */
-  readonly of: (
-    node: NodeId,
-    fromMs: number,
-    untilMs: number,
-  ) => readonly Item[];
+  readonly of: (node: NodeId, fromMs: number, untilMs: number) => readonly Item[];
 }
 
 type OverlapSearch<Item> = (fromMs: number, untilMs: number) => readonly Item[];
 
-export function indexPeriods<Item extends Period>(
-  periods: readonly Item[],
-): PeriodIndex<Item> {
+export function indexPeriods<Item extends Period>(periods: readonly Item[]): PeriodIndex<Item> {
   const all = sortByStart(periods);
   const byNode = new Map<NodeId, OverlapSearch<Item>>();
   let ofAll: OverlapSearch<Item> | undefined;
   let lists: ReadonlyMap<NodeId, readonly Item[]> | undefined;
   return {
     all,
-    during: (fromMs, untilMs) =>
-      (ofAll ??= createOverlapSearch(all))(fromMs, untilMs),
+    during: (fromMs, untilMs) => (ofAll ??= createOverlapSearch(all))(fromMs, untilMs),
     of(node, fromMs, untilMs) {
-      const search = getOrAdd(byNode, node, () =>
-        createOverlapSearch((lists ??= listByNode(all)).get(node) ?? []),
-      );
+      const search = getOrAdd(byNode, node, () => createOverlapSearch((lists ??= listByNode(all)).get(node) ?? []));
       return search(fromMs, untilMs);
     },
   };
 }
 
-function listByNode<Item extends Period>(
-  periods: readonly Item[],
-): ReadonlyMap<NodeId, readonly Item[]> {
+function listByNode<Item extends Period>(periods: readonly Item[]): ReadonlyMap<NodeId, readonly Item[]> {
   const lists = new Map<NodeId, Item[]>();
   for (const period of periods) {
-    for (const node of period.nodes)
-      getOrAdd(lists, node, () => []).push(period);
+    for (const node of period.nodes) getOrAdd(lists, node, () => []).push(period);
   }
   return lists;
 }
@@ -67,9 +55,7 @@ interface LinkedPeriod<Item> {
   readonly outlasting: LinkedPeriod<Item> | undefined;
 }
 
-function createOverlapSearch<Item extends Period>(
-  sorted: readonly Item[],
-): OverlapSearch<Item> {
+function createOverlapSearch<Item extends Period>(sorted: readonly Item[]): OverlapSearch<Item> {
   const chain: LinkedPeriod<Item>[] = [];
   for (const period of sorted) {
     const previous = chain.at(-1);
@@ -92,10 +78,7 @@ function createOverlapSearch<Item extends Period>(
 }
 
 /** How many items have started by `atMs`. */
-export function countStartedBy(
-  sorted: readonly WithStartTime[],
-  atMs: number,
-): number {
+export function countStartedBy(sorted: readonly WithStartTime[], atMs: number): number {
   let low = 0;
   let high = sorted.length;
   while (low < high) {
@@ -106,9 +89,7 @@ export function countStartedBy(
   return low;
 }
 
-export function sortByStart<Item extends WithStartTime>(
-  periods: readonly Item[],
-): readonly Item[] {
+export function sortByStart<Item extends WithStartTime>(periods: readonly Item[]): readonly Item[] {
   return [...periods].sort((a, b) => a.startMs - b.startMs);
 }
 
@@ -126,8 +107,7 @@ export function groupByTime<Item extends WithStartTime>(
     const { startMs } = period;
     const gapMs = gapAt(startMs);
     const group = groups.at(-1);
-    const hasRoom =
-      group !== undefined && startMs < group[0].startMs + 3 * gapMs;
+    const hasRoom = group !== undefined && startMs < group[0].startMs + 3 * gapMs;
     if (hasRoom && startMs < previousMs + gapMs) group.push(period);
     else groups.push([period]);
     previousMs = startMs;
@@ -135,11 +115,7 @@ export function groupByTime<Item extends WithStartTime>(
   return groups;
 }
 
-export function getOrAdd<Key, Value>(
-  map: Map<Key, Value>,
-  key: Key,
-  create: () => Value,
-): Value {
+export function getOrAdd<Key, Value>(map: Map<Key, Value>, key: Key, create: () => Value): Value {
   const known = map.get(key);
   if (known !== undefined) return known;
   const value = create();
@@ -151,9 +127,7 @@ export function involvesNode(node: NodeId): (period: Period) => boolean {
   return ({ nodes }) => nodes.includes(node);
 }
 
-export function involvesAllNodes(
-  all: readonly NodeId[],
-): (period: Period) => boolean {
+export function involvesAllNodes(all: readonly NodeId[]): (period: Period) => boolean {
   return ({ nodes }) => all.every((node) => nodes.includes(node));
 }
 
@@ -178,18 +152,12 @@ export function periodLengthMs({ startMs, endMs }: Period): number {
 }
 
 /** The smallest value, or Infinity without items. Unlike `Math.min(...values)`, it takes any number of them. */
-export function minOf<Item>(
-  items: readonly Item[],
-  valueOf: (item: Item) => number,
-): number {
+export function minOf<Item>(items: readonly Item[], valueOf: (item: Item) => number): number {
   return items.reduce((min, item) => Math.min(min, valueOf(item)), Infinity);
 }
 
 /** The largest value, or -Infinity without items. */
-export function maxOf<Item>(
-  items: readonly Item[],
-  valueOf: (item: Item) => number,
-): number {
+export function maxOf<Item>(items: readonly Item[], valueOf: (item: Item) => number): number {
   return items.reduce((max, item) => Math.max(max, valueOf(item)), -Infinity);
 }
 
@@ -202,21 +170,12 @@ export function latestEndMs(periods: readonly Period[]): number {
 }
 
 /** The parts of a period that none of the others covers. */
-export function subtractPeriods(
-  { nodes, startMs, endMs }: Period,
-  others: readonly Period[],
-): readonly Period[] {
+export function subtractPeriods({ nodes, startMs, endMs }: Period, others: readonly Period[]): readonly Period[] {
   const parts: Period[] = [];
   let fromMs = startMs;
   for (const other of sortByStart(others)) {
-    parts.push({
-      nodes,
-      startMs: fromMs,
-      endMs: Math.min(endMs, other.startMs),
-    });
+    parts.push({ nodes, startMs: fromMs, endMs: Math.min(endMs, other.startMs) });
     fromMs = Math.max(fromMs, other.endMs);
   }
-  return [...parts, { nodes, startMs: fromMs, endMs }].filter(
-    (part) => part.startMs < part.endMs,
-  );
+  return [...parts, { nodes, startMs: fromMs, endMs }].filter((part) => part.startMs < part.endMs);
 }

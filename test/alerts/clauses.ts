@@ -20,8 +20,7 @@ interface Removal {
 }
 
 /** Strings and label matchers are tokens only so that what they contain is skipped. */
-const TOKEN =
-  /"[^"]*"|\{[^}]*\}|[(),]|\b(and|or|unless)\b(?:\s+(?:on|ignoring) \([^)]*\))?|$/g;
+const TOKEN = /"[^"]*"|\{[^}]*\}|[(),]|\b(and|or|unless)\b(?:\s+(?:on|ignoring) \([^)]*\))?|$/g;
 
 export function chainsOf(expr: string): readonly Chain[] {
   const chains: Chain[] = [];

@@ -27,16 +27,10 @@ const never: Course = () => 0;
 const scenarios: readonly Scenario[] = [
   {
     name: "a link that loses 2% of its pings raises one ticket for its node, despite some good minutes",
-    series: lostPings((minute) =>
-      minute % 12 < 8 ? during(5, 50, 2)(minute) : 0,
-    ),
+    series: lostPings((minute) => (minute % 12 < 8 ? during(5, 50, 2)(minute) : 0)),
     fires: [DEGRADED],
   },
-  {
-    name: "two short outages of a link raise no ticket",
-    series: lostPings(at([10, 16], 10)),
-    fires: [],
-  },
+  { name: "two short outages of a link raise no ticket", series: lostPings(at([10, 16], 10)), fires: [] },
   {
     name: "a lost ping now and then raises no ticket, even with the few pings of a 30 s token",
     series: lostPings((minute) => Number(minute % 4 === 0), 8),
@@ -57,23 +51,13 @@ const scenarios: readonly Scenario[] = [
     series: latency(0.03, (minute) => 0.005 * (minute % 4)),
     fires: [],
   },
-  {
-    name: "constant retransmits raise a ticket",
-    series: retransmits(during(5, 40, 60)),
-    fires: [RETRANSMITTING],
-  },
-  {
-    name: "a few retransmits in a busy cluster raise no ticket",
-    series: retransmits(() => 5),
-    fires: [],
-  },
+  { name: "constant retransmits raise a ticket", series: retransmits(during(5, 40, 60)), fires: [RETRANSMITTING] },
+  { name: "a few retransmits in a busy cluster raise no ticket", series: retransmits(() => 5), fires: [] },
   {
     name: "retransmits during a rolling reboot raise no ticket",
     series: [
       ...retransmits(during(5, 40, 60)),
-      counter("votequorum_total_votes_changes_total", (minute) =>
-        during(5, 41, minute % 2)(minute),
-      ),
+      counter("votequorum_total_votes_changes_total", (minute) => during(5, 41, minute % 2)(minute)),
     ],
     fires: [],
   },
@@ -87,26 +71,15 @@ const scenarios: readonly Scenario[] = [
     series: tokenGaps(at([5, 40, 75, 110], 0.9)),
     fires: [],
   },
-  {
-    name: "a token that is lost once raises a ticket",
-    series: tokenGaps(at([5], 1.2)),
-    fires: [TOKEN_LATE],
-  },
+  { name: "a token that is lost once raises a ticket", series: tokenGaps(at([5], 1.2)), fires: [TOKEN_LATE] },
   {
     name: "a node that loses its token while it has no quorum pages, and raises no ticket",
-    series: [
-      ...tokenGaps(during(5, 12, 1.2)),
-      gauge("votequorum_quorate", (minute) => 1 - during(5, 8, 1)(minute)),
-    ],
+    series: [...tokenGaps(during(5, 12, 1.2)), gauge("votequorum_quorate", (minute) => 1 - during(5, 8, 1)(minute))],
     fires: ['alertname="CorosyncQuorumLost",node_name="n1"'],
   },
   {
     name: "a lossy link raises one ticket, although it causes retransmits and late tokens",
-    series: [
-      ...lostPings(during(5, 40, 6)),
-      ...retransmits(during(5, 40, 60)),
-      ...tokenGaps(during(5, 40, 0.6)),
-    ],
+    series: [...lostPings(during(5, 40, 6)), ...retransmits(during(5, 40, 60)), ...tokenGaps(during(5, 40, 0.6))],
     fires: [DEGRADED],
   },
   {
@@ -121,10 +94,7 @@ const scenarios: readonly Scenario[] = [
   },
   {
     name: "a host that pauses raises one ticket, although the token is late",
-    series: [
-      ...tokenGaps(at([5, 10, 15], 0.9)),
-      counter("corosync_scheduling_pauses_total", at([5, 10, 15], 1)),
-    ],
+    series: [...tokenGaps(at([5, 10, 15], 0.9)), counter("corosync_scheduling_pauses_total", at([5, 10, 15], 1))],
     fires: ['alertname="CorosyncNotScheduled",node_name="n1"'],
   },
   {
@@ -148,23 +118,17 @@ for (const { name, series, fires, remains = [] } of scenarios) {
     ];
     assertRuleTests([
       { interval: "15s", input_series: series, promql_expr_test },
-      {
-        interval: "1m",
-        input_series: series.map(onceAMinute),
-        promql_expr_test,
-      },
+      { interval: "1m", input_series: series.map(onceAMinute), promql_expr_test },
     ]);
   });
 }
 
 test("a link is recorded as slow relative to its latency 6 hours ago or, if it is newer, its lowest of the last 30 minutes", () => {
   const path = (link: string, average: string) =>
-    Object.entries({ latency: average, recent_latency: "0.02x72" }).map(
-      ([name, values]) => ({
-        series: `corosync_knet_link_${name}_seconds{link="${link}"}`,
-        values,
-      }),
-    );
+    Object.entries({ latency: average, recent_latency: "0.02x72" }).map(([name, values]) => ({
+      series: `corosync_knet_link_${name}_seconds{link="${link}"}`,
+      values,
+    }));
   const input_series = [
     ...path("slow for hours", "0.001x12 0.02x59"),
     ...path("new and slow", "_x68 0.001 0.01 0.02x2"),
@@ -176,15 +140,9 @@ test("a link is recorded as slow relative to its latency 6 hours ago or, if it i
   const slow = {
     expr: "group by (link) (path:corosync_knet_slow:seconds)",
     eval_time: "6h",
-    exp_samples: ["slow for hours", "new and slow"].map((link) => ({
-      labels: `{link="${link}"}`,
-      value: 1,
-    })),
+    exp_samples: ["slow for hours", "new and slow"].map((link) => ({ labels: `{link="${link}"}`, value: 1 })),
   };
-  assertRuleTests(
-    [{ interval: "5m", input_series, promql_expr_test: [slow] }],
-    "1h",
-  );
+  assertRuleTests([{ interval: "5m", input_series, promql_expr_test: [slow] }], "1h");
 });
 
 function during(from: number, until: number, value: number): Course {
@@ -198,18 +156,12 @@ function at(minutes: readonly number[], value: number): Course {
 function lostPings(fault: Course, sent = 60): readonly InputSeries[] {
   return onEachPath(fault, (lost, labels) => [
     counter("corosync_knet_link_pings_sent_total", () => sent, labels),
-    counter(
-      "corosync_knet_link_pings_answered_total",
-      (minute) => sent - lost(minute),
-      labels,
-    ),
+    counter("corosync_knet_link_pings_answered_total", (minute) => sent - lost(minute), labels),
   ]);
 }
 
 function flaps(fault: Course): readonly InputSeries[] {
-  return onEachPath(fault, (count, labels) => [
-    counter("corosync_knet_link_down_total", count, labels),
-  ]);
+  return onEachPath(fault, (count, labels) => [counter("corosync_knet_link_down_total", count, labels)]);
 }
 
 function latency(usual: number, fault: Course): readonly InputSeries[] {
@@ -218,9 +170,7 @@ function latency(usual: number, fault: Course): readonly InputSeries[] {
     // knet gives each of a minute's 60 pings a weight of 1/2048.
     const weight = 60 / 2048;
     const average: Course = (minute) =>
-      minute === 0
-        ? usual
-        : (1 - weight) * average(minute - 1) + weight * recent(minute);
+      minute === 0 ? usual : (1 - weight) * average(minute - 1) + weight * recent(minute);
     return [
       gauge("corosync_knet_link_recent_latency_seconds", recent, labels),
       gauge("corosync_knet_link_latency_seconds", average, labels),
@@ -239,10 +189,7 @@ function retransmits(count: Course): readonly InputSeries[] {
 function tokenGaps(gap: Course): readonly InputSeries[] {
   return [
     gauge("corosync_totem_token_timeout_seconds", () => 3),
-    gauge(
-      "corosync_totem_token_longest_gap_seconds",
-      (minute) => 3 * gap(minute),
-    ),
+    gauge("corosync_totem_token_longest_gap_seconds", (minute) => 3 * gap(minute)),
     ...[0.5, 1].map((over) =>
       counter(
         "corosync_totem_token_gaps_total",
@@ -260,17 +207,13 @@ function onEachPath(
 ): readonly InputSeries[] {
   return NODES.flatMap((node) =>
     NODES.filter((peer) => peer !== node).flatMap((peer) =>
-      seriesOf(
-        [node, peer].includes("n3") ? fault : never,
-        `node_name="${node}",peer_name="${peer}",link="0"`,
-      ),
+      seriesOf([node, peer].includes("n3") ? fault : never, `node_name="${node}",peer_name="${peer}",link="0"`),
     ),
   );
 }
 
 function counter(name: string, increase: Course, labels?: string): InputSeries {
-  const total: Course = (minute) =>
-    minute === 0 ? 0 : total(minute - 1) + increase(minute);
+  const total: Course = (minute) => (minute === 0 ? 0 : total(minute - 1) + increase(minute));
   return gauge(name, total, labels);
 }
 
@@ -278,18 +221,8 @@ function onceAMinute({ series, values }: InputSeries): InputSeries {
   return { series, values: values.replaceAll("x3", "") };
 }
 
-function gauge(
-  name: string,
-  course: Course,
-  labels = 'node_name="n1"',
-): InputSeries {
+function gauge(name: string, course: Course, labels = 'node_name="n1"'): InputSeries {
   // "x3" repeats the value for the other scrapes of the minute.
-  const values = Array.from(
-    { length: MINUTES + 1 },
-    (_, minute) => `${course(minute)}x3`,
-  );
-  return {
-    series: `${name}{cluster_name="c",${labels}}`,
-    values: values.join(" "),
-  };
+  const values = Array.from({ length: MINUTES + 1 }, (_, minute) => `${course(minute)}x3`);
+  return { series: `${name}{cluster_name="c",${labels}}`, values: values.join(" ") };
 }

@@ -1,28 +1,12 @@
 // Simulates incidents with the real metrics and rules in promtool.
 import { readFileSync } from "node:fs";
 import { test } from "node:test";
-import {
-  DEAD,
-  MEMBER,
-  type NodeInfo,
-} from "../../src/state/quorum/corosync-event.ts";
+import { DEAD, MEMBER, type NodeInfo } from "../../src/state/quorum/corosync-event.ts";
 import { flagBits } from "../../src/state/quorum/flags.ts";
 import type { State } from "../../src/state/quorum/state.ts";
 import { metricsOf } from "../metrics/metrics-of.ts";
-import {
-  at,
-  cmap,
-  config,
-  connected,
-  nodelist,
-  quorum,
-  run,
-} from "../state/quorum/events.ts";
-import {
-  assertRuleTests,
-  type InputSeries,
-  type RuleTest,
-} from "./promtool.ts";
+import { at, cmap, config, connected, nodelist, quorum, run } from "../state/quorum/events.ts";
+import { assertRuleTests, type InputSeries, type RuleTest } from "./promtool.ts";
 
 /** The partitions. Other nodes are off. */
 interface Cluster {
@@ -64,10 +48,7 @@ const incidents: readonly Incident[] = [
   {
     name: "one node isolated, powered off by its watchdog 2 s later, back after 5 minutes",
     minutes: 20,
-    cluster: (t) =>
-      t < 2
-        ? { partitions: [[1, 2, 3, 4], [5]] }
-        : reboot(five, t < 300 ? 5 : 0, t > 290),
+    cluster: (t) => (t < 2 ? { partitions: [[1, 2, 3, 4], [5]] } : reboot(five, t < 300 ? 5 : 0, t > 290)),
     fires: {},
   },
   {
@@ -120,53 +101,39 @@ const incidents: readonly Incident[] = [
     name: "qnetd and a node dead: no margin left",
     minutes: 20,
     cluster: () => ({ partitions: [[1, 2, 3, 4]], qdevice: false }),
-    fires: {
-      CorosyncQdeviceNotVoting: 1,
-      CorosyncQuorumAtRisk: 1,
-      CorosyncNodeLost: 1,
-    },
+    fires: { CorosyncQdeviceNotVoting: 1, CorosyncQuorumAtRisk: 1, CorosyncNodeLost: 1 },
     within: { CorosyncQuorumAtRisk: 150 },
   },
   {
     name: "the whole switch dead for 5 minutes",
     minutes: 20,
-    cluster: (t) =>
-      t < 300 ? { partitions: five.map((node) => [node]) } : together,
+    cluster: (t) => (t < 300 ? { partitions: five.map((node) => [node]) } : together),
     fires: { CorosyncQuorumLost: 5, CorosyncClusterDown: 1 },
     within: { CorosyncClusterDown: 150 },
   },
   {
     name: "the whole switch flapping for 2 minutes, 10 s down, 10 s up",
     minutes: 10,
-    cluster: (t) =>
-      t < 120 && t % 20 < 10
-        ? { partitions: five.map((node) => [node]) }
-        : together,
+    cluster: (t) => (t < 120 && t % 20 < 10 ? { partitions: five.map((node) => [node]) } : together),
     fires: {},
   },
   {
     name: "the whole cluster loses power for 10 minutes, then boots one by one",
     minutes: 20,
-    cluster: (t) => ({
-      partitions: [five.filter((node) => t > 600 + node * 30)],
-    }),
+    cluster: (t) => ({ partitions: [five.filter((node) => t > 600 + node * 30)] }),
     fires: { CorosyncClusterDown: 1 },
     within: { CorosyncClusterDown: 150 },
   },
   {
     name: "the whole cluster loses power, and its nodes boot 45 s apart",
     minutes: 12,
-    cluster: (t) => ({
-      partitions: [five.filter((node) => t > 200 + node * 45)],
-    }),
+    cluster: (t) => ({ partitions: [five.filter((node) => t > 200 + node * 45)] }),
     fires: { CorosyncClusterDown: 1 },
   },
   {
     name: "after a cold start, one node stays cut off",
     minutes: 12,
-    cluster: (t) => ({
-      partitions: t < 200 ? [] : [[1], t < 350 ? [] : [2, 3, 4, 5]],
-    }),
+    cluster: (t) => ({ partitions: t < 200 ? [] : [[1], t < 350 ? [] : [2, 3, 4, 5]] }),
     fires: { CorosyncClusterDown: 1, CorosyncQuorumLost: 1 },
     within: { CorosyncQuorumLost: 350 + 120 },
   },
@@ -200,23 +167,14 @@ for (const interval of [15, 30, 60]) {
 }
 
 /** A second cluster, with the same node names, is always healthy. */
-async function ruleTest(
-  incident: Incident,
-  interval: number,
-): Promise<RuleTest> {
+async function ruleTest(incident: Incident, interval: number): Promise<RuleTest> {
   const end = `${incident.minutes}m`;
   const south = { ...incident, nodes: 5, cluster: () => together };
   const samples = (counts: Readonly<Record<string, number>>) =>
-    Object.entries(counts).map(([alertname, value]) => ({
-      labels: `{alertname="${alertname}"}`,
-      value,
-    }));
+    Object.entries(counts).map(([alertname, value]) => ({ labels: `{alertname="${alertname}"}`, value }));
   return {
     interval: `${interval}s`,
-    input_series: [
-      ...(await scrapes("north", incident, interval)),
-      ...(await scrapes("south", south, interval)),
-    ],
+    input_series: [...(await scrapes("north", incident, interval)), ...(await scrapes("south", south, interval))],
     promql_expr_test: [
       {
         // promtool does not print the name of a failed test, but the expression.
@@ -233,11 +191,7 @@ async function ruleTest(
   };
 }
 
-function reboot(
-  nodes: readonly number[],
-  node: number,
-  isBooting: boolean,
-): Cluster {
+function reboot(nodes: readonly number[], node: number, isBooting: boolean): Cluster {
   const others = nodes.filter((each) => each !== node);
   // A booting node is alone for some seconds.
   return { partitions: isBooting ? [others, [node]] : [others] };
@@ -266,10 +220,7 @@ async function scrapes(
       }
     }
   }
-  return [...series].map(([name, values]) => ({
-    series: name,
-    values: values.join(" "),
-  }));
+  return [...series].map(([name, values]) => ({ series: name, values: values.join(" ") }));
 }
 
 const scrapesByView = new Map<string, ReadonlyMap<string, string>>();
@@ -294,8 +245,7 @@ async function scrape(
     const state = stateOf(clusterName, all, nodeId, members, qdevice);
     const text = await metricsOf(() => state, 0).render();
     for (const line of text.split("\n")) {
-      const [, name = "", labels = "", value = ""] =
-        /^(\w+)\{(.*)\} (\S+)$/.exec(line) ?? [];
+      const [, name = "", labels = "", value = ""] = /^(\w+)\{(.*)\} (\S+)$/.exec(line) ?? [];
       if (name !== "" && rules.includes(name)) {
         samples.set(`${name}{${target},${labels}}`, value);
       }
@@ -342,20 +292,11 @@ function stateOf(
     {
       kind: "cmap",
       at: at(0),
-      config: {
-        ...config(all, clusterName),
-        ownNodeId: nodeId,
-        hasQdevice: qdevice !== undefined,
-      },
+      config: { ...config(all, clusterName), ownNodeId: nodeId, hasQdevice: qdevice !== undefined },
       stats: stats && { ...stats, links },
     },
     nodelist(0, members),
     quorum(0, isQuorate),
-    {
-      kind: "poll",
-      at: at(0),
-      askedAt: at(0),
-      nodes: [info(nodeId), ...others.map(info)],
-    },
+    { kind: "poll", at: at(0), askedAt: at(0), nodes: [info(nodeId), ...others.map(info)] },
   ]).state;
 }

@@ -11,9 +11,7 @@ import { groupsIn, type Rule } from "./shipped.ts";
 const TESTS = ["test/alerts/pages.test.ts", "test/alerts/setups.test.ts"];
 
 const files = WITH_PUSH_RULES.map((path) => ({ path, groups: groupsIn(path) }));
-const allRules = files
-  .flatMap(({ groups }) => groups)
-  .flatMap(({ rules }) => rules);
+const allRules = files.flatMap(({ groups }) => groups).flatMap(({ rules }) => rules);
 
 function main(names: readonly string[], folder: string): number {
   const unknown = names.find((name) => !allRules.map(nameOf).includes(name));
@@ -27,21 +25,14 @@ function main(names: readonly string[], folder: string): number {
     console.error(`error: a test fails with the unchanged rules: ${broken}`);
     return 2;
   }
-  const chosen =
-    names.length === 0
-      ? pagingRules()
-      : allRules.filter((rule) => names.includes(nameOf(rule)));
-  const mutants = chosen.flatMap((rule) =>
-    removalsOf(rule.expr).map((removal) => ({ rule, ...removal })),
-  );
+  const chosen = names.length === 0 ? pagingRules() : allRules.filter((rule) => names.includes(nameOf(rule)));
+  const mutants = chosen.flatMap((rule) => removalsOf(rule.expr).map((removal) => ({ rule, ...removal })));
   let noticed = 0;
   for (const { rule, clause, rest } of mutants) {
     writeRules(folder, rule, rest);
     const failure = firstFailure(folder);
     if (failure !== undefined) noticed += 1;
-    console.log(
-      `${nameOf(rule)} without ${clause}\n  ${failure ?? "NOT NOTICED"}`,
-    );
+    console.log(`${nameOf(rule)} without ${clause}\n  ${failure ?? "NOT NOTICED"}`);
   }
   console.log(`The tests noticed ${noticed} of ${mutants.length} removals.`);
   return noticed === mutants.length ? 0 : 1;
@@ -52,39 +43,25 @@ function nameOf({ alert, record }: Rule): string {
 }
 
 function pagingRules(): readonly Rule[] {
-  const found = new Set(
-    allRules.filter(({ labels }) => labels?.["severity"] === "critical"),
-  );
+  const found = new Set(allRules.filter(({ labels }) => labels?.["severity"] === "critical"));
   // The loop also visits the rules that it adds.
   for (const { expr } of found) {
-    for (const rule of allRules)
-      if (rule.record !== undefined && expr.includes(rule.record))
-        found.add(rule);
+    for (const rule of allRules) if (rule.record !== undefined && expr.includes(rule.record)) found.add(rule);
   }
   return [...found];
 }
 
 function writeRules(folder: string, changed: Rule, expr: string): void {
-  const replace = (_key: string, value: unknown) =>
-    value === changed ? { ...changed, expr } : value;
+  const replace = (_key: string, value: unknown) => (value === changed ? { ...changed, expr } : value);
   // JSON is YAML.
-  for (const { path, groups } of files)
-    writeFileSync(join(folder, path), JSON.stringify({ groups }, replace));
+  for (const { path, groups } of files) writeFileSync(join(folder, path), JSON.stringify({ groups }, replace));
 }
 
 /** The title of the first test that fails with the rules in this folder. */
 function firstFailure(folder: string): string | undefined {
   for (const file of TESTS) {
-    const args = [
-      "--import",
-      import.meta.resolve("tsx"),
-      "--test-reporter=tap",
-      resolve(file),
-    ];
-    const { status, stdout } = spawnSync(process.execPath, args, {
-      cwd: folder,
-      encoding: "utf8",
-    });
+    const args = ["--import", import.meta.resolve("tsx"), "--test-reporter=tap", resolve(file)];
+    const { status, stdout } = spawnSync(process.execPath, args, { cwd: folder, encoding: "utf8" });
     if (status !== 0) return /^not ok \d+ - (.+)/m.exec(stdout)?.[1] ?? file;
   }
   return undefined;

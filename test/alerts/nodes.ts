@@ -1,11 +1,6 @@
 // Plays the series of some nodes to the shipped rules in promtool. By default all series have a value every 15 s, and
 // faults begin after 2 minutes.
-import {
-  assertRuleTests,
-  type InputSeries,
-  type QueryTest,
-  WITH_PUSH_RULES,
-} from "./promtool.ts";
+import { assertRuleTests, type InputSeries, type QueryTest, WITH_PUSH_RULES } from "./promtool.ts";
 
 export const HEALTHY = "1x80";
 /** The value of `up`, and of all else, when a node loses power. */
@@ -28,26 +23,14 @@ export interface Node {
 }
 
 export function seriesOf(node: Node): readonly InputSeries[] {
-  const {
-    cluster,
-    name = "n1",
-    instance = `${name}.${cluster}`,
-    up = HEALTHY,
-    exporter = HEALTHY,
-  } = node;
+  const { cluster, name = "n1", instance = `${name}.${cluster}`, up = HEALTHY, exporter = HEALTHY } = node;
   const { target = `instance="${instance}"` } = node;
   const labels = `job="v",instance="${instance}",cluster_name="${cluster}",node_name="${name}"`;
-  const metrics = {
-    votequorum_up: exporter,
-    votequorum_quorate: exporter,
-    ...node.metrics,
-  };
+  const metrics = { votequorum_up: exporter, votequorum_quorate: exporter, ...node.metrics };
   return [
     { series: `up{job="v",${target}}`, values: up },
     ...Object.entries(metrics).map(([metric, values]) => ({
-      series: metric.includes("{")
-        ? metric.replace("{", `{${labels},`)
-        : `${metric}{${labels}}`,
+      series: metric.includes("{") ? metric.replace("{", `{${labels},`) : `${metric}{${labels}}`,
       values,
     })),
   ];
@@ -62,10 +45,7 @@ function expecting(expr: string, time: string, alerts: Alerts): QueryTest {
     eval_time: time,
     exp_samples: alerts.map((alert) => {
       const [name, cluster] = alert.split(" ");
-      return {
-        labels: `{alertname="${name}",cluster_name="${cluster}"}`,
-        value: 1,
-      };
+      return { labels: `{alertname="${name}",cluster_name="${cluster}"}`, value: 1 };
     }),
   };
 }
@@ -75,11 +55,7 @@ export function firingAt(time: string, alerts: Alerts): QueryTest {
 }
 
 export function firedUntil(time: string, alerts: Alerts): QueryTest {
-  return expecting(
-    'last_over_time(ALERTS{alertstate="firing"}[1h])',
-    time,
-    alerts,
-  );
+  return expecting('last_over_time(ALERTS{alertstate="firing"}[1h])', time, alerts);
 }
 
 export function valueAt(time: string, expr: string, value: number): QueryTest {
@@ -91,14 +67,8 @@ export function sees(peer: string): string {
   return `votequorum_node_state{peer_name="${peer}",state="member"}`;
 }
 
-export function margin(
-  missing: string,
-  tolerated: string,
-): Readonly<Record<string, string>> {
-  return {
-    votequorum_missing_voters: missing,
-    votequorum_node_failures_tolerated: tolerated,
-  };
+export function margin(missing: string, tolerated: string): Readonly<Record<string, string>> {
+  return { votequorum_missing_voters: missing, votequorum_node_failures_tolerated: tolerated };
 }
 
 interface PlayOptions {
@@ -110,16 +80,8 @@ interface PlayOptions {
 export function play(
   nodes: readonly Node[],
   expected: readonly QueryTest[],
-  {
-    files = WITH_PUSH_RULES,
-    scrapeInterval = "15s",
-    evaluationInterval = "10s",
-  }: PlayOptions = {},
+  { files = WITH_PUSH_RULES, scrapeInterval = "15s", evaluationInterval = "10s" }: PlayOptions = {},
 ): void {
-  const test = {
-    interval: scrapeInterval,
-    input_series: nodes.flatMap(seriesOf),
-    promql_expr_test: expected,
-  };
+  const test = { interval: scrapeInterval, input_series: nodes.flatMap(seriesOf), promql_expr_test: expected };
   assertRuleTests([test], evaluationInterval, files);
 }

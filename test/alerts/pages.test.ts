@@ -1,14 +1,7 @@
 // What starts and what holds back each page when Prometheus scrapes the nodes, and how often it has to scrape them.
 import { test } from "node:test";
 import { needs } from "../needs.ts";
-import {
-  firedUntil,
-  firingAt,
-  margin,
-  type Node,
-  play,
-  sees,
-} from "./nodes.ts";
+import { firedUntil, firingAt, margin, type Node, play, sees } from "./nodes.ts";
 import { WITH_PUSH_RULES, WITHOUT_PUSH_RULES } from "./promtool.ts";
 
 const withPrometheus = needs("prometheus");
@@ -21,10 +14,7 @@ test(
   "CorosyncClusterDown fires if the exporters lose corosync and the cluster name, and for a renamed cluster only under its new name",
   withPrometheus,
   () => {
-    const sameTarget = (instance: string) => ({
-      instance,
-      target: `instance="unused.${instance}"`,
-    });
+    const sameTarget = (instance: string) => ({ instance, target: `instance="unused.${instance}"` });
     play(
       [
         { cluster: "forgotten", instance: "a", exporter: "1x8 stale" },
@@ -37,12 +27,7 @@ test(
         { cluster: "old", instance: "b", up: FALLS, exporter: "1x3 stale" },
         { cluster: "new", ...sameTarget("b"), exporter: "_x4 1x4 stale" },
       ],
-      [
-        firedUntil("5m", [
-          "CorosyncClusterDown forgotten",
-          "CorosyncClusterDown new",
-        ]),
-      ],
+      [firedUntil("5m", ["CorosyncClusterDown forgotten", "CorosyncClusterDown new"])],
       scraped,
     );
   },
@@ -62,13 +47,7 @@ test(
         },
         { cluster: "cut", metrics: { votequorum_quorate: FALLS } },
       ],
-      [
-        firingAt("5m", [
-          "CorosyncClusterDown boots",
-          "CorosyncClusterDown cut",
-          "CorosyncQuorumLost cut",
-        ]),
-      ],
+      [firingAt("5m", ["CorosyncClusterDown boots", "CorosyncClusterDown cut", "CorosyncQuorumLost cut"])],
       scraped,
     );
   },
@@ -88,73 +67,39 @@ test(
         { cluster: "three", metrics: margin("0x8 1x71", FALLS) },
         { cluster: "seven", metrics: margin("0x8 2x71", "3x8 1x71") },
         { cluster: "cut", metrics: { ...noMargin, [sees("n2")]: FALLS } },
-        {
-          cluster: "cut",
-          name: "n2",
-          metrics: { votequorum_quorate: FALLS, [sees("n1")]: FALLS },
-        },
+        { cluster: "cut", name: "n2", metrics: { votequorum_quorate: FALLS, [sees("n1")]: FALLS } },
         { cluster: "split", metrics: { ...noMargin, [sees("n2")]: FALLS } },
-        {
-          cluster: "split",
-          name: "n2",
-          metrics: { ...noMargin, [sees("n1")]: FALLS },
-        },
-        {
-          cluster: "boots",
-          up: "1 0x9 1x40",
-          exporter: coldStart,
-          metrics: margin("_x11 2x40", "_x11 0x40"),
-        },
+        { cluster: "split", name: "n2", metrics: { ...noMargin, [sees("n1")]: FALLS } },
+        { cluster: "boots", up: "1 0x9 1x40", exporter: coldStart, metrics: margin("_x11 2x40", "_x11 0x40") },
       ],
-      [
-        firingAt("5m", [
-          "CorosyncQuorumAtRisk risk",
-          "CorosyncQuorumLost cut",
-          "CorosyncSplitBrain split",
-        ]),
-      ],
+      [firingAt("5m", ["CorosyncQuorumAtRisk risk", "CorosyncQuorumLost cut", "CorosyncSplitBrain split"])],
       scraped,
     );
   },
 );
 
-test(
-  "with scrapes every 60 s, a single bad scrape pages nobody, and a lasting fault does",
-  withPrometheus,
-  () => {
-    const nodes: readonly Node[] = [
-      { cluster: "timeout", up: "1 1 0 1x9", exporter: "1 1 stale 1x9" },
-      { cluster: "boots", metrics: { votequorum_quorate: "1 1 0 1x9" } },
-      { cluster: "overlap", metrics: margin("0 1 2 1x9", "2 1 0 1x9") },
-      { cluster: "off", up: "1 1 0x9", exporter: "1 1 stale" },
-      { cluster: "cut", metrics: { votequorum_quorate: "1 1 0x9" } },
-      { cluster: "cut", name: "n2" },
-    ];
-    const pages = [
-      "CorosyncClusterDown off",
-      "CorosyncQuorumLost cut",
-    ] as const;
-    for (const files of [WITH_PUSH_RULES, WITHOUT_PUSH_RULES])
-      play(
-        nodes,
-        [
-          firingAt("3m30s", pages),
-          firingAt("4m50s", pages),
-          firedUntil("5m", pages),
-        ],
-        { files, scrapeInterval: "1m" },
-      );
-  },
-);
+test("with scrapes every 60 s, a single bad scrape pages nobody, and a lasting fault does", withPrometheus, () => {
+  const nodes: readonly Node[] = [
+    { cluster: "timeout", up: "1 1 0 1x9", exporter: "1 1 stale 1x9" },
+    { cluster: "boots", metrics: { votequorum_quorate: "1 1 0 1x9" } },
+    { cluster: "overlap", metrics: margin("0 1 2 1x9", "2 1 0 1x9") },
+    { cluster: "off", up: "1 1 0x9", exporter: "1 1 stale" },
+    { cluster: "cut", metrics: { votequorum_quorate: "1 1 0x9" } },
+    { cluster: "cut", name: "n2" },
+  ];
+  const pages = ["CorosyncClusterDown off", "CorosyncQuorumLost cut"] as const;
+  for (const files of [WITH_PUSH_RULES, WITHOUT_PUSH_RULES])
+    play(nodes, [firingAt("3m30s", pages), firingAt("4m50s", pages), firedUntil("5m", pages)], {
+      files,
+      scrapeInterval: "1m",
+    });
+});
 
 test(
   "CorosyncQuorumLost resolves once one node that had no quorum sees all voters again, even if the others are scraped later",
   withPrometheus,
   () => {
-    const scrapedLater = {
-      name: "n2",
-      metrics: { votequorum_quorate: "1 0x12 _x2 1x9" },
-    };
+    const scrapedLater = { name: "n2", metrics: { votequorum_quorate: "1 0x12 _x2 1x9" } };
     const regains = (missing: number) => ({
       votequorum_quorate: "1 0x11 1x12",
       votequorum_missing_voters: `0 3x11 ${missing}x12`,
@@ -171,15 +116,8 @@ test(
         { cluster: "outdated", metrics: { votequorum_missing_voters: "0x24" } },
       ],
       [
-        firingAt("3m10s", [
-          "CorosyncQuorumLost healed",
-          "CorosyncQuorumLost partly",
-          "CorosyncQuorumLost outdated",
-        ]),
-        firingAt("3m20s", [
-          "CorosyncQuorumLost partly",
-          "CorosyncQuorumLost outdated",
-        ]),
+        firingAt("3m10s", ["CorosyncQuorumLost healed", "CorosyncQuorumLost partly", "CorosyncQuorumLost outdated"]),
+        firingAt("3m20s", ["CorosyncQuorumLost partly", "CorosyncQuorumLost outdated"]),
         firingAt("4m20s", []),
       ],
       scraped,
@@ -187,49 +125,31 @@ test(
   },
 );
 
-test(
-  "a scrape interval of 90 s or more raises a ticket",
-  withPrometheus,
-  () => {
-    for (const scrapeInterval of ["90s", "2m", "5m"])
-      play(
-        [{ cluster: "c" }, { cluster: "c", name: "n2" }],
-        [firingAt("20m", ["VotequorumScrapesTooRare c"])],
-        { scrapeInterval, evaluationInterval: "1m" },
-      );
-  },
-);
-
-test(
-  "without the push rules, a node without quorum pages even with scrapes every 2 minutes",
-  withPrometheus,
-  () => {
-    play(
-      [
-        { cluster: "c", metrics: { votequorum_quorate: "1 0x9" } },
-        { cluster: "c", name: "n2" },
-      ],
-      [firingAt("3m30s", ["CorosyncQuorumLost c"])],
-      { ...scraped, scrapeInterval: "2m" },
-    );
-  },
-);
-
-test(
-  "with scrapes every 60 s, an outage of any length does not fire VotequorumScrapesTooRare",
-  withPrometheus,
-  () => {
-    const nodes = [3, 9, 10, 30].map((minutes) => ({
-      cluster: `off${minutes}`,
-      up: `1x10 0x${minutes - 1} 1x40`,
-      exporter: `1x10 stale _x${minutes - 1} 1x40`,
-    }));
-    const pages = nodes.map(
-      ({ cluster }) => `CorosyncClusterDown ${cluster}` as const,
-    );
-    play(nodes, [firedUntil("50m", pages)], {
-      scrapeInterval: "1m",
+test("a scrape interval of 90 s or more raises a ticket", withPrometheus, () => {
+  for (const scrapeInterval of ["90s", "2m", "5m"])
+    play([{ cluster: "c" }, { cluster: "c", name: "n2" }], [firingAt("20m", ["VotequorumScrapesTooRare c"])], {
+      scrapeInterval,
       evaluationInterval: "1m",
     });
-  },
-);
+});
+
+test("without the push rules, a node without quorum pages even with scrapes every 2 minutes", withPrometheus, () => {
+  play(
+    [
+      { cluster: "c", metrics: { votequorum_quorate: "1 0x9" } },
+      { cluster: "c", name: "n2" },
+    ],
+    [firingAt("3m30s", ["CorosyncQuorumLost c"])],
+    { ...scraped, scrapeInterval: "2m" },
+  );
+});
+
+test("with scrapes every 60 s, an outage of any length does not fire VotequorumScrapesTooRare", withPrometheus, () => {
+  const nodes = [3, 9, 10, 30].map((minutes) => ({
+    cluster: `off${minutes}`,
+    up: `1x10 0x${minutes - 1} 1x40`,
+    exporter: `1x10 stale _x${minutes - 1} 1x40`,
+  }));
+  const pages = nodes.map(({ cluster }) => `CorosyncClusterDown ${cluster}` as const);
+  play(nodes, [firedUntil("50m", pages)], { scrapeInterval: "1m", evaluationInterval: "1m" });
+});

@@ -14,10 +14,7 @@ export interface InputSeries {
 export interface QueryTest {
   readonly expr: string;
   readonly eval_time: string;
-  readonly exp_samples: readonly {
-    readonly labels: string;
-    readonly value: number;
-  }[];
+  readonly exp_samples: readonly { readonly labels: string; readonly value: number }[];
 }
 
 /** In the format of promtool. */
@@ -27,10 +24,7 @@ export interface RuleTest {
   readonly promql_expr_test: readonly QueryTest[];
 }
 
-export const WITHOUT_PUSH_RULES = [
-  "alerts/votequorum.rules.yml",
-  "alerts/qnetd.rules.yml",
-];
+export const WITHOUT_PUSH_RULES = ["alerts/votequorum.rules.yml", "alerts/qnetd.rules.yml"];
 export const WITH_PUSH_RULES = [...WITHOUT_PUSH_RULES, "alerts/push.rules.yml"];
 
 /** @param evaluationInterval of all groups, because promtool ignores their own */
@@ -51,11 +45,7 @@ export function assertRuleTests(
   try {
     // JSON is YAML.
     writeFileSync(path, JSON.stringify(content));
-    const { status, stdout, stderr } = spawnSync(
-      "promtool",
-      ["test", "rules", path],
-      { encoding: "utf8" },
-    );
+    const { status, stdout, stderr } = spawnSync("promtool", ["test", "rules", path], { encoding: "utf8" });
     assert.equal(status, 0, `${stdout}${stderr}`);
   } finally {
     rmSync(directory, { recursive: true });

@@ -13,13 +13,9 @@ test("a dead qnetd host or a cluster that is disconnected from it raises one tic
 test("each alert about a quorum device links to its runbook, and the links in the rules of 0.1.0 still lead to a section", () => {
   const page = readFileSync("docs/qnetd.md", "utf8");
   const { groups } = parse(readFileSync("alerts/qnetd.rules.yml", "utf8")) as {
-    groups: {
-      rules: { alert?: string; annotations?: { runbook_url: string } }[];
-    }[];
+    groups: { rules: { alert?: string; annotations?: { runbook_url: string } }[] }[];
   };
-  const alerts = groups
-    .flatMap(({ rules }) => rules)
-    .filter(({ alert }) => alert !== undefined);
+  const alerts = groups.flatMap(({ rules }) => rules).filter(({ alert }) => alert !== undefined);
   assert.equal(alerts.length, 2);
   for (const { alert = "", annotations } of alerts) {
     const runbook = `/docs/runbooks/${alert}.md`;

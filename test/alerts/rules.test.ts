@@ -29,10 +29,7 @@ test(
   () => {
     const cluster = (name: string, up: string, exporter: string) => [
       { series: `up{instance="${name}"}`, values: up },
-      {
-        series: `votequorum_up{instance="${name}",cluster_name="${name}"}`,
-        values: exporter,
-      },
+      { series: `votequorum_up{instance="${name}",cluster_name="${name}"}`, values: exporter },
     ];
     const input_series = [
       ...cluster("off", "1 0x120", "1 stale"),
@@ -43,15 +40,9 @@ test(
     const firing = {
       expr: 'count by (cluster_name) (ALERTS{alertname="CorosyncClusterDown",alertstate="firing"})',
       eval_time: "8h",
-      exp_samples: ["off", "cut"].map((name) => ({
-        labels: `{cluster_name="${name}"}`,
-        value: 1,
-      })),
+      exp_samples: ["off", "cut"].map((name) => ({ labels: `{cluster_name="${name}"}`, value: 1 })),
     };
-    assertRuleTests(
-      [{ interval: "4m", input_series, promql_expr_test: [firing] }],
-      "4m",
-    );
+    assertRuleTests([{ interval: "4m", input_series, promql_expr_test: [firing] }], "4m");
   },
 );
 
@@ -59,16 +50,10 @@ const EXAMPLE = "alerts/alertmanager.example.yml";
 
 /** Somebody's own configuration, with the example merged into it as the comment there says. */
 function merged(): string {
-  const example = readYaml(EXAMPLE) as {
-    route: { routes: readonly object[] };
-    inhibit_rules: readonly object[];
-  };
+  const example = readYaml(EXAMPLE) as { route: { routes: readonly object[] }; inhibit_rules: readonly object[] };
   const own = { matchers: ['severity="critical"'], receiver: "own-pager" };
   const equal = ["alertname", "instance"];
-  const [source_matchers, target_matchers] = [
-    ['severity="critical"'],
-    ['severity="warning"'],
-  ];
+  const [source_matchers, target_matchers] = [['severity="critical"'], ['severity="warning"']];
   return JSON.stringify({
     route: {
       receiver: "own-default",
@@ -76,13 +61,8 @@ function merged(): string {
       repeat_interval: "1h",
       routes: [example.route.routes[0], own],
     },
-    inhibit_rules: [
-      { source_matchers, target_matchers, equal },
-      ...example.inhibit_rules,
-    ],
-    receivers: ["own-default", "own-pager", "pager", "tickets"].map((name) => ({
-      name,
-    })),
+    inhibit_rules: [{ source_matchers, target_matchers, equal }, ...example.inhibit_rules],
+    receivers: ["own-default", "own-pager", "pager", "tickets"].map((name) => ({ name })),
   });
 }
 
@@ -117,12 +97,9 @@ test(
 );
 
 test("an alert inhibits only those of its own severity, so that a ticket never swallows a page", () => {
-  const { inhibit_rules } = readYaml(EXAMPLE) as {
-    inhibit_rules: readonly { equal: readonly string[] }[];
-  };
+  const { inhibit_rules } = readYaml(EXAMPLE) as { inhibit_rules: readonly { equal: readonly string[] }[] };
   assert.notEqual(inhibit_rules.length, 0);
-  for (const { equal } of inhibit_rules)
-    assert.ok(equal.includes("severity"), equal.join());
+  for (const { equal } of inhibit_rules) assert.ok(equal.includes("severity"), equal.join());
 });
 
 test("no group has more rules than Mimir accepts by default", () => {
@@ -131,23 +108,18 @@ test("no group has more rules than Mimir accepts by default", () => {
 
 // ValidateRuleGroupInterval in Grafana's source refuses any other interval.
 test("each group has an interval that Grafana-managed alerting accepts: a multiple of 10 s", () => {
-  for (const { name, interval } of groups)
-    assert.match(interval, /^[1-9]\d*(0s|m)$/, name);
+  for (const { name, interval } of groups) assert.match(interval, /^[1-9]\d*(0s|m)$/, name);
 });
 
 test("no rule mixes and, or and unless without parentheses", () => {
-  const isMixed = (expr: string) =>
-    chainsOf(expr).some(({ operators }) => new Set(operators).size > 1);
+  const isMixed = (expr: string) => chainsOf(expr).some(({ operators }) => new Set(operators).size > 1);
   assert.ok(isMixed('max by (a, b) (x{a="("} or y and on (a, b) z)'));
   assert.ok(!isMixed("x or (y and z) or w"));
-  for (const { expr } of groups.flatMap((group) => group.rules))
-    assert.ok(!isMixed(expr), expr);
+  for (const { expr } of groups.flatMap((group) => group.rules)) assert.ok(!isMixed(expr), expr);
 });
 
 test("the recorded series of earlier releases are still recorded", () => {
-  const recorded = groups.flatMap((group) =>
-    group.rules.map(({ record }) => record),
-  );
+  const recorded = groups.flatMap((group) => group.rules.map(({ record }) => record));
   const released = [
     "cluster:corosync_totem_retransmitting:ratio",
     "cluster:corosync_totem_token_gap:max_ratio",
@@ -174,14 +146,9 @@ test("the recorded series of earlier releases are still recorded", () => {
 });
 
 test("rules use existing metrics", () => {
-  const existing = metricSections.flatMap(({ metrics }) =>
-    Object.keys(metrics),
-  );
+  const existing = metricSections.flatMap(({ metrics }) => Object.keys(metrics));
   // Colons are in the names of recorded series.
-  const asked = rules.flatMap(
-    ({ expr }) =>
-      expr.match(/(?<![\w:])(votequorum|corosync)_\w+(?!:)\b/g) ?? [],
-  );
+  const asked = rules.flatMap(({ expr }) => expr.match(/(?<![\w:])(votequorum|corosync)_\w+(?!:)\b/g) ?? []);
   assert.ok(asked.length > alerts.length);
   assert.deepEqual(
     asked.filter((name) => !existing.includes(name)),
@@ -190,8 +157,7 @@ test("rules use existing metrics", () => {
 });
 
 test("each alert links to its runbook", () => {
-  const url = (name: string) =>
-    `${REPOSITORY}/blob/main/docs/runbooks/${name}.md`;
+  const url = (name: string) => `${REPOSITORY}/blob/main/docs/runbooks/${name}.md`;
   for (const { alert = "", annotations } of alerts) {
     assert.equal(annotations?.["runbook_url"], url(alert));
   }
@@ -199,18 +165,11 @@ test("each alert links to its runbook", () => {
 
 test("rules.test.yml has a firing and a non-firing case for each alert", () => {
   const { tests } = readYaml(RULE_TESTS) as {
-    tests: readonly {
-      alert_rule_test: readonly {
-        alertname: string;
-        exp_alerts: readonly unknown[];
-      }[];
-    }[];
+    tests: readonly { alert_rule_test: readonly { alertname: string; exp_alerts: readonly unknown[] }[] }[];
   };
   const checks = tests.flatMap((each) => each.alert_rule_test);
   for (const { alert } of alerts) {
-    const counts = checks
-      .filter(({ alertname }) => alertname === alert)
-      .map(({ exp_alerts }) => exp_alerts.length);
+    const counts = checks.filter(({ alertname }) => alertname === alert).map(({ exp_alerts }) => exp_alerts.length);
     assert.ok(Math.max(...counts) > 0, `nothing fires ${String(alert)}`);
     assert.ok(Math.min(...counts) === 0, `${String(alert)} is never silent`);
   }

@@ -242,11 +242,7 @@ tests:
       - series: 'votequorum_quorate{cluster_name="c",node_name="n3"}'
         values: "1x4 0x20 1x400"
     alert_rule_test:
-      - {
-          eval_time: 6m,
-          alertname: CorosyncQuorumLostUnnoticed,
-          exp_alerts: [],
-        }
+      - { eval_time: 6m, alertname: CorosyncQuorumLostUnnoticed, exp_alerts: [] }
       - &unnoticed
         eval_time: 8m
         alertname: CorosyncQuorumLostUnnoticed
@@ -260,11 +256,7 @@ tests:
               description: "Node n1 of cluster c lost quorum in the last hour, and regained it before any Alertmanager accepted its alert."
               runbook_url: https://github.com/votequorum-exporter/votequorum-exporter/blob/main/docs/runbooks/CorosyncQuorumLostUnnoticed.md
       - { <<: *unnoticed, eval_time: 20m }
-      - {
-          eval_time: 90m,
-          alertname: CorosyncQuorumLostUnnoticed,
-          exp_alerts: [],
-        }
+      - { eval_time: 90m, alertname: CorosyncQuorumLostUnnoticed, exp_alerts: [] }
 
   - name: CorosyncQdeviceNotVoting fires if qnetd dies, but not without a device or if qnetd.rules.yml reports the cause
     interval: 15s
@@ -520,11 +512,7 @@ tests:
       - series: 'votequorum_alerts_pending{cluster_name="c",node_name="n1",alertmanager="http://am2:9093"}'
         values: "0x4 1 0x60"
     alert_rule_test:
-      - {
-          eval_time: 11m,
-          alertname: VotequorumAlertsNotDelivered,
-          exp_alerts: [],
-        }
+      - { eval_time: 11m, alertname: VotequorumAlertsNotDelivered, exp_alerts: [] }
       - eval_time: 12m
         alertname: VotequorumAlertsNotDelivered
         exp_alerts:
@@ -774,11 +762,7 @@ tests:
       - series: 'votequorum_exporter_certificate_not_after_timestamp_seconds{cluster_name="c",node_name="n4",certificate="server certificate"}'
         values: "172800x60"
     alert_rule_test:
-      - {
-          eval_time: 9m,
-          alertname: VotequorumCertificateExpiring,
-          exp_alerts: [],
-        }
+      - { eval_time: 9m, alertname: VotequorumCertificateExpiring, exp_alerts: [] }
       - eval_time: 12m
         alertname: VotequorumCertificateExpiring
         exp_alerts:

@@ -9,21 +9,14 @@ const PHONE_COLUMNS = 40;
 
 const runbooks = readdirSync("docs/runbooks")
   .filter((file) => file !== "README.md")
-  .map((file) => ({
-    name: basename(file, ".md"),
-    text: readFileSync(`docs/runbooks/${file}`, "utf8"),
-  }));
+  .map((file) => ({ name: basename(file, ".md"), text: readFileSync(`docs/runbooks/${file}`, "utf8") }));
 
 const index = readFileSync("docs/runbooks/README.md", "utf8");
 
 /** Read from the text of the rule files, which the generator of the index parses as YAML. */
 const rules = readdirSync("alerts")
   .filter((file) => file.endsWith(".rules.yml"))
-  .flatMap((file) => [
-    ...readFileSync(`alerts/${file}`, "utf8").matchAll(
-      /- alert: (\w+)$.*?\bseverity: (\w+)/gms,
-    ),
-  ])
+  .flatMap((file) => [...readFileSync(`alerts/${file}`, "utf8").matchAll(/- alert: (\w+)$.*?\bseverity: (\w+)/gms)])
   .map(([, name = "", severity = ""]) => ({ name, severity }));
 
 test("each alert of the rules and of the nodes has a runbook, and the index links to exactly these", () => {
@@ -36,9 +29,7 @@ test("each alert of the rules and of the nodes has a runbook, and the index link
 test("the index lists each rule under its severity", () => {
   const sections = index.split(/^## /m);
   for (const { name, severity } of rules) {
-    const section = sections.find((each) =>
-      each.toLowerCase().startsWith(`${severity}\n`),
-    );
+    const section = sections.find((each) => each.toLowerCase().startsWith(`${severity}\n`));
     assert.ok(linksIn(section ?? "").includes(name), name);
   }
 });
@@ -50,10 +41,7 @@ test("each runbook starts with what to do now", () => {
 });
 
 test("runbooks fit a phone: no tables, and no long lines in code blocks", () => {
-  for (const { name, text } of [
-    ...runbooks,
-    { name: "the index", text: index },
-  ]) {
+  for (const { name, text } of [...runbooks, { name: "the index", text: index }]) {
     assert.doesNotMatch(text, /^\|/m, name);
     const tooLong = (text.match(/```.*?```/gs) ?? [])
       .flatMap((block) => block.split("\n"))
@@ -63,7 +51,5 @@ test("runbooks fit a phone: no tables, and no long lines in code blocks", () => 
 });
 
 function linksIn(markdown: string): readonly string[] {
-  return [...markdown.matchAll(/\]\((\w+)\.md\)/g)].map(
-    ([, name = ""]) => name,
-  );
+  return [...markdown.matchAll(/\]\((\w+)\.md\)/g)].map(([, name = ""]) => name);
 }

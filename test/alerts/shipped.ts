@@ -12,11 +12,7 @@ const ruleSchema = v.object({
   annotations: v.optional(v.record(v.string(), v.string())),
 });
 
-const groupSchema = v.object({
-  name: v.string(),
-  interval: v.string(),
-  rules: v.array(ruleSchema),
-});
+const groupSchema = v.object({ name: v.string(), interval: v.string(), rules: v.array(ruleSchema) });
 
 export type Rule = v.InferOutput<typeof ruleSchema>;
 type RuleGroup = v.InferOutput<typeof groupSchema>;

@@ -26,10 +26,7 @@ const SCRAPE_SECONDS = 30;
 
 const loss = { code: "link-loss", alert: "CorosyncLinkDegraded" } as const;
 const slow = { code: "link-slow", alert: "CorosyncLinkDegraded" } as const;
-const resent = {
-  code: "retransmits",
-  alert: "CorosyncRetransmitting",
-} as const;
+const resent = { code: "retransmits", alert: "CorosyncRetransmitting" } as const;
 
 const steady = (fault: Omit<Phase, "seconds">) => [{ seconds: 60, ...fault }];
 const resending = (perMinute: number, messagesPerSecond: number) =>
@@ -39,21 +36,12 @@ const cases: Readonly<Record<string, Case>> = {
   "0.6% loss": { minute: steady({ losesEvery: 166 }) },
   "1.5% loss": { minute: steady({ losesEvery: 66 }), expected: loss },
   "a round trip of 5 ms": { minute: steady({ roundTripMs: 5 }) },
-  "a round trip of 8 ms": {
-    minute: steady({ roundTripMs: 8 }),
-    expected: slow,
-  },
+  "a round trip of 8 ms": { minute: steady({ roundTripMs: 8 }), expected: slow },
   "2 retransmits a minute in a quiet cluster": { minute: resending(2, 1) },
   "8 retransmits a minute in a quiet cluster": { minute: resending(8, 1) },
-  "12 retransmits a minute in a quiet cluster": {
-    minute: resending(12, 1),
-    expected: resent,
-  },
+  "12 retransmits a minute in a quiet cluster": { minute: resending(12, 1), expected: resent },
   "0.8% retransmits in a busy cluster": { minute: resending(48, 100) },
-  "1.2% retransmits in a busy cluster": {
-    minute: resending(72, 100),
-    expected: resent,
-  },
+  "1.2% retransmits in a busy cluster": { minute: resending(72, 100), expected: resent },
   "a burst of retransmits each minute": {
     minute: [{ seconds: 5, retransmitsPerSecond: 5 }, { seconds: 55 }],
     expected: resent,
@@ -66,23 +54,14 @@ for (const [name, { minute, expected }] of Object.entries(cases)) {
       { seconds: 60 * HEALTHY_MINUTES },
       ...Array.from({ length: FAULT_MINUTES }, () => minute).flat(),
     ]);
-    assert.deepEqual(
-      [...new Set(states.flatMap(codesIn))],
-      expected ? [expected.code] : [],
-    );
+    assert.deepEqual([...new Set(states.flatMap(codesIn))], expected ? [expected.code] : []);
     const tickets = {
       expr: 'group by (alertname) (ALERTS{alertstate="firing"})',
       eval_time: `${HEALTHY_MINUTES + FAULT_MINUTES - 1}m`,
-      exp_samples: expected
-        ? [{ labels: `{alertname="${expected.alert}"}`, value: 1 }]
-        : [],
+      exp_samples: expected ? [{ labels: `{alertname="${expected.alert}"}`, value: 1 }] : [],
     };
     assertRuleTests([
-      {
-        interval: `${SCRAPE_SECONDS}s`,
-        input_series: await seriesOf(states),
-        promql_expr_test: [tickets],
-      },
+      { interval: `${SCRAPE_SECONDS}s`, input_series: await seriesOf(states), promql_expr_test: [tickets] },
     ]);
   });
 }
@@ -91,9 +70,7 @@ function statesAtScrapes(phases: readonly Phase[]): readonly State[] {
   let state = healthy;
   return traceOf(phases).flatMap((event) => {
     ({ state } = applyCorosyncEvent(state, event));
-    const isScraped =
-      event.kind === "cmap" &&
-      event.at.monotonicMs % (1e3 * SCRAPE_SECONDS) === 0;
+    const isScraped = event.kind === "cmap" && event.at.monotonicMs % (1e3 * SCRAPE_SECONDS) === 0;
     return isScraped ? [state] : [];
   });
 }
@@ -101,26 +78,18 @@ function statesAtScrapes(phases: readonly Phase[]): readonly State[] {
 function codesIn(state: State): readonly FindingCode[] {
   const quorum = currentQuorumState(state, state.countedUntil);
   assert.ok(quorum);
-  return detectAllFindings(state, quorum, state.countedUntil).map(
-    ({ code }) => code,
-  );
+  return detectAllFindings(state, quorum, state.countedUntil).map(({ code }) => code);
 }
 
-async function seriesOf(
-  states: readonly State[],
-): Promise<readonly InputSeries[]> {
+async function seriesOf(states: readonly State[]): Promise<readonly InputSeries[]> {
   const scrapes = await Promise.all(
-    states.map((state) =>
-      metricsOf(() => state, state.countedUntil.monotonicMs).render(),
-    ),
+    states.map((state) => metricsOf(() => state, state.countedUntil.monotonicMs).render()),
   );
   const samples = scrapes
     .flatMap((text) => parseSamples(text).samples)
     .filter(({ name }) => /^corosync_(knet|totem)_/.test(name));
   const bySeries = groupBy(samples, ({ name, labels }) => {
-    const pairs = Object.entries(labels).map(
-      ([key, value]) => `${key}="${value}"`,
-    );
+    const pairs = Object.entries(labels).map(([key, value]) => `${key}="${value}"`);
     return `${name}{${pairs.join()}}`;
   });
   return [...bySeries].map(([series, values]) => {

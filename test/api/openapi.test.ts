@@ -20,9 +20,7 @@ interface Schema {
   readonly additionalProperties?: Schema;
 }
 
-const api = parse(
-  readFileSync(new URL("../../docs/openapi.yaml", import.meta.url), "utf8"),
-) as {
+const api = parse(readFileSync(new URL("../../docs/openapi.yaml", import.meta.url), "utf8")) as {
   readonly paths: Readonly<Record<string, unknown>>;
   readonly components: { readonly schemas: Readonly<Record<string, Schema>> };
 };
@@ -44,13 +42,10 @@ function assertMatches(value: unknown, schema: Schema = {}, at = ""): void {
   }
   if (schema.type !== undefined) {
     const types = [schema.type].flat();
-    const isType =
-      types.includes(found) ||
-      (found === "integer" && types.includes("number"));
+    const isType = types.includes(found) || (found === "integer" && types.includes("number"));
     assert.ok(isType, `${at} is ${found}, not ${types.join(" or ")}`);
   }
-  if (schema.enum !== undefined)
-    assert.ok(schema.enum.includes(String(value)), at);
+  if (schema.enum !== undefined) assert.ok(schema.enum.includes(String(value)), at);
   if (Array.isArray(value)) {
     for (const item of value) assertMatches(item, schema.items, `${at}[]`);
   } else if (found === "object") {

@@ -18,16 +18,7 @@ export const quorate: StatusDocument = {
   config: { version: 7, nodes: [], quorum: {} },
   links: linksTo(names),
   counters: { quorumLost: 0, lastQuorumLoss: null },
-  alertmanagers: [
-    {
-      url: "http://10.0.0.9:9093",
-      pending: 0,
-      error: null,
-      clockSkewSeconds: null,
-      sent: 0,
-      failed: 0,
-    },
-  ],
+  alertmanagers: [{ url: "http://10.0.0.9:9093", pending: 0, error: null, clockSkewSeconds: null, sent: 0, failed: 0 }],
   problems: [],
   nodeId: 1,
   findings: [],
@@ -65,10 +56,7 @@ export const partition: StatusDocument = {
 export const noCorosync: StatusDocument = {
   ...quorate,
   up: false,
-  summary: explainConnectionFailure(
-    { call: "votequorum_initialize", code: "CS_ERR_ACCESS" },
-    998,
-  ),
+  summary: explainConnectionFailure({ call: "votequorum_initialize", code: "CS_ERR_ACCESS" }, 998),
   quorum: null,
   links: [],
   problems: ["/etc/votequorum-exporter/web.yml:3: not valid YAML"],
@@ -113,27 +101,8 @@ function linksTo(members: readonly string[]): StatusDocument["links"] {
 
 export const events: readonly KnownEvent[] = [
   { id: 1, time: "2026-02-03T01:00:00.000Z", kind: "quorum-gained" },
-  {
-    id: 2,
-    time: "2026-02-03T02:10:24.000Z",
-    kind: "link-down",
-    nodeId: 3,
-    nodeName: "pve3",
-    link: 0,
-  },
-  {
-    id: 3,
-    time: "2026-02-03T02:10:31.000Z",
-    kind: "node-left",
-    nodeId: 3,
-    nodeName: "pve3",
-  },
-  {
-    id: 4,
-    time: "2026-02-03T02:10:31.000Z",
-    kind: "total-votes-changed",
-    from: 5,
-    to: 2,
-  },
+  { id: 2, time: "2026-02-03T02:10:24.000Z", kind: "link-down", nodeId: 3, nodeName: "pve3", link: 0 },
+  { id: 3, time: "2026-02-03T02:10:31.000Z", kind: "node-left", nodeId: 3, nodeName: "pve3" },
+  { id: 4, time: "2026-02-03T02:10:31.000Z", kind: "total-votes-changed", from: 5, to: 2 },
   { id: 5, time: "2026-02-03T02:10:31.000Z", kind: "quorum-lost" },
 ];

@@ -19,17 +19,13 @@ interface Delays {
 }
 
 /** @param otherLauncher the start.sh of another version, which takes turns with this one */
-export async function measureDelays(
-  cluster: Cluster,
-  otherLauncher?: string,
-): Promise<Section> {
+export async function measureDelays(cluster: Cluster, otherLauncher?: string): Promise<Section> {
   const loseQuorum = await prepareLosses(cluster);
   const own: Delays[] = [];
   const other: Delays[] = [];
   while (own.length < LOSSES) {
     own.push(await loseQuorum({}));
-    if (otherLauncher !== undefined)
-      other.push(await loseQuorum({ launcher: otherLauncher }));
+    if (otherLauncher !== undefined) other.push(await loseQuorum({ launcher: otherLauncher }));
   }
   return {
     title: "Delay after a quorum loss",
@@ -51,13 +47,9 @@ function rowsOf(losses: readonly Delays[], suffix: string): readonly Row[] {
 }
 
 /** Resolves with a function that starts an exporter on node1, cuts that node off, and heals it. */
-async function prepareLosses(
-  cluster: Cluster,
-): Promise<(options: LaunchOptions) => Promise<Delays>> {
+async function prepareLosses(cluster: Cluster): Promise<(options: LaunchOptions) => Promise<Delays>> {
   const node = cluster.node(1);
-  const listener = node.spawn([`${process.cwd()}/build/listener`], {
-    stdio: ["ignore", "pipe", "inherit"],
-  });
+  const listener = node.spawn([`${process.cwd()}/build/listener`], { stdio: ["ignore", "pipe", "inherit"] });
   const callbacks = collect(listener.stdout);
   let alertMs: number | undefined;
   const alertmanager = createServer((request, response) => {
@@ -91,10 +83,7 @@ async function prepareLosses(
       return callbacks().length > earlier && shownMs && alertMs;
     });
     const calledMs = Number.parseFloat(callbacks().slice(earlier));
-    const delays = {
-      visible: Number(shownMs) - calledMs,
-      alert: Number(alertMs) - calledMs,
-    };
+    const delays = { visible: Number(shownMs) - calledMs, alert: Number(alertMs) - calledMs };
     stream.destroy();
     await exporter.service.kill();
     await node.heal();

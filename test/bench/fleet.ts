@@ -31,8 +31,7 @@ const figures = {
   "all other groups, median s": `sum(quantile_over_time(0.5, ${OTHERS}))`,
   "all other groups, longest s": `sum(max_over_time(${OTHERS}))`,
   "all evaluations of a minute, s": `60 * sum(quantile_over_time(0.5, ${DURATION}[3m]) / prometheus_rule_group_interval_seconds)`,
-  "missed evaluations":
-    "round(sum(increase(prometheus_rule_group_iterations_missed_total[3m])))",
+  "missed evaluations": "round(sum(increase(prometheus_rule_group_iterations_missed_total[3m])))",
   "failed evaluations": "sum(prometheus_rule_evaluation_failures_total)",
   "samples per second": "rate(prometheus_tsdb_head_samples_appended_total[3m])",
   "series in memory": "prometheus_tsdb_head_series",
@@ -43,11 +42,7 @@ const figures = {
 
 export async function measureFleet(): Promise<Section> {
   const clusterName = "fleet";
-  await using cluster = await startCluster({
-    nodes: NODES,
-    clusterName,
-    timers: "default",
-  });
+  await using cluster = await startCluster({ nodes: NODES, clusterName, timers: "default" });
   const startSeconds = Math.floor(Date.now() / 1000);
   const targets = Array.from({ length: CLUSTERS }, (_, index) =>
     cluster.nodes.map(({ name }) => `${name}.c${index}:10064`),
@@ -57,32 +52,19 @@ export async function measureFleet(): Promise<Section> {
     global: { scrape_interval: `${INTERVAL_SECONDS}s` },
     rule_files: [resolve(RULES)],
     scrape_configs: [
-      {
-        job_name: "corosync",
-        proxy_url: proxy.url,
-        static_configs: [{ targets }],
-      },
-      {
-        job_name: "prometheus",
-        static_configs: [{ targets: ["localhost:9090"] }],
-      },
+      { job_name: "corosync", proxy_url: proxy.url, static_configs: [{ targets }] },
+      { job_name: "prometheus", static_configs: [{ targets: ["localhost:9090"] }] },
     ],
   });
   const ask = async (expression: string) => {
     const [series] = await prometheus.query(expression);
     return Number(series?.value[1]);
   };
-  await until(
-    "all nodes are scraped",
-    async () => (await ask("sum(up)")) > CLUSTERS * NODES,
-    300_000,
-  );
+  await until("all nodes are scraped", async () => (await ask("sum(up)")) > CLUSTERS * NODES, 300_000);
   // Only series that exist get a past, and this one is recorded once a minute.
   await until(
     "the rules have seen all clusters",
-    async () =>
-      (await ask("count(cluster:corosync_totem_token_gap:max_ratio)")) ===
-      CLUSTERS,
+    async () => (await ask("count(cluster:corosync_totem_token_gap:max_ratio)")) === CLUSTERS,
     300_000,
   );
   await addPast(prometheus, cluster, startSeconds);
@@ -99,10 +81,7 @@ export async function measureFleet(): Promise<Section> {
 }
 
 /** A proxy that serves the metrics of node2 for node2.c17, with c17 as cluster name. */
-async function serveFleet(
-  cluster: Cluster,
-  clusterName: string,
-): Promise<Disposable & { readonly url: string }> {
+async function serveFleet(cluster: Cluster, clusterName: string): Promise<Disposable & { readonly url: string }> {
   const exporters = await startExporters(cluster);
   const pages = new Map<string, string>();
   const read = async () => {
@@ -116,11 +95,7 @@ async function serveFleet(
     const { hostname } = new URL(request.url ?? "");
     const [node = "", name = ""] = hostname.split(".");
     response.setHeader("Content-Type", "text/plain; version=0.0.4");
-    response.end(
-      pages
-        .get(node)
-        ?.replaceAll(`cluster_name="${clusterName}"`, `cluster_name="${name}"`),
-    );
+    response.end(pages.get(node)?.replaceAll(`cluster_name="${clusterName}"`, `cluster_name="${name}"`));
   }).listen(0, cluster.hostAddress);
   await once(server, "listening");
   // Keep connections until the next scrape.
@@ -135,11 +110,7 @@ async function serveFleet(
 }
 
 /** Adds history for range selectors. Without it, the rules would seem cheaper than they are. */
-async function addPast(
-  { query, service }: Prometheus,
-  { hub }: Cluster,
-  endSeconds: number,
-): Promise<void> {
+async function addPast({ query, service }: Prometheus, { hub }: Cluster, endSeconds: number): Promise<void> {
   rmSync(PAST, { force: true });
   // Rules read some series over several ranges, and promtool refuses a sample that is older than the one before.
   const nextSeconds = new Map<string, number>();
@@ -178,8 +149,7 @@ interface Past {
 
 /** The ranges and offsets in the rules that reach back further than the benchmark runs, oldest first. */
 function pastReadByRules(): readonly Past[] {
-  const reference =
-    /([\w:]*(?:corosync|votequorum)_[\w:]+(?:{[^}]*})?)(\[| offset )(\d+)([mh])\b/g;
+  const reference = /([\w:]*(?:corosync|votequorum)_[\w:]+(?:{[^}]*})?)(\[| offset )(\d+)([mh])\b/g;
   const periods = new Map<string, Past>();
   const expressions = rules.map(({ expr }) => expr).join("\n");
   for (const match of expressions.matchAll(reference)) {

@@ -7,8 +7,7 @@ import { connect } from "node:net";
 import { text } from "node:stream/consumers";
 import { setTimeout as delay } from "node:timers/promises";
 
-const [address = "http://127.0.0.1:10064", scrapes = "1000000", role] =
-  process.argv.slice(2);
+const [address = "http://127.0.0.1:10064", scrapes = "1000000", role] = process.argv.slice(2);
 const { port, hostname } = new URL(address);
 if (hostname !== "127.0.0.1") throw new Error("This is for 127.0.0.1 only");
 
@@ -32,10 +31,7 @@ async function measureBursts(): Promise<void> {
     const times: number[] = [];
     while (times.length < 10) times.push(await burst(connections));
     const worst = Math.round(Math.max(...times));
-    report(
-      `/-/healthy beside ${connections} connections with 60 KiB of requests each`,
-      `${worst} ms at worst of 10`,
-    );
+    report(`/-/healthy beside ${connections} connections with 60 KiB of requests each`, `${worst} ms at worst of 10`);
   }
 }
 
@@ -86,14 +82,10 @@ async function measureMemory(total: number): Promise<void> {
     };
     await Promise.all([scrapeOn(), scrapeOn(), scrapeOn(), scrapeOn()]);
     const metrics = await scrape("/metrics", agent);
-    const valueOf = (name: string) =>
-      Number(new RegExp(`^${name}.* (.*)$`, "m").exec(metrics)?.[1]);
+    const valueOf = (name: string) => Number(new RegExp(`^${name}.* (.*)$`, "m").exec(metrics)?.[1]);
     const megabytes = valueOf("process_resident_memory_bytes") / 1e6;
     const files = valueOf("process_open_fds");
-    report(
-      `After ${end} scrapes`,
-      `${megabytes.toFixed(1)} MB, ${files} files`,
-    );
+    report(`After ${end} scrapes`, `${megabytes.toFixed(1)} MB, ${files} files`);
   }
   agent.destroy();
 }

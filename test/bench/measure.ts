@@ -4,8 +4,7 @@ import { run } from "../../lab/process.ts";
 import type { Service } from "../../lab/service.ts";
 
 /** The flags that the launcher gives Node.js for a service. */
-export const serviceFlags: readonly string[] =
-  readFileSync("packaging/start.sh", "utf8").match(/--[a-z]\S+/g) ?? [];
+export const serviceFlags: readonly string[] = readFileSync("packaging/start.sh", "utf8").match(/--[a-z]\S+/g) ?? [];
 
 /** A part of docs/reference/performance.md. */
 export interface Section {
@@ -20,14 +19,8 @@ export type Row = readonly (string | number)[];
  * Returns the duration of each request of curl in milliseconds.
  * @param options additional options of curl
  */
-export async function scrapeTimes(
-  url: string,
-  count: number,
-  options = "",
-): Promise<readonly number[]> {
-  const output = await run(
-    `curl -sf ${options} -o /dev/null -w '%{time_total}\\n' '${url}?[1-${count}]'`,
-  );
+export async function scrapeTimes(url: string, count: number, options = ""): Promise<readonly number[]> {
+  const output = await run(`curl -sf ${options} -o /dev/null -w '%{time_total}\\n' '${url}?[1-${count}]'`);
   const times = output.trim().split("\n").map(Number);
   return times.map((seconds) => seconds * 1000);
 }
@@ -57,9 +50,7 @@ export function mainThreadMs({ pid }: Service): number {
 
 /** From the scheduler, because the clock ticks in `stat` are too coarse. */
 function usageOf(thread: string): ThreadUsage {
-  const [ns, , timeSlices] = readFileSync(`${thread}/schedstat`, "utf8").split(
-    " ",
-  );
+  const [ns, , timeSlices] = readFileSync(`${thread}/schedstat`, "utf8").split(" ");
   return { ms: Number(ns) / 1e6, wakeUps: Number(timeSlices) };
 }
 
@@ -82,7 +73,5 @@ export function residentMiB(service: Service): number {
 
 function memoryMiB({ pid }: Service, field: string): number {
   const status = readFileSync(`/proc/${pid}/status`, "utf8");
-  return (
-    Number(new RegExp(`^${field}:\\s+(\\d+)`, "m").exec(status)?.[1]) / 1024
-  );
+  return Number(new RegExp(`^${field}:\\s+(\\d+)`, "m").exec(status)?.[1]) / 1024;
 }

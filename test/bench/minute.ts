@@ -9,23 +9,12 @@ import { type ExporterOptions, startExporter } from "../../lab/exporter.ts";
 import type { LaunchOptions } from "../../lab/launcher.ts";
 import { requestsPerSecond } from "../../lab/usage.ts";
 import { secure, SECURED_FLAG } from "../alerting/messages/secure.ts";
-import {
-  childrenMs,
-  mainThreadMs,
-  privateMiB,
-  quantile,
-  type Row,
-  type Section,
-  threadUsage,
-} from "./measure.ts";
+import { childrenMs, mainThreadMs, privateMiB, quantile, type Row, type Section, threadUsage } from "./measure.ts";
 import { startHaClusterExporter, type Target } from "./targets.ts";
 
 interface Contender {
   readonly name: string;
-  readonly start: (
-    node: ClusterNode,
-    access: ExporterOptions,
-  ) => Promise<Target>;
+  readonly start: (node: ClusterNode, access: ExporterOptions) => Promise<Target>;
 }
 
 /** Times are in milliseconds a minute. */
@@ -67,24 +56,15 @@ export async function measureMinute(otherLauncher?: string): Promise<Section> {
   return {
     title: "A minute",
     text: "CPU time in a minute in which nothing changes, with default timeouts and a scrape every 15 s. 600 ms are 1% of a core. The cluster of 3 nodes has one link, that of 32 has two. The exporters run at the same time, each on a node of its own, and are measured for 90 s after as long a warm-up. corosync's share is what its main thread, which answers clients, uses more than without them. Requests are those on lasting connections.",
-    table: [
-      HEAD,
-      ...(await measureCluster(3, contenders)),
-      ...(await measureCluster(32, contenders)),
-    ],
+    table: [HEAD, ...(await measureCluster(3, contenders)), ...(await measureCluster(32, contenders))],
   };
 }
 
-export async function measureSecuredMinute(
-  otherLauncher?: string,
-): Promise<Section> {
+export async function measureSecuredMinute(otherLauncher?: string): Promise<Section> {
   return {
     title: "A minute with TLS",
     text: "The same, with TLS and a password for both exporters.",
-    table: [
-      HEAD,
-      ...(await measureCluster(3, contendersWith(otherLauncher), true)),
-    ],
+    table: [HEAD, ...(await measureCluster(3, contendersWith(otherLauncher), true))],
   };
 }
 
@@ -92,9 +72,7 @@ function contendersWith(launcher: string | undefined): readonly Contender[] {
   return [
     { name: "ha_cluster_exporter", start: startHaClusterExporter },
     exporter("this exporter", {}),
-    ...(launcher === undefined
-      ? []
-      : [exporter("other version", { launcher })]),
+    ...(launcher === undefined ? [] : [exporter("other version", { launcher })]),
   ];
 }
 
@@ -103,12 +81,7 @@ function exporter(name: string, options: LaunchOptions): Contender {
   const env = { NOTIFY_SOCKET: "/run/notify" };
   return {
     name,
-    start: (node, access) =>
-      startExporter(node, access.tls ? [SECURED_FLAG] : [], {
-        ...options,
-        ...access,
-        env,
-      }),
+    start: (node, access) => startExporter(node, access.tls ? [SECURED_FLAG] : [], { ...options, ...access, env }),
   };
 }
 
@@ -118,23 +91,14 @@ async function measureCluster(
   contenders: readonly Contender[],
   isSecured = false,
 ): Promise<readonly Row[]> {
-  await using cluster = await startCluster({
-    nodes,
-    twoRings: nodes > 3,
-    timers: "default",
-  });
+  await using cluster = await startCluster({ nodes, twoRings: nodes > 3, timers: "default" });
   const access = isSecured ? await secure(cluster) : {};
   const measured = await Promise.all(
     contenders.map(async ({ name, start }, index) => {
       // Node 1 last, because it is the one that holds the token of an idle ring.
       const node = cluster.node(nodes - index);
       const offsetMs = (index * SCRAPE_INTERVAL_MS) / contenders.length;
-      const costs = await measureNode(
-        node,
-        await start(node, access),
-        access,
-        offsetMs,
-      );
+      const costs = await measureNode(node, await start(node, access), access, offsetMs);
       const totalMs = costs.ownMs + costs.childrenMs + costs.corosyncMs;
       return { name, totalMs, ...costs };
     }),
@@ -173,12 +137,7 @@ async function measureNode(
   const wakeUps = perMinute(() => threadUsage(service).wakeUps);
   const children = perMinute(() => childrenMs(service));
   const watched = perMinute(() => mainThreadMs(node.corosync));
-  const times = await scrapeLikePrometheus(
-    url,
-    access,
-    SCRAPES,
-    SCRAPE_INTERVAL_MS,
-  );
+  const times = await scrapeLikePrometheus(url, access, SCRAPES, SCRAPE_INTERVAL_MS);
   const watchedMs = watched();
   const costs = {
     ownMs: own(),
@@ -199,8 +158,7 @@ async function measureNode(
 function perMinute(counter: () => number): () => number {
   const startMs = performance.now();
   const start = counter();
-  return () =>
-    ((counter() - start) * MINUTE_MS) / (performance.now() - startMs);
+  return () => ((counter() - start) * MINUTE_MS) / (performance.now() - startMs);
 }
 
 /** On one connection. Returns the duration of each scrape in milliseconds. */
@@ -217,14 +175,9 @@ async function scrapeLikePrometheus(
   while (times.length < count) {
     const interval = sleep(intervalMs);
     const startMs = performance.now();
-    const request = protocol.get(`${url}/metrics`, {
-      agent,
-      auth,
-      headers: { "Accept-Encoding": "gzip" },
-    });
+    const request = protocol.get(`${url}/metrics`, { agent, auth, headers: { "Accept-Encoding": "gzip" } });
     const [response] = (await once(request, "response")) as [IncomingMessage];
-    if (response.statusCode !== 200)
-      throw new Error(`${url} answered ${String(response.statusCode)}`);
+    if (response.statusCode !== 200) throw new Error(`${url} answered ${String(response.statusCode)}`);
     await buffer(response);
     times.push(performance.now() - startMs);
     await interval;

@@ -19,14 +19,8 @@ export interface MockPeers extends KeyPair {
 
 const QUESTIONS = ["/api/v1/status", "/api/v1/status?view=messages"];
 
-const { cert, key, ca, url, auth } = JSON.parse(
-  readFileSync(process.argv[2] ?? "", "utf8"),
-) as MockPeers;
-const options = {
-  agent: false,
-  auth,
-  secureContext: createSecureContext({ ca }),
-};
+const { cert, key, ca, url, auth } = JSON.parse(readFileSync(process.argv[2] ?? "", "utf8")) as MockPeers;
+const options = { agent: false, auth, secureContext: createSecureContext({ ca }) };
 
 async function ask(path: string): Promise<string> {
   const request = get(url + path, options);
@@ -35,8 +29,7 @@ async function ask(path: string): Promise<string> {
 }
 
 const answers = new Map<string, object>();
-for (const path of QUESTIONS)
-  answers.set(path, JSON.parse(await ask(path)) as object);
+for (const path of QUESTIONS) answers.set(path, JSON.parse(await ask(path)) as object);
 
 createServer({ cert, key }, ({ url: path = "", socket }, response) => {
   // The last byte of a node's addresses is its ID.

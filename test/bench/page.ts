@@ -8,11 +8,7 @@ import { hashSync } from "bcryptjs";
 import { type Authority, createAuthority } from "../../lab/certificates.ts";
 import { type Cluster, startCluster } from "../../lab/cluster.ts";
 import { corosyncConf } from "../../lab/corosync.ts";
-import {
-  type Exporter,
-  startExporter,
-  untilConfigured,
-} from "../../lab/exporter.ts";
+import { type Exporter, startExporter, untilConfigured } from "../../lab/exporter.ts";
 import type { LaunchOptions } from "../../lab/launcher.ts";
 import { startNameServer } from "../../lab/name-server.ts";
 import type { NetworkName } from "../../lab/network.ts";
@@ -54,44 +50,28 @@ interface Receivers extends Disposable {
 /** @param otherLauncher the start.sh of another version, to be measured as well */
 export async function measurePage(otherLauncher?: string): Promise<Section> {
   const rows = await measureVersion("this exporter", {});
-  const others =
-    otherLauncher === undefined
-      ? []
-      : await measureVersion("other version", { launcher: otherLauncher });
+  const others = otherLauncher === undefined ? [] : await measureVersion("other version", { launcher: otherLauncher });
   return {
     title: "A page in the worst ordinary case",
     text: `From corosync's callback until the last of ${RECEIVERS.length} HTTPS receivers has the first page since the start, in ${RUNS} runs. The cluster has ${NODES} nodes with two links, TLS and a password, and the journal is full. Receivers have names, and all certificates are checked against the system's authorities. Two nodes run corosync, and the one with most votes loses power, so the page waits a second for its exporter. One process plays the other exporters, and returns each question that it gets.`,
     table: [
-      [
-        "",
-        "name server",
-        "median, ms",
-        "longest, ms",
-        "private memory before, MiB",
-        "at most, MiB",
-      ],
+      ["", "name server", "median, ms", "longest, ms", "private memory before, MiB", "at most, MiB"],
       ...rows,
       ...others,
     ],
   };
 }
 
-async function measureVersion(
-  name: string,
-  launch: LaunchOptions,
-): Promise<readonly Row[]> {
+async function measureVersion(name: string, launch: LaunchOptions): Promise<readonly Row[]> {
   const rows: Row[] = [];
   for (const isNameServerDead of [false, true]) {
     const runs: Run[] = [];
-    while (runs.length < RUNS)
-      runs.push(await measureRun(launch, isNameServerDead));
+    while (runs.length < RUNS) runs.push(await measureRun(launch, isNameServerDead));
     const delaysMs = runs.map(({ delayMs }) => delayMs);
     rows.push([
       name,
       isNameServerDead ? "dead" : "works",
-      ...[quantile(delaysMs, 0.5), quantile(delaysMs, 1)].map((ms) =>
-        ms === Infinity ? "no page" : ms,
-      ),
+      ...[quantile(delaysMs, 0.5), quantile(delaysMs, 1)].map((ms) => (ms === Infinity ? "no page" : ms)),
       Math.max(...runs.map(({ beforeMiB }) => beforeMiB)),
       Math.max(...runs.map(({ peakMiB }) => peakMiB)),
     ]);
@@ -99,27 +79,14 @@ async function measureVersion(
   return rows;
 }
 
-async function measureRun(
-  launch: LaunchOptions,
-  isNameServerDead: boolean,
-): Promise<Run> {
-  await using cluster = await startCluster({
-    nodes: 2,
-    twoRings: true,
-    start: false,
-  });
+async function measureRun(launch: LaunchOptions, isNameServerDead: boolean): Promise<Run> {
+  await using cluster = await startCluster({ nodes: 2, twoRings: true, start: false });
   using nameServer = await startNameServer(cluster);
-  for (const name of RECEIVERS)
-    nameServer.records.set(name, cluster.hostAddress);
+  for (const name of RECEIVERS) nameServer.records.set(name, cluster.hostAddress);
   await bootWithLongNodeList(cluster);
   const authority = await createAuthority();
   using receivers = await startReceivers(cluster, authority);
-  const { service, get } = await startExporters(
-    cluster,
-    authority,
-    receivers,
-    launch,
-  );
+  const { service, get } = await startExporters(cluster, authority, receivers, launch);
   await sleep(SETTLE_MS);
 
   const beforeMiB = privateMiB(service);
@@ -132,25 +99,15 @@ async function measureRun(
     await sleep(20);
     peakMiB = Math.max(peakMiB, privateMiB(service));
   }
-  const pagedMs = areAllPaged()
-    ? Math.max(...receivers.pagedMs.values())
-    : Infinity;
+  const pagedMs = areAllPaged() ? Math.max(...receivers.pagedMs.values()) : Infinity;
   // An exporter that has fallen behind with the questions of its peers answers late.
   const response = await until("the status", () => get("/api/v1/status"));
   const { counters } = (await response.json()) as StatusDocument;
   if (!counters?.lastQuorumLoss) throw new Error("node1 has not lost quorum");
-  return {
-    delayMs: pagedMs - Date.parse(counters.lastQuorumLoss),
-    beforeMiB,
-    peakMiB,
-  };
+  return { delayMs: pagedMs - Date.parse(counters.lastQuorumLoss), beforeMiB, peakMiB };
 }
 
-function addressOf(
-  cluster: Cluster,
-  network: NetworkName,
-  nodeId: number,
-): string {
+function addressOf(cluster: Cluster, network: NetworkName, nodeId: number): string {
   return cluster.hubAddressIn(network).replace(/\d+$/, String(nodeId));
 }
 
@@ -159,45 +116,31 @@ async function bootWithLongNodeList(cluster: Cluster): Promise<void> {
   const commands = nodeIds
     .slice(cluster.nodes.length)
     .flatMap((nodeId) =>
-      NETWORKS.map(
-        (network) =>
-          `ip addr add ${addressOf(cluster, network, nodeId)}/24 dev ${network}`,
-      ),
+      NETWORKS.map((network) => `ip addr add ${addressOf(cluster, network, nodeId)}/24 dev ${network}`),
     );
   await cluster.hub.run(commands.join("\n"));
   const conf = corosyncConf(
     { votes: [1, 2 * NODES] },
-    nodeIds.map((nodeId) =>
-      cluster.rings.map((ring) => addressOf(cluster, ring, nodeId)),
-    ),
+    nodeIds.map((nodeId) => cluster.rings.map((ring) => addressOf(cluster, ring, nodeId))),
     cluster.hubAddress,
   );
-  const hosts = nodeIds.map(
-    (nodeId) => `${addressOf(cluster, "management", nodeId)} node${nodeId}\n`,
-  );
+  const hosts = nodeIds.map((nodeId) => `${addressOf(cluster, "management", nodeId)} node${nodeId}\n`);
   for (const node of cluster.nodes) {
     await node.writeFile("/etc/corosync/corosync.conf", conf);
     await node.writeFile("/etc/hosts", hosts.join(""));
     await node.boot();
   }
-  await until(
-    "node1 has quorum",
-    async () => (await cluster.node(1).quorumtool()).quorate,
-  );
+  await until("node1 has quorum", async () => (await cluster.node(1).quorumtool()).quorate);
 }
 
-async function startReceivers(
-  { hostAddress }: Cluster,
-  { issue }: Authority,
-): Promise<Receivers> {
+async function startReceivers({ hostAddress }: Cluster, { issue }: Authority): Promise<Receivers> {
   const pagedMs = new Map<unknown, number>();
   const keyPair = await issue(
     "receivers",
     RECEIVERS.map((name) => `DNS:${name}`),
   );
   const server = createServer(keyPair, ({ headers }, response) => {
-    if (headers["priority"] === "5" && !pagedMs.has(headers.host))
-      pagedMs.set(headers.host, Date.now());
+    if (headers["priority"] === "5" && !pagedMs.has(headers.host)) pagedMs.set(headers.host, Date.now());
     response.end();
   });
   await once(server.listen(0, hostAddress), "listening");
@@ -225,36 +168,19 @@ async function startExporters(
   const web = { tls_server_config: keyPair, basic_auth_users: users };
   const node = cluster.node(1);
   await node.writeFile(`${FOLDER}/web.yml`, JSON.stringify(web));
-  await node.writeFile(
-    `${FOLDER}/client.yml`,
-    JSON.stringify({ basic_auth: login }),
-  );
-  await node.writeFile(
-    `${FOLDER}/ca.pem`,
-    readFileSync(SYSTEM_AUTHORITIES, "utf8") + ca,
-  );
+  await node.writeFile(`${FOLDER}/client.yml`, JSON.stringify({ basic_auth: login }));
+  await node.writeFile(`${FOLDER}/ca.pem`, readFileSync(SYSTEM_AUTHORITIES, "utf8") + ca);
   await node.writeFile("/var/lib/corosync/journal.jsonl", fullJournal());
-  const flags = [
-    `--web.config.file=${FOLDER}/web.yml`,
-    ...urls.map((url) => `--notify.url=${url}`),
-  ];
+  const flags = [`--web.config.file=${FOLDER}/web.yml`, ...urls.map((url) => `--notify.url=${url}`)];
   const env = { SSL_CERT_FILE: `${FOLDER}/ca.pem`, NODE_EXTRA_CA_CERTS: "" };
-  const exporter = await startExporter(node, flags, {
-    ...launch,
-    env,
-    tls: { ca },
-    login,
-  });
+  const exporter = await startExporter(node, flags, { ...launch, env, tls: { ca }, login });
   await untilConfigured(exporter);
   const auth = `${login.username}:${login.password}`;
   await startMockPeers(cluster, { ...keyPair, ca, url: exporter.url, auth });
   return exporter;
 }
 
-async function startMockPeers(
-  { hub }: Cluster,
-  peers: MockPeers,
-): Promise<void> {
+async function startMockPeers({ hub }: Cluster, peers: MockPeers): Promise<void> {
   const file = "/run/peers.json";
   await hub.writeFile(file, JSON.stringify(peers));
   await createService(
@@ -269,10 +195,6 @@ function fullJournal(): string {
   const absences = Array.from({ length: MAX_JOURNAL_EVENTS / 4 }, (_, index) =>
     absence(180 * index, `node${2 + (index % (NODES - 1))}`),
   );
-  const entries = recorded(absences.flat()).map((event) => ({
-    events: [event],
-  }));
-  return [{ journal: "votequorum-exporter" }, ...entries]
-    .map((line) => JSON.stringify(line))
-    .join("\n");
+  const entries = recorded(absences.flat()).map((event) => ({ events: [event] }));
+  return [{ journal: "votequorum-exporter" }, ...entries].map((line) => JSON.stringify(line)).join("\n");
 }

@@ -18,10 +18,7 @@ import { startHaClusterExporter, startTarget, type Target } from "./targets.ts";
 export async function measureScrapes(cluster: Cluster): Promise<Section> {
   const node = cluster.node(1);
   const exporter = await startExporter(node);
-  await exporter.shows(
-    "links",
-    (scrape) => scrape.all("corosync_knet_link_connected").length > 0,
-  );
+  await exporter.shows("links", (scrape) => scrape.all("corosync_knet_link_connected").length > 0);
   const floor = await startTarget(node, 9665, [
     process.execPath,
     ...serviceFlags,
@@ -34,14 +31,7 @@ export async function measureScrapes(cluster: Cluster): Promise<Section> {
     title: "A scrape",
     text: "On one node of a cluster with three nodes. The duration is the median of scrapes with pauses between them. ha_cluster_exporter starts programs for each scrape, which are included. Resident memory includes the code of Node.js, which processes share.",
     table: [
-      [
-        "",
-        "duration, ms",
-        "CPU time, ms",
-        "CPU time of corosync, ms",
-        "private memory, MiB",
-        "resident memory, MiB",
-      ],
+      ["", "duration, ms", "CPU time, ms", "CPU time of corosync, ms", "private memory, MiB", "resident memory, MiB"],
       ["this exporter", ...(await costs(node, exporter, 5_000))],
       ["express with a constant body", ...(await costs(node, floor, 5_000))],
       ["ha_cluster_exporter", ...(await costs(node, peer, 200))],
@@ -50,11 +40,7 @@ export async function measureScrapes(cluster: Cluster): Promise<Section> {
 }
 
 /** Ends the target. */
-async function costs(
-  { corosync }: ClusterNode,
-  { service, url }: Target,
-  count: number,
-): Promise<Row> {
+async function costs({ corosync }: ClusterNode, { service, url }: Target, count: number): Promise<Row> {
   const metrics = `${url}/metrics`;
   // Warm up, so that V8 compiles the code.
   await scrapeTimes(metrics, count);

@@ -3,13 +3,7 @@ import { rmSync } from "node:fs";
 import { parseSamples } from "../../lab/samples.ts";
 import { until } from "../../lab/until.ts";
 import { startStandin } from "../native/standin.ts";
-import {
-  quantile,
-  type Row,
-  scrapeTimes,
-  type Section,
-  serviceFlags,
-} from "./measure.ts";
+import { quantile, type Row, scrapeTimes, type Section, serviceFlags } from "./measure.ts";
 
 const SCRAPES = 1_000;
 const ADDRESS = "127.0.0.1:20064";
@@ -29,10 +23,7 @@ async function measureSize(nodes: number): Promise<Row> {
   await using standin = await startStandin();
   const ids = Array.from({ length: nodes }, (_, index) => index + 1);
   standin.answers["votequorum_trackstart"] = () => {
-    standin.send(
-      `nodelist 1 ${ids.join(" ")}`,
-      `quorum 1 ${ids.map((id) => `${id} 1`).join(" ")}`,
-    );
+    standin.send(`nodelist 1 ${ids.join(" ")}`, `quorum 1 ${ids.map((id) => `${id} 1`).join(" ")}`);
     return "1";
   };
   standin.answers["votequorum_getinfo"] = (id) => {

@@ -10,10 +10,7 @@ export interface Target {
 }
 
 /** With TLS in `access`, it uses the web config that `secure()` has written. */
-export function startHaClusterExporter(
-  node: ClusterNode,
-  access: ExporterOptions = {},
-): Promise<Target> {
+export function startHaClusterExporter(node: ClusterNode, access: ExporterOptions = {}): Promise<Target> {
   return startTarget(
     node,
     9664,

@@ -3,13 +3,7 @@ import { execFile } from "node:child_process";
 import { promisify } from "node:util";
 import { launchCommand } from "../../lab/launcher.ts";
 import { serve } from "../why/exporters.ts";
-import {
-  absence,
-  cutOff,
-  type Lines,
-  recorded,
-  totemOf,
-} from "../why/journals.ts";
+import { absence, cutOff, type Lines, recorded, totemOf } from "../why/journals.ts";
 import type { Section } from "./measure.ts";
 
 const NODES = 32;
@@ -25,9 +19,7 @@ function journalOf(own: string, events: number): Lines {
   const incidents = Array.from({ length: events / 4 }, (_, index) => {
     const seconds = NOW_SECONDS - (index + 1) * SECONDS_APART;
     const victim = `node${(index % NODES) + 1}`;
-    return victim === own
-      ? cutOff(seconds, ...others)
-      : absence(seconds, victim);
+    return victim === own ? cutOff(seconds, ...others) : absence(seconds, victim);
   });
   return incidents.reverse().flat().slice(-events);
 }
@@ -36,29 +28,20 @@ function journalOf(own: string, events: number): Lines {
 async function cpuSeconds(url: string): Promise<number> {
   const command = [...launchCommand(), "why", "--since=30d", `--url=${url}`];
   const script = 'TIMEFORMAT="%U %S"; time "$@"';
-  const { stdout, stderr } = await promisify(execFile)(
-    "bash",
-    ["-c", script, "bash", ...command],
-    { env: { ...process.env, LC_ALL: "C" } },
-  );
-  if (
-    !stdout.includes("node1 was cut off") ||
-    stdout.includes("Cannot query")
-  ) {
+  const { stdout, stderr } = await promisify(execFile)("bash", ["-c", script, "bash", ...command], {
+    env: { ...process.env, LC_ALL: "C" },
+  });
+  if (!stdout.includes("node1 was cut off") || stdout.includes("Cannot query")) {
     throw new Error(`unexpected answer:\n${stdout}`);
   }
   return stderr.split(" ").reduce((sum, text) => sum + Number(text), 0);
 }
 
 async function measure(events: number): Promise<number> {
-  const standIns = names.map((name) => ({
-    events: recorded(journalOf(name, events)),
-    totem: totemOf(3),
-  }));
+  const standIns = names.map((name) => ({ events: recorded(journalOf(name, events)), totem: totemOf(3) }));
   using exporters = await serve(standIns, names, NOW_SECONDS);
   let best = Infinity;
-  for (let run = 0; run < RUNS; run++)
-    best = Math.min(best, await cpuSeconds(exporters.urlOf(1)));
+  for (let run = 0; run < RUNS; run++) best = Math.min(best, await cpuSeconds(exporters.urlOf(1)));
   return best;
 }
 

@@ -15,17 +15,9 @@ export const NETWORK: readonly Action[] = ["cut", "separate"];
 export const PAUSES: readonly Action[] = ["pause", "pause with clock"];
 export const FREEZES: readonly Action[] = [...PAUSES, "freeze corosync"];
 const STOPS: readonly Action[] = ["stop corosync", "shut down"];
-export const EXITS: readonly Action[] = [
-  ...STOPS,
-  "kill corosync",
-  "power off",
-];
+export const EXITS: readonly Action[] = [...STOPS, "kill corosync", "power off"];
 /** The exporter does not answer while these last. */
-export const SILENCING: readonly Action[] = [
-  ...PAUSES,
-  "power off",
-  "shut down",
-];
+export const SILENCING: readonly Action[] = [...PAUSES, "power off", "shut down"];
 /** Whatever can take a node out of the cluster. */
 export const OUTAGES: readonly Action[] = [...NETWORK, ...FREEZES, ...EXITS];
 
@@ -40,15 +32,9 @@ export const meanings: Readonly<Record<Cause, Meaning>> = {
   isolated: decided(NETWORK),
   split: decided(["separate"], "either side"),
   apart: decided(NETWORK, "all but one"),
-  link: {
-    ...open(["cut link 1", ...NETWORK], "all but one"),
-    decides: ["cut link 1"],
-  },
+  link: { ...open(["cut link 1", ...NETWORK], "all but one"), decides: ["cut link 1"] },
   // The quorum device is on the ring network.
-  qdevice: {
-    ...open(["stop qnetd", "cut"], "any node"),
-    decides: ["stop qnetd"],
-  },
+  qdevice: { ...open(["stop qnetd", "cut"], "any node"), decides: ["stop qnetd"] },
   expected: decided(["expect one vote"], "any node"),
   // No chain does these.
   removed: decided([]),
@@ -65,16 +51,10 @@ export const meanings: Readonly<Record<Cause, Meaning>> = {
   quorum: open([...OUTAGES, "stop qnetd"], "any node"),
 };
 
-function decided(
-  actions: readonly Action[],
-  doneTo: Meaning["doneTo"] = "each",
-): Meaning {
+function decided(actions: readonly Action[], doneTo: Meaning["doneTo"] = "each"): Meaning {
   return { actions, decides: actions, doneTo };
 }
 
-function open(
-  actions: readonly Action[],
-  doneTo: Meaning["doneTo"] = "each",
-): Meaning {
+function open(actions: readonly Action[], doneTo: Meaning["doneTo"] = "each"): Meaning {
   return { actions, decides: [], doneTo };
 }

@@ -32,17 +32,8 @@ export interface Chain {
 type FaultKind = Action | "split" | "dead switch" | "blackout";
 
 const DEFAULTS = { timers: "default", resolveNames: true } as const;
-export const THREE_NODES: Profile = {
-  ...DEFAULTS,
-  description: "3 nodes, default token",
-  nodes: 3,
-};
-const FIVE_NODES: Profile = {
-  ...DEFAULTS,
-  description: "5 nodes, two links, default token",
-  nodes: 5,
-  twoRings: true,
-};
+export const THREE_NODES: Profile = { ...DEFAULTS, description: "3 nodes, default token", nodes: 3 };
+const FIVE_NODES: Profile = { ...DEFAULTS, description: "5 nodes, two links, default token", nodes: 5, twoRings: true };
 
 /** Large and slow clusters are rarer, because they take longer to play. */
 const profiles = weighted([
@@ -56,18 +47,11 @@ const profiles = weighted([
 ]);
 
 const HOUR_MS = 3_600_000;
-const clockErrorsMs = fc.constantFrom(
-  -5 * HOUR_MS,
-  -90_000,
-  40_000,
-  2 * HOUR_MS,
-);
+const clockErrorsMs = fc.constantFrom(-5 * HOUR_MS, -90_000, 40_000, 2 * HOUR_MS);
 const gapsMs = fc.oneof(seconds(1, 10), seconds(10, 60), seconds(60, 150));
 
 export function randomChain(seed: number): Chain {
-  const chains = profiles.chain((profile) =>
-    randomSteps(profile).map((steps) => ({ profile, steps })),
-  );
+  const chains = profiles.chain((profile) => randomSteps(profile).map((steps) => ({ profile, steps })));
   // The first values of neighbouring seeds resemble each other.
   const chain = draw(chains, seed, 3).at(-1);
   if (chain === undefined) throw new Error(`Seed ${seed} gives no chain`);
@@ -98,13 +82,7 @@ function randomSteps(profile: Profile): fc.Arbitrary<readonly Step[]> {
     correctionMs: fc.oneof(seconds(2, 30), fc.constant(Infinity)),
     hasReaction: oneIn(3),
     reaction: randomFault<Action>({
-      kinds: [
-        "stop corosync",
-        "shut down",
-        "stop exporter",
-        "expect one vote",
-        "step clock",
-      ],
+      kinds: ["stop corosync", "shut down", "stop exporter", "expect one vote", "step clock"],
       nodes,
       delayMs: seconds(detection, detection + 30),
       durationMs: seconds(2, 20),
@@ -114,17 +92,14 @@ function randomSteps(profile: Profile): fc.Arbitrary<readonly Step[]> {
     [1, 1],
     [2, 2],
     [2, 3],
-  ]).chain((length) =>
-    fc.array(link, { minLength: length, maxLength: length }),
-  );
+  ]).chain((length) => fc.array(link, { minLength: length, maxLength: length }));
   return fc.tuple(links, oneIn(5)).map(([all, isLastUnrepaired]) => {
     const steps: Step[] = [];
     let previous: RandomFault<FaultKind> | undefined;
     for (const each of all) {
       const { fault, reaction, aheadMs, correctionMs } = each;
       // After a blackout, nobody would be left to ask.
-      const stays =
-        isLastUnrepaired && each === all.at(-1) && fault.kind !== "blackout";
+      const stays = isLastUnrepaired && each === all.at(-1) && fault.kind !== "blackout";
       const placed = {
         kind: fault.kind,
         nodeId: previous && each.isOnSameNode ? previous.nodeId : fault.nodeId,
@@ -132,20 +107,13 @@ function randomSteps(profile: Profile): fc.Arbitrary<readonly Step[]> {
         durationMs: stays ? Infinity : fault.durationMs,
       };
       const boots = fault.kind === "power off" || fault.kind === "shut down";
-      const clock = {
-        correctionMs,
-        ...(boots && each.hasWrongHardwareClock && { aheadMs }),
-      };
-      steps.push(
-        ...perNode(placed, nodes).map((step) => ({ ...step, ...clock })),
-      );
+      const clock = { correctionMs, ...(boots && each.hasWrongHardwareClock && { aheadMs }) };
+      steps.push(...perNode(placed, nodes).map((step) => ({ ...step, ...clock })));
       if (each.hasReaction && !stays) {
         steps.push({
           ...reaction,
           delayMs: placed.delayMs + reaction.delayMs,
-          ...(reaction.kind === "step clock"
-            ? { aheadMs, correctionMs }
-            : { nodeId: placed.nodeId }),
+          ...(reaction.kind === "step clock" ? { aheadMs, correctionMs } : { nodeId: placed.nodeId }),
         });
       }
       previous = placed;
@@ -155,11 +123,7 @@ function randomSteps(profile: Profile): fc.Arbitrary<readonly Step[]> {
 }
 
 /** The most common faults are listed twice. */
-function faultKinds({
-  nodes,
-  twoRings,
-  qdevice,
-}: Profile): readonly FaultKind[] {
+function faultKinds({ nodes, twoRings, qdevice }: Profile): readonly FaultKind[] {
   return [
     "cut",
     "cut",
@@ -179,12 +143,8 @@ function faultKinds({
   ];
 }
 
-function perNode(
-  fault: RandomFault<FaultKind>,
-  nodes: number,
-): readonly Step[] {
-  const on = (kind: Action, nodeIds: readonly number[]) =>
-    nodeIds.map((nodeId) => ({ ...fault, kind, nodeId }));
+function perNode(fault: RandomFault<FaultKind>, nodes: number): readonly Step[] {
+  const on = (kind: Action, nodeIds: readonly number[]) => nodeIds.map((nodeId) => ({ ...fault, kind, nodeId }));
   const all = Array.from({ length: nodes }, (_, index) => index + 1);
   const { kind, nodeId } = fault;
   if (kind === "dead switch") return on("cut", all);
@@ -201,13 +161,6 @@ function oneIn(count: number): fc.Arbitrary<boolean> {
   return fc.nat(count - 1).map((number) => number === 0);
 }
 
-function weighted<Value>(
-  choices: readonly (readonly [weight: number, value: Value])[],
-): fc.Arbitrary<Value> {
-  return fc.oneof(
-    ...choices.map(([weight, value]) => ({
-      weight,
-      arbitrary: fc.constant(value),
-    })),
-  );
+function weighted<Value>(choices: readonly (readonly [weight: number, value: Value])[]): fc.Arbitrary<Value> {
+  return fc.oneof(...choices.map(([weight, value]) => ({ weight, arbitrary: fc.constant(value) })));
 }

@@ -30,43 +30,20 @@ const AT_ONCE_MS = 500;
 export function claimOf(fault: FaultDocument, truth: Truth): Claim {
   const { actions, doneTo } = meanings[fault.cause];
   const nodeIds = fault.nodes.map(idOf);
-  const span = {
-    fromMs: fault.startMs - truth.startMs,
-    untilMs: (fault.endMs ?? Infinity) - truth.startMs,
-  };
+  const span = { fromMs: fault.startMs - truth.startMs, untilMs: (fault.endMs ?? Infinity) - truth.startMs };
   const isTrueOf = (each: Injection) =>
     actions.includes(each.action) ||
-    (fault.cause === "paused" &&
-      each.action === "freeze corosync" &&
-      lengthMs(spanOf(each)) < UNSEEN_HANG_MS);
+    (fault.cause === "paused" && each.action === "freeze corosync" && lengthMs(spanOf(each)) < UNSEEN_HANG_MS);
   const fitting = truth.injections.filter(
-    (each) =>
-      isTrueOf(each) &&
-      (doneTo === "any node" ||
-        doneTo === "either side" ||
-        nodeIds.includes(each.nodeId)),
+    (each) => isTrueOf(each) && (doneTo === "any node" || doneTo === "either side" || nodeIds.includes(each.nodeId)),
   );
-  const began = {
-    fromMs:
-      span.fromMs - (fault.cause === "qdevice" ? QDEVICE_HEARTBEAT_MS : 0),
-    untilMs: span.fromMs,
-  };
-  const first = fitting.filter((each) =>
-    overlap(onsetOf(each, truth), began, TOLERANCE_MS),
-  );
+  const began = { fromMs: span.fromMs - (fault.cause === "qdevice" ? QDEVICE_HEARTBEAT_MS : 0), untilMs: span.fromMs };
+  const first = fitting.filter((each) => overlap(onsetOf(each, truth), began, TOLERANCE_MS));
   // A node that has not come back in between has been cut off once.
   const later = fitting.filter(
-    (each) =>
-      (fault.times > 1 || NETWORK.includes(each.action)) &&
-      overlap(spanOf(each), span),
+    (each) => (fault.times > 1 || NETWORK.includes(each.action)) && overlap(spanOf(each), span),
   );
-  return {
-    ...span,
-    fault,
-    nodeIds,
-    first,
-    all: [...new Set([...first, ...later])],
-  };
+  return { ...span, fault, nodeIds, first, all: [...new Set([...first, ...later])] };
 }
 
 /** When it can be said to have begun. A fault that another one hides shows only when that one ends. */
@@ -75,22 +52,15 @@ function onsetOf(injection: Injection, truth: Truth): Span {
   const isHidden = truth.injections.some(
     (other) =>
       other.action !== "step clock" &&
-      (other.action !== action ||
-        Math.abs(other.fromMs - fromMs) > TRANSIENT_MS) &&
+      (other.action !== action || Math.abs(other.fromMs - fromMs) > TRANSIENT_MS) &&
       overlap(spanOf(other), spanOf(injection)),
   );
-  const isRecordedByNode =
-    EXITS.includes(action) && injection.untilMs !== undefined;
-  return isHidden && !isRecordedByNode
-    ? spanOf(injection)
-    : { fromMs: lastRanMs(injection, truth), untilMs: doneMs };
+  const isRecordedByNode = EXITS.includes(action) && injection.untilMs !== undefined;
+  return isHidden && !isRecordedByNode ? spanOf(injection) : { fromMs: lastRanMs(injection, truth), untilMs: doneMs };
 }
 
 /** For a host that is powered off while it is paused, the boot has ended with the pause. */
-function lastRanMs(
-  { action, nodeId, fromMs }: Injection,
-  { injections }: Truth,
-): number {
+function lastRanMs({ action, nodeId, fromMs }: Injection, { injections }: Truth): number {
   const pause = injections.find(
     (each) =>
       action === "power off" &&
@@ -105,20 +75,12 @@ function lastRanMs(
 export function tellsAsSequel(claim: Claim, injection: Injection): boolean {
   const { action, nodeId } = injection;
   if (action !== "power off" && action !== "shut down") return false;
-  const names =
-    action === "power off" ? claim.fault.reset : claim.fault.shutDown;
-  return (
-    names.map(idOf).includes(nodeId) &&
-    overlap(claim, instant(injection.doneMs), TOLERANCE_MS)
-  );
+  const names = action === "power off" ? claim.fault.reset : claim.fault.shutDown;
+  return names.map(idOf).includes(nodeId) && overlap(claim, instant(injection.doneMs), TOLERANCE_MS);
 }
 
 /** "At some point in that time". */
-export function isUndatedPart(
-  { cause, node }: UndatedPart,
-  claim: Claim,
-  injection: Injection,
-): boolean {
+export function isUndatedPart({ cause, node }: UndatedPart, claim: Claim, injection: Injection): boolean {
   return (
     meanings[cause].actions.includes(injection.action) &&
     idOf(node) === injection.nodeId &&

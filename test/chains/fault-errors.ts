@@ -22,9 +22,7 @@ export function* faultErrors(claim: Claim, truth: Truth): Generator<string> {
     yield "nothing of that kind began then";
     return;
   }
-  const spared = nodeIds.filter(
-    (id) => !all.some(({ nodeId }) => nodeId === id),
-  );
+  const spared = nodeIds.filter((id) => !all.some(({ nodeId }) => nodeId === id));
   const allowed = {
     each: 0,
     "all but one": 1,
@@ -34,13 +32,9 @@ export function* faultErrors(claim: Claim, truth: Truth): Generator<string> {
   if (spared.length > allowed) yield `not done to node ${spared.join(", ")}`;
 
   const onsets = all.filter(
-    ({ fromMs }, index) =>
-      !all
-        .slice(0, index)
-        .some((other) => Math.abs(other.fromMs - fromMs) < 1000),
+    ({ fromMs }, index) => !all.slice(0, index).some((other) => Math.abs(other.fromMs - fromMs) < 1000),
   );
-  if (fault.times > onsets.length)
-    yield `${onsets.length} times, not ${fault.times}`;
+  if (fault.times > onsets.length) yield `${onsets.length} times, not ${fault.times}`;
 
   for (const [action, names] of [
     ["power off", fault.reset],
@@ -48,10 +42,7 @@ export function* faultErrors(claim: Claim, truth: Truth): Generator<string> {
   ] as const) {
     for (const name of names) {
       const isTrue = truth.injections.some(
-        (each) =>
-          each.action === action &&
-          each.nodeId === idOf(name) &&
-          tellsAsSequel(claim, each),
+        (each) => each.action === action && each.nodeId === idOf(name) && tellsAsSequel(claim, each),
       );
       if (!isTrue) yield `no "${action}" of ${name} followed`;
     }
@@ -62,14 +53,11 @@ export function* faultErrors(claim: Claim, truth: Truth): Generator<string> {
       yield `no "${part.cause}" of ${part.node} in that time`;
   }
 
-  const wasAbsent = (nodeId: number) =>
-    absences(truth, nodeId).some((span) => overlap(span, claim, TOLERANCE_MS));
-  if (fault.cause === "vanished" && !nodeIds.every(wasAbsent))
-    yield "names a node that stayed";
+  const wasAbsent = (nodeId: number) => absences(truth, nodeId).some((span) => overlap(span, claim, TOLERANCE_MS));
+  if (fault.cause === "vanished" && !nodeIds.every(wasAbsent)) yield "names a node that stayed";
   if (fault.cause === "interrupted" || fault.cause === "stalled") {
     // Without these words, a node may have left for a later fault.
-    const saysNoneLeft =
-      fault.message?.includes("without any node leaving") ?? true;
+    const saysNoneLeft = fault.message?.includes("without any node leaving") ?? true;
     if (saysNoneLeft && hasNodeLeft(claim, truth)) yield "a node did leave";
   } else if (fault.cause !== "expected") yield* endErrors(claim, truth);
 }
@@ -93,56 +81,39 @@ function wereAlone(claim: Claim, truth: Truth): boolean {
   return spansOf(
     truth,
     nodeIds[0] ?? 0,
-    ({ members }) =>
-      members?.length === nodeIds.length &&
-      nodeIds.every((id) => members.includes(id)),
+    ({ members }) => members?.length === nodeIds.length && nodeIds.every((id) => members.includes(id)),
   ).some((span) => overlap(span, claim));
 }
 
-function* endErrors(
-  { fault, first, all, untilMs }: Claim,
-  truth: Truth,
-): Generator<string> {
+function* endErrors({ fault, first, all, untilMs }: Claim, truth: Truth): Generator<string> {
   const repairedMs = Math.min(...first.map((each) => spanOf(each).untilMs));
   if (untilMs < repairedMs - TOLERANCE_MS) yield "it was not over then";
 
   // A node stays out while any fault keeps it out.
   let calmMs = Math.max(...all.map((each) => spanOf(each).untilMs));
   const troubles = [
-    ...truth.injections
-      .filter(({ action }) => action !== "step clock")
-      .map(spanOf),
+    ...truth.injections.filter(({ action }) => action !== "step clock").map(spanOf),
     ...spansWhere(truth, (views) =>
-      views.some(
-        ({ quorate, members }) =>
-          quorate !== true || members?.length !== truth.nodes,
-      ),
+      views.some(({ quorate, members }) => quorate !== true || members?.length !== truth.nodes),
     ),
   ].sort((a, b) => a.fromMs - b.fromMs);
   // corosync can still drop a node just after its repair.
-  const droppedMs =
-    Math.max(...all.map(({ fromMs }) => fromMs)) + truth.detectionMs;
+  const droppedMs = Math.max(...all.map(({ fromMs }) => fromMs)) + truth.detectionMs;
   for (const trouble of troubles) {
-    if (trouble.fromMs <= Math.max(calmMs, droppedMs) + TRANSIENT_MS)
-      calmMs = Math.max(calmMs, trouble.untilMs);
+    if (trouble.fromMs <= Math.max(calmMs, droppedMs) + TRANSIENT_MS) calmMs = Math.max(calmMs, trouble.untilMs);
   }
   // The listeners do not see links, which knet uses again only after several pings.
   if (fault.cause === "link") calmMs += truth.detectionMs / 2;
-  if (untilMs > calmMs + TOLERANCE_MS)
-    yield `all was well from ${secondsText(calmMs)}`;
+  if (untilMs > calmMs + TOLERANCE_MS) yield `all was well from ${secondsText(calmMs)}`;
 }
 
 /** On a busy host, corosync loses tokens of its own accord while nodes that are all healthy find each other. */
 function wasForming({ fromMs }: Claim, truth: Truth): boolean {
   const soon = instant(fromMs + 2 * TRANSIENT_MS);
-  const forming = spansWhere(truth, (views) =>
-    views.some(({ members }) => members?.length !== truth.nodes),
-  );
+  const forming = spansWhere(truth, (views) => views.some(({ members }) => members?.length !== truth.nodes));
   return (
     forming.some((span) => overlap(span, soon)) &&
-    !truth.injections.some(
-      (each) => OUTAGES.includes(each.action) && overlap(spanOf(each), soon),
-    )
+    !truth.injections.some((each) => OUTAGES.includes(each.action) && overlap(spanOf(each), soon))
   );
 }
 
@@ -150,10 +121,7 @@ function wasForming({ fromMs }: Claim, truth: Truth): boolean {
 export function toldTooOften(claims: readonly Claim[]): readonly string[] {
   return claims.flatMap((claim) =>
     claim.nodeIds.flatMap((id) => {
-      const exits = (each: Claim) =>
-        each.all.filter(
-          ({ action, nodeId }) => nodeId === id && EXITS.includes(action),
-        );
+      const exits = (each: Claim) => each.all.filter(({ action, nodeId }) => nodeId === id && EXITS.includes(action));
       const same = claims.filter(
         (other) =>
           other.fault.cause === claim.fault.cause &&
@@ -161,8 +129,7 @@ export function toldTooOften(claims: readonly Claim[]): readonly string[] {
           exits(other).some((exit) => exits(claim).includes(exit)),
       );
       const isTooOften =
-        meanings[claim.fault.cause].doneTo === "each" &&
-        same.length > new Set(same.flatMap(exits)).size;
+        meanings[claim.fault.cause].doneTo === "each" && same.length > new Set(same.flatMap(exits)).size;
       return isTooOften ? `${claimText(claim)}: told more than once` : [];
     }),
   );

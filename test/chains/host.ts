@@ -32,28 +32,17 @@ interface HostOptions extends LaunchOptions {
 /** A node that has found no peer by then is taken to be alone. */
 const JOIN_MS = 10_000;
 
-export async function startHost(
-  node: ClusterNode,
-  nodeId: number,
-  options: HostOptions,
-): Promise<Host> {
+export async function startHost(node: ClusterNode, nodeId: number, options: HostOptions): Promise<Host> {
   const views: View[] = [];
   let networkFault: NetworkAction | undefined;
-  const qdevice = createService(node, ["corosync-qdevice", "-f"], () =>
-    Promise.resolve(true),
-  );
+  const qdevice = createService(node, ["corosync-qdevice", "-f"], () => Promise.resolve(true));
 
   function listen(): void {
-    const { stdout } = node.spawn([LISTENER], {
-      stdio: ["ignore", "pipe", "inherit"],
-    });
+    const { stdout } = node.spawn([LISTENER], { stdio: ["ignore", "pipe", "inherit"] });
     if (stdout === null) throw new Error("The listener has no output");
     createInterface(stdout).on("line", (line) => {
       const told = JSON.parse(line) as Partial<View> & { kind: string };
-      const { quorate = false, members = [nodeId] } = {
-        ...views.at(-1),
-        ...told,
-      };
+      const { quorate = false, members = [nodeId] } = { ...views.at(-1), ...told };
       const facts = told.kind === "disconnected" ? {} : { quorate, members };
       views.push({ nodeId, atMs: Date.now(), ...facts });
     });
@@ -63,10 +52,7 @@ export async function startHost(
     if (!options.hasQdevice) return;
     // If it registers just as its node joins, the peers abort with "Assertion 'sender_node != NULL'".
     const aloneMs = Date.now() + JOIN_MS;
-    await until(
-      `${node.name} has joined or is alone`,
-      () => views.at(-1)?.quorate === true || Date.now() > aloneMs,
-    );
+    await until(`${node.name} has joined or is alone`, () => views.at(-1)?.quorate === true || Date.now() > aloneMs);
     await qdevice.start();
   }
   async function applyNetwork(): Promise<void> {

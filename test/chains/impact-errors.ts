@@ -15,27 +15,19 @@ export function* impactErrors(
     untilMs: Math.max(...claims.map(({ untilMs }) => untilMs)),
   };
   const during = (spans: readonly Span[]) =>
-    spans.filter(
-      (span) => span.untilMs > 0 && overlap(span, whole, TOLERANCE_MS),
-    );
+    spans.filter((span) => span.untilMs > 0 && overlap(span, whole, TOLERANCE_MS));
 
   const losers = incident.quorumLost.map(idOf);
-  const inquorate = (id: number) =>
-    during(spansOf(truth, id, ({ quorate }) => quorate === false));
+  const inquorate = (id: number) => during(spansOf(truth, id, ({ quorate }) => quorate === false));
   for (const id of losers) {
     if (inquorate(id).length === 0) yield `node ${id} did not lose quorum`;
   }
   if (losers.length > 0) {
     const lostMs = incident.lostMs ?? Infinity;
-    const inquorateOrDown = losers.flatMap((id) =>
-      during(spansOf(truth, id, ({ quorate }) => quorate !== true)),
-    );
+    const inquorateOrDown = losers.flatMap((id) => during(spansOf(truth, id, ({ quorate }) => quorate !== true)));
     const unobservedMs = during(
       truth.injections
-        .filter(
-          ({ action, nodeId }) =>
-            action === "stop exporter" && losers.includes(nodeId),
-        )
+        .filter(({ action, nodeId }) => action === "stop exporter" && losers.includes(nodeId))
         .map(spanOf),
     ).reduce((sum, span) => sum + lengthMs(span), 0);
     const longestMs = Math.max(0, ...inquorateOrDown.map(lengthMs));
@@ -46,36 +38,24 @@ export function* impactErrors(
       yield `no loss of quorum lasted ${secondsText(lostMs)}`;
   }
 
-  const happened = (holds: Parameters<typeof spansWhere>[1]) =>
-    during(spansWhere(truth, holds)).length > 0;
-  if (
-    incident.impact === "all-down" &&
-    !happened((views) => views.every(({ members }) => !members))
-  )
+  const happened = (holds: Parameters<typeof spansWhere>[1]) => during(spansWhere(truth, holds)).length > 0;
+  if (incident.impact === "all-down" && !happened((views) => views.every(({ members }) => !members)))
     yield "corosync ran somewhere all the time";
   const isSplit = happened((views) => {
     const quorate = views.filter((view) => view.quorate);
-    return quorate.some((a) =>
-      quorate.some(
-        (b) => !a.members?.includes(b.nodeId) && !b.members?.includes(a.nodeId),
-      ),
-    );
+    return quorate.some((a) => quorate.some((b) => !a.members?.includes(b.nodeId) && !b.members?.includes(a.nodeId)));
   });
-  if (incident.impact === "split-brain" && !isSplit)
-    yield "no two sides had quorum";
+  if (incident.impact === "split-brain" && !isSplit) yield "no two sides had quorum";
 
   // A later incident that reports the loss answers for it.
   const next = later.find(({ isKept }) => !isKept);
   const nextMs = (next?.faults[0]?.startMs ?? Infinity) - truth.startMs;
-  const withoutAny = spansWhere(truth, (views) =>
-    views.every(({ quorate }) => quorate !== true),
-  ).find(
+  const withoutAny = spansWhere(truth, (views) => views.every(({ quorate }) => quorate !== true)).find(
     (span) =>
       span.fromMs > 0 &&
       span.fromMs < nextMs - TRANSIENT_MS &&
       lengthMs(span) > TOLERANCE_MS &&
       overlap(span, whole, -TRANSIENT_MS),
   );
-  if (incident.isKept && withoutAny)
-    yield `no node had quorum ${spanText(withoutAny.fromMs, withoutAny.untilMs)}`;
+  if (incident.isKept && withoutAny) yield `no node had quorum ${spanText(withoutAny.fromMs, withoutAny.untilMs)}`;
 }

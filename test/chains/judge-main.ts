@@ -6,10 +6,7 @@ import { injectionText, readRecording, spanText } from "./recording.ts";
 import { replay, replayIncidents } from "./replay.ts";
 
 const { values, positionals: paths } = parseArgs({
-  options: {
-    all: { type: "boolean", default: false },
-    text: { type: "boolean", default: false },
-  },
+  options: { all: { type: "boolean", default: false }, text: { type: "boolean", default: false } },
   allowPositionals: true,
 });
 if (paths.length === 0) {
@@ -26,24 +23,16 @@ for (const path of paths) {
   counts[verdict] += 1;
   if (verdict === "right" && !values.all) continue;
 
-  console.log(
-    `${path}: ${verdict}. ${truth.cluster}; 0 s is ${new Date(truth.startMs).toISOString()}`,
-  );
-  for (const each of truth.injections)
-    console.log(`  done   ${injectionText(each)}`);
+  console.log(`${path}: ${verdict}. ${truth.cluster}; 0 s is ${new Date(truth.startMs).toISOString()}`);
+  for (const each of truth.injections) console.log(`  done   ${injectionText(each)}`);
   for (const fault of incidents.flatMap(({ faults }) => faults)) {
-    const span = spanText(
-      fault.startMs - truth.startMs,
-      (fault.endMs ?? Infinity) - truth.startMs,
-    );
+    const span = spanText(fault.startMs - truth.startMs, (fault.endMs ?? Infinity) - truth.startMs);
     const parts = [
       `${fault.cause} ${fault.nodes.join(" ")}`,
       ...(fault.times > 1 ? [`${fault.times} times`] : []),
       ...fault.reset.map((name) => `reset ${name}`),
       ...fault.shutDown.map((name) => `shut down ${name}`),
-      ...(fault.undated ?? []).map(
-        ({ cause, node }) => `undated ${cause} ${node}`,
-      ),
+      ...(fault.undated ?? []).map(({ cause, node }) => `undated ${cause} ${node}`),
     ];
     console.log(`  said   ${span}: ${parts.join(", ")}`);
   }
@@ -51,7 +40,5 @@ for (const path of paths) {
   for (const text of open) console.log(`  open   ${text}`);
   if (values.text) console.log(await replay(recording));
 }
-console.log(
-  `${counts.right} right, ${counts.open} open, ${counts.wrong} wrong`,
-);
+console.log(`${counts.right} right, ${counts.open} open, ${counts.wrong} wrong`);
 process.exitCode = counts.wrong > 0 ? 1 : 0;

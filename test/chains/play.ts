@@ -28,48 +28,23 @@ const QDEVICE_WAIT_MS = 30_000;
 
 /** What can strike a node that is still broken, and then repairs both. Anything else waits for the repair. */
 const replaces: Partial<Record<Action, readonly Action[]>> = {
-  "power off": [
-    "kill corosync",
-    "stop corosync",
-    "freeze corosync",
-    "pause",
-    "pause with clock",
-    "stop exporter",
-  ],
+  "power off": ["kill corosync", "stop corosync", "freeze corosync", "pause", "pause with clock", "stop exporter"],
   "shut down": ["kill corosync", "stop corosync"],
   "kill corosync": ["freeze corosync"],
 };
-const endsCorosync: readonly Action[] = [
-  "kill corosync",
-  "stop corosync",
-  "power off",
-  "shut down",
-];
+const endsCorosync: readonly Action[] = ["kill corosync", "stop corosync", "power off", "shut down"];
 
 /** After `compileClock()` and `compileListener()`. */
-export async function play(
-  { profile, steps }: Chain,
-  options: LaunchOptions = {},
-): Promise<Recording> {
+export async function play({ profile, steps }: Chain, options: LaunchOptions = {}): Promise<Recording> {
   await using cluster = await startCluster({ ...profile, start: false });
   const hasQdevice = profile.qdevice !== undefined;
-  const hosts = await all(
-    cluster.nodes.map((node, index) =>
-      startHost(node, index + 1, { ...options, hasQdevice }),
-    ),
-  );
+  const hosts = await all(cluster.nodes.map((node, index) => startHost(node, index + 1, { ...options, hasQdevice })));
   await all(hosts.map((host) => host.startCorosync()));
   await untilComplete(hosts);
 
   const startMs = Date.now();
   const elapsedMs = () => Date.now() - startMs;
-  const stage: Stage = {
-    cluster,
-    hosts,
-    elapsedMs,
-    injections: [],
-    corrections: [],
-  };
+  const stage: Stage = { cluster, hosts, elapsedMs, injections: [], corrections: [] };
   const lanes = groupBy(
     steps.toSorted((a, b) => a.delayMs - b.delayMs),
     laneOf,
@@ -77,21 +52,15 @@ export async function play(
   await all([...lanes.values()].map((lane) => playLane(lane, stage)));
   await all(stage.corrections);
 
-  const lasting = stage.injections.filter(
-    ({ untilMs }) => untilMs === undefined,
-  );
+  const lasting = stage.injections.filter(({ untilMs }) => untilMs === undefined);
   // No program can find the true time if most clocks are wrong.
   const wrong = hosts.filter(({ clock }) => clock.aheadMs() !== 0);
-  for (const host of wrong.slice(lasting.length > 0 ? 0 : 1))
-    correctClock(host, stage);
+  for (const host of wrong.slice(lasting.length > 0 ? 0 : 1)) correctClock(host, stage);
   await sleep(CALM_MS);
   if (lasting.length === 0) await untilComplete(hosts);
   else await sleep(detectionMs(profile) + (hasQdevice ? QDEVICE_WAIT_MS : 0));
   for (const host of hosts) {
-    const isEnded = lasting.some(
-      ({ action, nodeId }) =>
-        nodeId === host.nodeId && endsCorosync.includes(action),
-    );
+    const isEnded = lasting.some(({ action, nodeId }) => nodeId === host.nodeId && endsCorosync.includes(action));
     if (!isEnded) assertRunning(host);
   }
 
@@ -114,8 +83,7 @@ export async function play(
 /** Steps of one lane follow each other. Those of different lanes overlap. */
 function laneOf({ kind, nodeId }: Step): string {
   if (kind === "stop qnetd" || kind === "step clock") return kind;
-  const isNetwork =
-    kind === "cut" || kind === "cut link 1" || kind === "separate";
+  const isNetwork = kind === "cut" || kind === "cut link 1" || kind === "separate";
   return `${isNetwork ? "network" : "host"} ${nodeId}`;
 }
 
@@ -126,12 +94,7 @@ async function playLane(steps: readonly Step[], stage: Stage): Promise<void> {
     const { kind: action, nodeId, aheadMs, correctionMs = Infinity } = step;
     const host = hosts[nodeId - 1];
     if (host === undefined) throw new Error(`There is no node ${nodeId}`);
-    await sleep(
-      Math.max(
-        index > 0 && !isReplacing ? 1000 : 0,
-        step.delayMs - elapsedMs(),
-      ),
-    );
+    await sleep(Math.max(index > 0 && !isReplacing ? 1000 : 0, step.delayMs - elapsedMs()));
     if (endsCorosync.includes(action) && !isReplacing) assertRunning(host);
 
     const fromMs = elapsedMs();
@@ -139,32 +102,21 @@ async function playLane(steps: readonly Step[], stage: Stage): Promise<void> {
     if (repair === "not needed") continue;
     if (aheadMs !== undefined) host.clock.setAhead(aheadMs);
     const doneMs = elapsedMs();
-    const injection = {
-      action,
-      nodeId,
-      fromMs,
-      doneMs,
-      ...(aheadMs !== undefined && { aheadMs }),
-    };
+    const injection = { action, nodeId, fromMs, doneMs, ...(aheadMs !== undefined && { aheadMs }) };
     if (step.durationMs === Infinity) {
       injections.push(injection);
       return;
     }
 
     const next = steps[index + 1];
-    const replacedMs =
-      next && replaces[next.kind]?.includes(action) ? next.delayMs : Infinity;
+    const replacedMs = next && replaces[next.kind]?.includes(action) ? next.delayMs : Infinity;
     isReplacing = replacedMs < doneMs + step.durationMs;
     if (repair !== "nothing to repair")
-      await sleep(
-        isReplacing ? Math.max(1000, replacedMs - doneMs) : step.durationMs,
-      );
+      await sleep(isReplacing ? Math.max(1000, replacedMs - doneMs) : step.durationMs);
     injections.push({ ...injection, untilMs: elapsedMs() });
     if (repair !== "nothing to repair" && !isReplacing) await repair();
     if (host.clock.aheadMs() !== 0 && correctionMs < Infinity)
-      corrections.push(
-        sleep(correctionMs).then(() => correctClock(host, stage)),
-      );
+      corrections.push(sleep(correctionMs).then(() => correctClock(host, stage)));
   }
 }
 
@@ -228,38 +180,21 @@ async function inflict(
 function correctClock({ nodeId, clock }: Host, stage: Stage): void {
   clock.setAhead(0);
   const atMs = stage.elapsedMs();
-  stage.injections.push({
-    action: "step clock",
-    nodeId,
-    fromMs: atMs,
-    doneMs: atMs,
-    untilMs: atMs,
-    aheadMs: 0,
-  });
+  stage.injections.push({ action: "step clock", nodeId, fromMs: atMs, doneMs: atMs, untilMs: atMs, aheadMs: 0 });
 }
 
 /** Otherwise the injections would not be the whole truth. */
 function assertRunning({ node: { name, corosync } }: Host): void {
   if (corosync.pid !== undefined) return;
-  throw new Error(
-    `corosync on ${name} exited by itself: ${corosync.stderr.slice(-500)}`,
-  );
+  throw new Error(`corosync on ${name} exited by itself: ${corosync.stderr.slice(-500)}`);
 }
 
 async function untilComplete(hosts: readonly Host[]): Promise<void> {
   const isComplete = ({ views }: Host) => {
     const view = views.at(-1);
-    return (
-      view?.quorate === true &&
-      view.members?.length === hosts.length &&
-      Date.now() - view.atMs > CALM_MS
-    );
+    return view?.quorate === true && view.members?.length === hosts.length && Date.now() - view.atMs > CALM_MS;
   };
-  await until(
-    "all nodes are members",
-    () => hosts.every(isComplete),
-    FORMING_MS,
-  );
+  await until("all nodes are members", () => hosts.every(isComplete), FORMING_MS);
 }
 
 function canAnswer({ node, exporter }: Host): boolean {
@@ -275,18 +210,11 @@ async function ask({ nodeId, exporter, clock }: Host): Promise<ExporterAnswer> {
   const status = (await get("/api/v1/status")) as StatusDocument;
   const page = await get("/api/v1/events?kind=all&limit=1000");
   const { events } = page as { events: object[] };
-  return {
-    nodeId,
-    clockAheadMs: clock.aheadMs(),
-    status,
-    events: events.reverse(),
-  };
+  return { nodeId, clockAheadMs: clock.aheadMs(), status, events: events.reverse() };
 }
 
 /** Rejects only when all have settled, so that nothing acts on a cluster that has ended. */
-async function all<Value>(
-  promises: readonly Promise<Value>[],
-): Promise<readonly Value[]> {
+async function all<Value>(promises: readonly Promise<Value>[]): Promise<readonly Value[]> {
   await Promise.allSettled(promises);
   return Promise.all(promises);
 }

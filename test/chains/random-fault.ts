@@ -30,10 +30,6 @@ export function randomFault<Kind extends string>({
 }
 
 /** The same seed gives the same values. */
-export function draw<Value>(
-  arbitrary: fc.Arbitrary<Value>,
-  seed: number,
-  count: number,
-): readonly Value[] {
+export function draw<Value>(arbitrary: fc.Arbitrary<Value>, seed: number, count: number): readonly Value[] {
   return fc.sample(arbitrary, { seed, numRuns: count, unbiased: true });
 }

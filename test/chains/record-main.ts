@@ -27,10 +27,7 @@ const pathOf = (seed: number) => `${folder}/${seed}.jsonl`;
 const sizeOf = (seed: number) => randomChain(seed).profile.nodes;
 const isLarge = (seed: number) => sizeOf(seed) > maxNodes / 2;
 // Large clusters come last, because they have to wait for most others to end.
-const seeds = Array.from(
-  { length: positive("count") },
-  (_, index) => positive("seed") + index,
-)
+const seeds = Array.from({ length: positive("count") }, (_, index) => positive("seed") + index)
   .filter((seed) => !existsSync(pathOf(seed)))
   .sort((a, b) => Number(isLarge(a)) - Number(isLarge(b)));
 
@@ -50,10 +47,7 @@ await Promise.all(running.values());
 console.log(`Next: npm run chains:judge -- ${folder}/*.jsonl`);
 
 function hasRoomFor(seed: number): boolean {
-  const nodes = [...running.keys(), seed].reduce(
-    (sum, each) => sum + sizeOf(each),
-    0,
-  );
+  const nodes = [...running.keys(), seed].reduce((sum, each) => sum + sizeOf(each), 0);
   return running.size === 0 || nodes <= maxNodes;
 }
 

@@ -58,10 +58,7 @@ interface Line {
   readonly event?: object;
 }
 
-export function writeRecording(
-  path: string,
-  { truth, answers }: Recording,
-): void {
+export function writeRecording(path: string, { truth, answers }: Recording): void {
   const { injections, views, ...header } = truth;
   const lines: readonly Line[] = [
     { header },
@@ -72,10 +69,7 @@ export function writeRecording(
       ...events.map((event) => ({ by: answer.nodeId, event })),
     ]),
   ];
-  writeFileSync(
-    `${path}.tmp`,
-    lines.map((line) => `${JSON.stringify(line)}\n`).join(""),
-  );
+  writeFileSync(`${path}.tmp`, lines.map((line) => `${JSON.stringify(line)}\n`).join(""));
   renameSync(`${path}.tmp`, path);
 }
 
@@ -96,23 +90,14 @@ export function readRecording(path: string | URL): Recording {
       .flatMap(({ answer }) => answer ?? [])
       .map((answer) => ({
         ...answer,
-        events: lines
-          .filter(({ by }) => by === answer.nodeId)
-          .flatMap(({ event }) => event ?? []),
+        events: lines.filter(({ by }) => by === answer.nodeId).flatMap(({ event }) => event ?? []),
       })),
   };
 }
 
-export function injectionText({
-  action,
-  nodeId,
-  fromMs,
-  untilMs,
-  aheadMs,
-}: Injection): string {
+export function injectionText({ action, nodeId, fromMs, untilMs, aheadMs }: Injection): string {
   const where = action === "stop qnetd" ? "" : ` node${nodeId}`;
-  const clock =
-    aheadMs === undefined ? "" : `, clock off by ${secondsText(aheadMs)}`;
+  const clock = aheadMs === undefined ? "" : `, clock off by ${secondsText(aheadMs)}`;
   return `${spanText(fromMs, untilMs ?? Infinity)}:${where} ${action}${clock}`;
 }
 

@@ -6,29 +6,18 @@ import type { AddressInfo } from "node:net";
 import { tmpdir } from "node:os";
 import { mock } from "node:test";
 import * as v from "valibot";
-import {
-  type IncidentDocument,
-  incidentsSchema,
-} from "../../src/api/incidents.ts";
+import { type IncidentDocument, incidentsSchema } from "../../src/api/incidents.ts";
 import type { StatusDocument } from "../../src/api/status.ts";
 import { command } from "../../src/commands/why.ts";
 import { readCommandLine } from "../../src/config/flags/command-line.ts";
 import type { Recording } from "./recording.ts";
 
-export async function replayIncidents(
-  recording: Recording,
-): Promise<readonly IncidentDocument[]> {
-  return v.parse(
-    incidentsSchema,
-    JSON.parse(await replay(recording, ["--json"])),
-  );
+export async function replayIncidents(recording: Recording): Promise<readonly IncidentDocument[]> {
+  return v.parse(incidentsSchema, JSON.parse(await replay(recording, ["--json"])));
 }
 
 /** One at a time, because it stops the clock of this process. */
-export async function replay(
-  { truth, answers }: Recording,
-  args: readonly string[] = [],
-): Promise<string> {
+export async function replay({ truth, answers }: Recording, args: readonly string[] = []): Promise<string> {
   const nowMs = truth.startMs + truth.askedMs;
   const server = createServer(({ url = "" }, response) => {
     const answer = answers.find(({ nodeId }) => url.startsWith(`/${nodeId}/`));
@@ -43,21 +32,14 @@ export async function replay(
   });
   await once(server.listen(0, "127.0.0.1"), "listening");
   const url = `http://127.0.0.1:${(server.address() as AddressInfo).port}`;
-  const peers = Array.from(
-    { length: truth.nodes },
-    (_, index) => `  "${index + 1}": ${url}/${index + 1}\n`,
-  );
+  const peers = Array.from({ length: truth.nodes }, (_, index) => `  "${index + 1}": ${url}/${index + 1}\n`);
   const folder = await mkdtemp(`${tmpdir()}/replay-`);
   const clock = mock.method(Date, "now", () => nowMs);
   // Half the time of an answer counts as an offset of the clocks, so that time has to stand still too.
   const stopwatch = mock.method(performance, "now", () => 0);
   try {
     await writeFile(`${folder}/client.yml`, `peers:\n${peers.join("")}`);
-    const argv = [
-      `--url=${url}/${answers[0]?.nodeId}`,
-      `--http.config.file=${folder}/client.yml`,
-      ...args,
-    ];
+    const argv = [`--url=${url}/${answers[0]?.nodeId}`, `--http.config.file=${folder}/client.yml`, ...args];
     const lines: string[] = [];
     await command.run(readCommandLine(argv, command.flags), {
       env: {},
@@ -80,8 +62,6 @@ function statusAt(status: StatusDocument, timeMs: number): StatusDocument {
   return {
     ...status,
     time: new Date(timeMs).toISOString(),
-    ...(monotonicSeconds !== undefined && {
-      monotonicSeconds: monotonicSeconds + (timeMs - Date.parse(time)) / 1000,
-    }),
+    ...(monotonicSeconds !== undefined && { monotonicSeconds: monotonicSeconds + (timeMs - Date.parse(time)) / 1000 }),
   };
 }

@@ -8,10 +8,7 @@ export interface Span {
 }
 
 /** The times in which the latest views of all nodes satisfy a condition. */
-export function spansWhere(
-  { views }: Truth,
-  holds: (latest: readonly View[]) => boolean,
-): readonly Span[] {
+export function spansWhere({ views }: Truth, holds: (latest: readonly View[]) => boolean): readonly Span[] {
   const latest = new Map<number, View>();
   const spans: Span[] = [];
   let fromMs: number | undefined;
@@ -23,26 +20,16 @@ export function spansWhere(
       fromMs = undefined;
     }
   }
-  return fromMs === undefined
-    ? spans
-    : [...spans, { fromMs, untilMs: Infinity }];
+  return fromMs === undefined ? spans : [...spans, { fromMs, untilMs: Infinity }];
 }
 
 /** When another node ran without it. */
 export function absences(truth: Truth, nodeId: number): readonly Span[] {
-  return spansWhere(truth, (views) =>
-    views.some(({ members }) => members?.includes(nodeId) === false),
-  );
+  return spansWhere(truth, (views) => views.some(({ members }) => members?.includes(nodeId) === false));
 }
 
-export function spansOf(
-  truth: Truth,
-  nodeId: number,
-  holds: (view: View) => boolean,
-): readonly Span[] {
-  return spansWhere(truth, (views) =>
-    views.some((view) => view.nodeId === nodeId && holds(view)),
-  );
+export function spansOf(truth: Truth, nodeId: number, holds: (view: View) => boolean): readonly Span[] {
+  return spansWhere(truth, (views) => views.some((view) => view.nodeId === nodeId && holds(view)));
 }
 
 export function overlap(a: Span, b: Span, marginMs = 0): boolean {

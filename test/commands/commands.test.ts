@@ -6,10 +6,7 @@ import type { Command } from "../../src/runtime/command.ts";
 import { command as doctor } from "../../src/commands/doctor.ts";
 import { command as okToStop } from "../../src/commands/ok-to-stop.ts";
 import { command as status } from "../../src/commands/status.ts";
-import {
-  type Environment,
-  readCommandLine,
-} from "../../src/config/flags/command-line.ts";
+import { type Environment, readCommandLine } from "../../src/config/flags/command-line.ts";
 import type { CommandName } from "../../src/config/flags/flag-table.ts";
 import { healthTable } from "../../src/state/health/table.ts";
 import type { RouteDeps } from "../../src/service/http/routes.ts";
@@ -49,10 +46,7 @@ test("status is a Nagios check: a summary in the first line, and the state as ex
 
   const { exitCode, lines } = await run(status, env);
   assert.equal(exitCode, 0);
-  assert.equal(
-    lines[0],
-    "VOTEQUORUM OK: quorate, 5 of 5 votes, tolerates 2 failures",
-  );
+  assert.equal(lines[0], "VOTEQUORUM OK: quorate, 5 of 5 votes, tolerates 2 failures");
   assert.ok(lines.every((line) => line.length <= 80));
 
   assert.ok(quorate.quorum !== null);
@@ -72,15 +66,10 @@ test("status is a Nagios check: a summary in the first line, and the state as ex
 });
 
 /** Serves the status of node N at 127.0.0.N. Returns the flag for the first one. */
-async function serveCluster(
-  t: TestContext,
-  documents: readonly StatusDocument[],
-): Promise<string> {
+async function serveCluster(t: TestContext, documents: readonly StatusDocument[]): Promise<string> {
   let port = 0;
   for (const [index, document] of documents.entries()) {
-    const listen = [
-      { kind: "tcp", host: `127.0.0.${index + 1}`, port },
-    ] as const;
+    const listen = [{ kind: "tcp", host: `127.0.0.${index + 1}`, port }] as const;
     ({ port } = await serve(t, { listen }, { status: () => document }));
   }
   return `--url=http://127.0.0.1:${port}`;
@@ -98,10 +87,7 @@ test("status --cluster shows the members that each node sees, missing answers an
   assert.equal(exitCode, 2);
   assert.match(text, /^VOTEQUORUM CRITICAL: no quorum on pve1, pve2$/m);
   assert.match(text, /2 partitions: pve1, pve2 \/ pve3, pve4\.$/m);
-  assert.match(
-    text,
-    /Configuration versions differ: 7 on pve1, pve3, pve4; 6 on pve2/,
-  );
+  assert.match(text, /Configuration versions differ: 7 on pve1, pve3, pve4; 6 on pve2/);
   assert.match(text, /^2 +pve2 +NO .* 1 2 - - -$/m);
   assert.match(text, /^4 +pve4 +yes .* - - 3 4 5$/m);
   assert.match(text, /^5 +pve5 +\? +connection refused \(others see it\)$/m);
@@ -132,11 +118,7 @@ test("status --cluster prints each finding with the nodes that report it, and ea
 });
 
 test("every finding in healthTable is shown by status, status --cluster, doctor and the status page", async (t) => {
-  const findings = Object.keys(healthTable).map((code) => ({
-    ...findingOf("link-down"),
-    code,
-    message: `[${code}]`,
-  }));
+  const findings = Object.keys(healthTable).map((code) => ({ ...findingOf("link-down"), code, message: `[${code}]` }));
   const url = await serveCluster(t, [{ ...seenBy(1), findings }]);
   const outputs = [
     (await run(status, {}, url)).text,
@@ -158,16 +140,10 @@ test("in a partition, status --cluster and doctor do not suggest that answering 
   }));
   const url = await serveCluster(
     t,
-    NODE_IDS.map((id) => ({
-      ...seenBy(id, id < 3 ? [1, 2] : [3, 4, 5]),
-      findings,
-    })),
+    NODE_IDS.map((id) => ({ ...seenBy(id, id < 3 ? [1, 2] : [3, 4, 5]), findings })),
   );
   assert.match((await run(status, {}, url)).text, /Unplugged/);
-  for (const { text } of [
-    await run(status, {}, "--cluster", url),
-    await run(doctor, {}, url),
-  ]) {
+  for (const { text } of [await run(status, {}, "--cluster", url), await run(doctor, {}, url)]) {
     assert.doesNotMatch(text, /Unplugged/);
     assert.match(text, /2 partitions/);
     assert.equal(text.match(/firewall/g)?.length, 1);
@@ -175,17 +151,11 @@ test("in a partition, status --cluster and doctor do not suggest that answering 
 });
 
 test("ok-to-stop prints another node's warnings below its YES", async (t) => {
-  const findings = [
-    { ...findingOf("link-loss"), message: "Link 0 loses pings." },
-    findingOf("qdevice-needed", "info"),
-  ];
+  const findings = [{ ...findingOf("link-loss"), message: "Link 0 loses pings." }, findingOf("qdevice-needed", "info")];
   const quorum = { "quorum.provider": "corosync_votequorum" };
   const url = await serveCluster(
     t,
-    NODE_IDS.map((id) => ({
-      ...withConfig(seenBy(id), { quorum }),
-      findings: id === 4 ? findings : [],
-    })),
+    NODE_IDS.map((id) => ({ ...withConfig(seenBy(id), { quorum }), findings: id === 4 ? findings : [] })),
   );
   const { exitCode, lines } = await run(okToStop, {}, url);
   assert.equal(exitCode, 0);
@@ -226,11 +196,7 @@ test("doctor fails if the running exporter reports that corosync refuses its use
 test("an invalid client file ends doctor with one line and exit code 3, without its secrets", async (t) => {
   const folder = folderOf(t, { client: "basic_auth:\n  pasword: hunter2\n" });
   const { env } = await running(t, {});
-  const { exitCode, text } = await run(
-    doctor,
-    env,
-    `--http.config.file=${join(folder, "client")}`,
-  );
+  const { exitCode, text } = await run(doctor, env, `--http.config.file=${join(folder, "client")}`);
   assert.equal(exitCode, 3);
   assert.match(text, /^FAIL .*client:2.*basic_auth.*$/);
   assert.doesNotMatch(text, /hunter2/);
@@ -245,36 +211,19 @@ test("doctor and status --cluster say why a peer cannot be queried, and doctor f
   const { port } = await serve(t, {}, { status: () => seenBy(1) });
   await serve(
     t,
-    {
-      listen: [{ kind: "tcp", host: "127.0.0.2", port }],
-      webConfigFile: join(folder, "web"),
-    },
+    { listen: [{ kind: "tcp", host: "127.0.0.2", port }], webConfigFile: join(folder, "web") },
     { status: () => seenBy(2) },
   );
   const env = { HOME: folder, RUNTIME_DIRECTORY: folder };
   const url = `--url=http://127.0.0.1:${port}`;
   const refused = await run(doctor, env, url);
   assert.equal(refused.exitCode, 1);
-  assert.match(
-    refused.text,
-    /^FAIL +Cannot query pve2: a login is required. Set basic_auth/m,
-  );
+  assert.match(refused.text, /^FAIL +Cannot query pve2: a login is required. Set basic_auth/m);
   const { text } = await run(status, env, "--cluster", url);
-  assert.match(
-    text,
-    /^- Cannot query pve2: a login is required. Set basic_auth/m,
-  );
+  assert.match(text, /^- Cannot query pve2: a login is required. Set basic_auth/m);
 
-  const admitted = await run(
-    doctor,
-    env,
-    url.replace("//", "//bob:secret@"),
-    `--http.config.file=${folder}/client`,
-  );
+  const admitted = await run(doctor, env, url.replace("//", "//bob:secret@"), `--http.config.file=${folder}/client`);
   assert.equal(admitted.exitCode, 0);
   assert.match(admitted.text, /^ok +The commands can query pve2$/m);
-  assert.match(
-    admitted.text,
-    /^WARN {2}Cannot query pve3, pve4 and pve5: connection refused on port/m,
-  );
+  assert.match(admitted.text, /^WARN {2}Cannot query pve3, pve4 and pve5: connection refused on port/m);
 });

@@ -38,10 +38,7 @@ test("ok-to-stop exits with 1 for NO and 3 for UNKNOWN, and lists the valid node
   const json = await run("--json", "1");
   assert.equal(json.exitCode, 1);
   assert.equal((JSON.parse(json.text) as { answer: string }).answer, "no");
-  assert.deepEqual(await run("1", "pve9"), {
-    exitCode: 3,
-    text: 'UNKNOWN: no such node: "pve9".\nNodes: pve1.',
-  });
+  assert.deepEqual(await run("1", "pve9"), { exitCode: 3, text: 'UNKNOWN: no such node: "pve9".\nNodes: pve1.' });
   const silent = await run(`--url=https://127.0.0.1:${port}`);
   assert.equal(silent.exitCode, 3);
   assert.match(silent.text, /^UNKNOWN: no exporter answers/);

@@ -19,15 +19,10 @@ async function run(
 ) {
   const folder = folderOf(t);
   const server = await startServer(
-    {
-      listen: [{ kind: "tcp", host: "127.0.0.1", port: 0 }],
-      controlSocket: join(folder, "control.sock"),
-    },
+    { listen: [{ kind: "tcp", host: "127.0.0.1", port: 0 }], controlSocket: join(folder, "control.sock") },
     {
       addRoutes: (app, options) =>
-        addTestAlertRoute(app, options, (severity) =>
-          Promise.resolve(results(severity) as TestResult[]),
-        ),
+        addTestAlertRoute(app, options, (severity) => Promise.resolve(results(severity) as TestResult[])),
       log: realDeps.log,
     },
   );
@@ -39,11 +34,7 @@ async function run(
     build: { version: "", revision: "" },
     print: (line) => lines.push(line),
   });
-  return {
-    exitCode,
-    text: lines.join("\n"),
-    port: server.listeners()[0]?.port,
-  };
+  return { exitCode, text: lines.join("\n"), port: server.listeners()[0]?.port };
 }
 
 const good = { url: "http://am1:9093" };
@@ -62,10 +53,7 @@ test("test-alert passes --severity to the exporter, and fails if an older export
     { kind: "webhook", url: "https://hooks.example.com", severity },
     { kind: "heartbeat", url: "https://hc-ping.com", severity },
   ];
-  assertExample(
-    "test-alert",
-    (await run(t, results, "--severity=critical")).text,
-  );
+  assertExample("test-alert", (await run(t, results, "--severity=critical")).text);
   const old = await run(t, () => [good], "--severity=critical");
   assert.equal(old.exitCode, 1);
   assert.match(old.text, /got severity info/);
@@ -73,8 +61,6 @@ test("test-alert passes --severity to the exporter, and fails if an older export
 
 test("nobody can send a test alert over the network", async (t) => {
   const { port } = await run(t, () => [good]);
-  const response = await fetch(`http://127.0.0.1:${port}/-/test-alert`, {
-    method: "POST",
-  });
+  const response = await fetch(`http://127.0.0.1:${port}/-/test-alert`, { method: "POST" });
   assert.ok([404, 405].includes(response.status), String(response.status));
 });

@@ -14,17 +14,12 @@ function read(folder: string, ...flags: readonly string[]): Promise<Config> {
 
 function namesOf(config: Config): readonly string[] {
   const { alertmanagers, heartbeats, notifiers, webhooks } = config;
-  return [...alertmanagers, ...heartbeats, ...notifiers, ...webhooks].map(
-    ({ name }) => name,
-  );
+  return [...alertmanagers, ...heartbeats, ...notifiers, ...webhooks].map(({ name }) => name);
 }
 
 test("a config.yml that is missing, empty, only comments or unedited gives no receivers and no warning", async (t) => {
   for (const text of [undefined, "", "# notify:\n", SHIPPED]) {
-    const folder = folderOf(
-      t,
-      text === undefined ? {} : { "config.yml": text },
-    );
+    const folder = folderOf(t, text === undefined ? {} : { "config.yml": text });
     const config = await read(folder);
     assert.deepEqual([namesOf(config), config.warnings], [[], []]);
   }
@@ -46,20 +41,9 @@ test("the packaged config.yml is valid with its examples uncommented and a recei
 
 test("--config.file replaces the default file, and other flags and files add to it", async (t) => {
   const hook = (host: string) => `webhooks: [{ url: "http://${host}" }]`;
-  const folder = folderOf(t, {
-    "config.yml": hook("default"),
-    chosen: hook("chosen"),
-    further: hook("further"),
-  });
-  const others = [
-    "--webhook.url=http://flag",
-    `--alertmanager.config.file=${folder}/further`,
-  ];
-  assert.deepEqual(namesOf(await read(folder, ...others)), [
-    "http://flag",
-    "http://default",
-    "http://further",
-  ]);
+  const folder = folderOf(t, { "config.yml": hook("default"), chosen: hook("chosen"), further: hook("further") });
+  const others = ["--webhook.url=http://flag", `--alertmanager.config.file=${folder}/further`];
+  assert.deepEqual(namesOf(await read(folder, ...others)), ["http://flag", "http://default", "http://further"]);
   const chosen = await read(folder, `--config.file=${folder}/chosen`);
   assert.deepEqual(namesOf(chosen), ["http://chosen"]);
   const misspelt = await read(folder, `--config.file=${folder}/chsoen`);
@@ -101,10 +85,7 @@ test("if an example entry is uncommented but its parent key is not, the error po
 });
 
 test("an ntfy:// URL is refused with a hint to use ntfy+https://", async (t) => {
-  await assert.rejects(
-    read(folderOf(t), "--notify.url=ntfy://host/topic"),
-    /expected ntfy\+https:/,
-  );
+  await assert.rejects(read(folderOf(t), "--notify.url=ntfy://host/topic"), /expected ntfy\+https:/);
 });
 
 test("a webhook's timeout of 60s is not shortened", async (t) => {
@@ -123,11 +104,7 @@ for (const [title, text, warning] of [
     "notify: [{ url: 'https://ntfy.sh/YOUR-TOPIC' }]",
     /placeholder YOUR-TOPIC/,
   ],
-  [
-    "relabel rules that drop every quorum alert get a warning",
-    relabelled(KEEP_PROD),
-    /drops every alert/,
-  ],
+  ["relabel rules that drop every quorum alert get a warning", relabelled(KEEP_PROD), /drops every alert/],
   [
     "relabel rules that keep alerts by an external label get no warning",
     `${relabelled(KEEP_PROD)}external_labels: { env: prod }`,
@@ -135,10 +112,7 @@ for (const [title, text, warning] of [
   ],
   [
     "relabel rules that keep alerts by cluster name get no warning",
-    relabelled(
-      "source_labels: [cluster_name], regex: shop, target_label: env, replacement: prod",
-      KEEP_PROD,
-    ),
+    relabelled("source_labels: [cluster_name], regex: shop, target_label: env, replacement: prod", KEEP_PROD),
     /^$/,
   ],
 ] as const) {

@@ -10,10 +10,7 @@ export function rulesText(rules: readonly string[]): string {
   return rules.map((rule) => `- { ${rule} }\n`).join("");
 }
 
-export async function readRules(
-  t: TestContext,
-  rules: readonly string[],
-): Promise<readonly RelabelRule[]> {
+export async function readRules(t: TestContext, rules: readonly string[]): Promise<readonly RelabelRule[]> {
   const folder = folderOf(t, { "rules.yml": rulesText(rules) });
   return readRelabelRules(await readYaml(`${folder}/rules.yml`));
 }

@@ -2,11 +2,7 @@
 import assert from "node:assert/strict";
 import { readdirSync } from "node:fs";
 import { after, before, test } from "node:test";
-import {
-  type Cluster,
-  type ClusterNode,
-  startCluster,
-} from "../../lab/cluster.ts";
+import { type Cluster, type ClusterNode, startCluster } from "../../lab/cluster.ts";
 import { asUser } from "../../lab/machine.ts";
 import { until } from "../../lab/until.ts";
 import { follow } from "../native/standin.ts";
@@ -27,10 +23,7 @@ function watch(node: ClusterNode, wrapper: readonly string[] = []): Watched {
 
 test("a new link is read with down_count 1, and the link to a stopped node is still read as connected when it leaves", async () => {
   const corosync = watch(cluster.node(1));
-  const { stats } = await corosync.next(
-    "cmap",
-    ({ stats }) => stats?.links.length === 2,
-  );
+  const { stats } = await corosync.next("cmap", ({ stats }) => stats?.links.length === 2);
   assert.deepEqual(
     stats?.links.map(({ downCount, connected }) => [downCount, connected]),
     [
@@ -41,10 +34,7 @@ test("a new link is read with down_count 1, and the link to a stopped node is st
   await cluster.node(3).corosync.stop();
   await corosync.next("nodelist", ({ members }) => !members.includes(3));
   const after = await corosync.next("cmap");
-  assert.equal(
-    after.stats?.links.find(({ nodeId }) => nodeId === 3)?.connected,
-    true,
-  );
+  assert.equal(after.stats?.links.find(({ nodeId }) => nodeId === 3)?.connected, true);
   await cluster.node(3).corosync.start();
 });
 
@@ -52,13 +42,7 @@ test("exporters on the host and in a container report the same ID for a corosync
   const node = cluster.node(1);
   const corosync = watch(node);
   const { life } = await corosync.next("connected");
-  const container = [
-    "unshare",
-    "--pid",
-    "--fork",
-    "--kill-child",
-    "--mount-proc",
-  ];
+  const container = ["unshare", "--pid", "--fork", "--kill-child", "--mount-proc"];
   const contained = watch(node, container);
   assert.equal((await contained.next("connected")).life, life);
   // Wait for all connections, because a kill while connecting leaves a folder of libqb behind.
@@ -68,9 +52,7 @@ test("exporters on the host and in a container report the same ID for a corosync
   assert.equal((await corosync.next("disconnected")).hasPidFile, true);
   // Otherwise several MiB are lost with each crash of corosync.
   await until("libqb's folders are removed", () => {
-    const entries = readdirSync(node.path("/dev/shm"), {
-      withFileTypes: true,
-    });
+    const entries = readdirSync(node.path("/dev/shm"), { withFileTypes: true });
     return !entries.some((entry) => entry.isDirectory());
   });
   await node.corosync.start();
@@ -93,24 +75,17 @@ test("a key that is set at run time is read without a reload", async () => {
   await corosync.next("token");
   const key = "quorum.device.timeout";
   await node.run(`corosync-cmapctl -s ${key} u32 1234`);
-  const { config } = await corosync.next(
-    "cmap",
-    ({ config }) => config.quorum[key] === 1234,
-  );
+  const { config } = await corosync.next("cmap", ({ config }) => config.quorum[key] === 1234);
   // Half the token timeout.
   assert.equal(config.knetPingTimeoutSeconds, 0.5);
 });
 
-test(
-  "the command in the log gives a refused user access to corosync",
-  needs("root"),
-  async () => {
-    const node = cluster.node(2);
-    const corosync = watch(node, asUser(65534));
-    const { message } = await corosync.next("log");
-    const command = "corosync-cmapctl -s uidgid.uid.65534 u8 1";
-    assert.ok(message.includes(command), message);
-    await node.run(command);
-    await corosync.next("poll");
-  },
-);
+test("the command in the log gives a refused user access to corosync", needs("root"), async () => {
+  const node = cluster.node(2);
+  const corosync = watch(node, asUser(65534));
+  const { message } = await corosync.next("log");
+  const command = "corosync-cmapctl -s uidgid.uid.65534 u8 1";
+  assert.ok(message.includes(command), message);
+  await node.run(command);
+  await corosync.next("poll");
+});

@@ -10,9 +10,7 @@ test("the whole configuration is read once for each connection to corosync, and 
   // None of the keys that announce a change has a value, so only a complete read finds another name.
   let name = "first";
   standin.answers["cmap_get"] = (key) =>
-    key === "totem.cluster_name"
-      ? [CS_OK, CMAP_STRING, ...Buffer.from(name)].join(" ")
-      : CS_ERR_NOT_EXIST;
+    key === "totem.cluster_name" ? [CS_OK, CMAP_STRING, ...Buffer.from(name)].join(" ") : CS_ERR_NOT_EXIST;
   const corosync = watched(standin.start(watchArguments));
   const nextName = async () => {
     // A quorum callback starts a read at once.

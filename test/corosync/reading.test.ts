@@ -1,23 +1,10 @@
 // cmap is read with few requests, and no change of a link or setting waits for that.
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import {
-  type ClusterConfig,
-  parseClusterConfig,
-} from "../../src/state/cmap/cluster-config.ts";
-import {
-  type CmapKeyReader,
-  type ConfigReading,
-  readCmapConfig,
-} from "../../src/corosync/config-reading.ts";
-import {
-  readCmapStats,
-  type StatsReading,
-} from "../../src/corosync/stats-reading.ts";
-import {
-  type SyncState,
-  syncStateAfterMembershipCount,
-} from "../../src/corosync/sync.ts";
+import { type ClusterConfig, parseClusterConfig } from "../../src/state/cmap/cluster-config.ts";
+import { type CmapKeyReader, type ConfigReading, readCmapConfig } from "../../src/corosync/config-reading.ts";
+import { readCmapStats, type StatsReading } from "../../src/corosync/stats-reading.ts";
+import { type SyncState, syncStateAfterMembershipCount } from "../../src/corosync/sync.ts";
 import { at } from "../state/quorum/events.ts";
 
 type Values = Record<string, string | number>;
@@ -32,8 +19,7 @@ function cmapOf(nodes: number, firstNodeId = 1): Values {
     values[`nodelist.node.${position}.nodeid`] = nodeId;
     for (const link of [0, 1]) {
       const prefix = `stats.knet.node${nodeId}.link${link}`;
-      values[`nodelist.node.${position}.ring${link}_addr`] =
-        `10.0.${link}.${nodeId}`;
+      values[`nodelist.node.${position}.ring${link}_addr`] = `10.0.${link}.${nodeId}`;
       values[`${prefix}.connected`] = 1 - link;
       values[`${prefix}.up_count`] = 1 - link;
       values[`${prefix}.down_count`] = 1;
@@ -54,20 +40,13 @@ function asking(cmap: () => Values, ms = 0): CmapKeyReader {
   };
 }
 
-async function configOf(
-  cmap: () => Values,
-  last?: ConfigReading,
-  ms = 0,
-): Promise<ConfigReading & ClusterConfig> {
+async function configOf(cmap: () => Values, last?: ConfigReading, ms = 0): Promise<ConfigReading & ClusterConfig> {
   const reading = await readCmapConfig(asking(cmap, ms), last, true);
   assert.ok(reading);
   return { ...reading, ...parseClusterConfig(reading.values) };
 }
 
-async function statsOf(
-  values: Values,
-  last?: StatsReading,
-): Promise<StatsReading> {
+async function statsOf(values: Values, last?: StatsReading): Promise<StatsReading> {
   const reading = await readCmapStats(
     asking(() => values),
     values,
@@ -83,14 +62,8 @@ test("a reload at any point during a read of cmap gives the old or the new node 
   const seen = new Set<string>();
   for (let reloadAt = 0; reloadAt < 200; reloadAt += 1) {
     let requests = 0;
-    const { nodes } = await configOf(() =>
-      requests++ < reloadAt ? before : after,
-    );
-    seen.add(
-      nodes
-        .map(({ nodeId, addresses }) => [nodeId, ...addresses].join(" "))
-        .join(),
-    );
+    const { nodes } = await configOf(() => (requests++ < reloadAt ? before : after));
+    seen.add(nodes.map(({ nodeId, addresses }) => [nodeId, ...addresses].join(" ")).join());
   }
   const kept = "2 10.0.0.2 10.0.1.2,3 10.0.0.3 10.0.1.3";
   assert.deepEqual([...seen], [kept, `1 10.0.0.1 10.0.1.1,${kept}`]);
@@ -106,8 +79,7 @@ test("the configuration is read again only after a reload, or after ten minutes"
   const values = cmapOf(3);
   const first = await configOf(() => values);
   values["nodelist.node.3.nodeid"] = 4;
-  const nodesAt = async (ms: number) =>
-    (await configOf(() => values, first, ms)).nodes.length;
+  const nodesAt = async (ms: number) => (await configOf(() => values, first, ms)).nodes.length;
   assert.equal(await nodesAt(5_000), 3);
   assert.equal(await nodesAt(600_000), 4);
   values[RELOADS] = 1;
@@ -143,9 +115,7 @@ test("corosync 2 without node IDs in its file: the nodes are those that votequor
 
 test("the cluster is reported as authenticated if knet has sent encrypted packets, even without crypto settings", async () => {
   for (const packets of [0, 7]) {
-    const config = await configOf(() => ({
-      "stats.knet.handle.tx_crypt_packets": packets,
-    }));
+    const config = await configOf(() => ({ "stats.knet.handle.tx_crypt_packets": packets }));
     assert.equal(config.isAuthenticated, packets > 0);
   }
 });
@@ -159,10 +129,7 @@ test("link statistics are read in full every time with up to 16 links, and at le
       if (!last.stats.areLinksReused) return checks;
     }
   }
-  assert.deepEqual(
-    await Promise.all([3, 9, 12, 32, 64].map(checksInARow)),
-    [0, 0, 1, 3, 3],
-  );
+  assert.deepEqual(await Promise.all([3, 9, 12, 32, 64].map(checksInARow)), [0, 0, 1, 3, 3]);
 });
 
 test("a read that skips the link statistics still renews totem's counters and the pauses", async () => {
@@ -187,10 +154,7 @@ test("a read that skips the link statistics still renews totem's counters and th
 });
 
 test("a link that goes down or up causes a read of all statistics", async () => {
-  for (const key of [
-    "stats.knet.node32.link0.down_count",
-    "stats.knet.node32.link1.up_count",
-  ]) {
+  for (const key of ["stats.knet.node32.link0.down_count", "stats.knet.node32.link1.up_count"]) {
     const values = cmapOf(32);
     const first = await statsOf(values);
     values[key] = 2;
@@ -212,10 +176,7 @@ test("knet's retries are not counted as pings", async () => {
 test("a sync is detected only if totem's membership count rises above a count taken after the last quorum callback", () => {
   const ended: SyncState = { kind: "ended", endedMs: 1_000 };
   const kindAfter = (sync: SyncState, countedMs: number, memberships: number) =>
-    syncStateAfterMembershipCount(
-      syncStateAfterMembershipCount(sync, 4, countedMs),
-      memberships,
-    ).kind;
+    syncStateAfterMembershipCount(syncStateAfterMembershipCount(sync, 4, countedMs), memberships).kind;
   assert.equal(kindAfter(ended, 1_001, 5), "running");
   assert.equal(kindAfter(ended, 999, 5), "ended");
   // The statistics were cleared.

@@ -16,10 +16,7 @@ import { at, healthy, run } from "../state/quorum/events.ts";
 import { watchArguments, watched } from "./watched.ts";
 
 const CMAP_UINT64 = 8;
-const timers = {
-  "runtime.config.totem.token": 1000,
-  "runtime.config.totem.consensus": 1200,
-};
+const timers = { "runtime.config.totem.token": 1000, "runtime.config.totem.consensus": 1200 };
 
 function totemCounters(prefix: string): Record<string, number> {
   return {
@@ -31,10 +28,7 @@ function totemCounters(prefix: string): Record<string, number> {
   };
 }
 
-function serveCmap(
-  { answers }: Standin,
-  values: Readonly<Record<string, number>>,
-): void {
+function serveCmap({ answers }: Standin, values: Readonly<Record<string, number>>): void {
   answers["cmap_get"] = (key) => {
     const value = values[key];
     if (value === undefined) return CS_ERR_NOT_EXIST;
@@ -44,11 +38,9 @@ function serveCmap(
 }
 
 function neededCmapFunctions(): readonly string[] {
-  const needed = execFileSync(
-    "nm",
-    ["--dynamic", "--undefined-only", "native/build/Release/cmap.node"],
-    { encoding: "utf8" },
-  );
+  const needed = execFileSync("nm", ["--dynamic", "--undefined-only", "native/build/Release/cmap.node"], {
+    encoding: "utf8",
+  });
   return needed.match(/\bcmap_\w+/g) ?? [];
 }
 
@@ -57,34 +49,22 @@ test("the addon loads with the libcmap of corosync 2, which lacks cmap_initializ
 });
 
 test("the addon cannot iterate over cmap, which can crash corosync, nor change or track it", () => {
-  assert.deepEqual(neededCmapFunctions(), [
-    "cmap_fd_get",
-    "cmap_finalize",
-    "cmap_get",
-    "cmap_initialize",
-  ]);
+  assert.deepEqual(neededCmapFunctions(), ["cmap_fd_get", "cmap_finalize", "cmap_get", "cmap_initialize"]);
 });
 
 for (const totem of ["stats.srp", "runtime.totem.pg.mrp.srp"]) {
   test(`a sync that votequorum has not announced is detected from ${totem}, and cmap is not queried until it ends`, async () => {
     await using standin = await startStandin();
-    const values: Record<string, number> = {
-      ...timers,
-      ...totemCounters(totem),
-    };
+    const values: Record<string, number> = { ...timers, ...totemCounters(totem) };
     serveCmap(standin, values);
     const corosync = watched(standin.start(watchArguments));
     const { at: endedAt } = await corosync.next("quorum");
     // The counters of corosync 2 lag behind.
-    await corosync.next(
-      "poll",
-      ({ at }) => at.monotonicMs > endedAt.monotonicMs + 2_000,
-    );
+    await corosync.next("poll", ({ at }) => at.monotonicMs > endedAt.monotonicMs + 2_000);
     await corosync.next("cmap");
     values[`${totem}.operational_entered`] = 5;
     await corosync.next("cmap-timeout");
-    const requests = () =>
-      standin.calls.filter((call) => call.startsWith("cmap")).length;
+    const requests = () => standin.calls.filter((call) => call.startsWith("cmap")).length;
     const before = requests();
     for (let poll = 0; poll < 10; poll += 1) await corosync.next("poll");
     assert.equal(requests(), before);
@@ -106,9 +86,7 @@ test("with corosync 2, the stats map is never opened, and the metrics that it ca
   const read = await corosync.next("cmap");
   const token = await corosync.next("token");
   await corosync.close();
-  assert.ok(
-    !standin.calls.some((call) => call.startsWith("cmap_initialize_map")),
-  );
+  assert.ok(!standin.calls.some((call) => call.startsWith("cmap_initialize_map")));
   assert.equal(read.config.transport, "udp");
 
   const { state } = run(
@@ -125,9 +103,7 @@ test("with corosync 2, the stats map is never opened, and the metrics that it ca
     [0, 1],
   );
   assert.deepEqual(
-    scrape.samples.filter(({ name }) =>
-      /knet|gap|pauses|corosync_reload/.test(name),
-    ),
+    scrape.samples.filter(({ name }) => /knet|gap|pauses|corosync_reload/.test(name)),
     [],
   );
 });
@@ -143,14 +119,9 @@ test("the exporter measures the token's age itself, and ignores corosync's value
   const corosync = watched(standin.start(watchArguments));
   const first = await corosync.next("token");
   assert.equal(first.sample.awayMs, 0);
-  const stalled = await corosync.next(
-    "token",
-    ({ sample }) => sample.awayMs > 500,
-  );
+  const stalled = await corosync.next("token", ({ sample }) => sample.awayMs > 500);
   assert.deepEqual(stalled.sample.seenAt, first.at);
-  assert.ok(
-    stalled.sample.awayMs <= stalled.at.monotonicMs - first.at.monotonicMs,
-  );
+  assert.ok(stalled.sample.awayMs <= stalled.at.monotonicMs - first.at.monotonicMs);
   values["stats.srp.orf_token_rx"] = 2 ** 33 + 1;
   await corosync.next("token", ({ sample }) => sample.hasArrived);
   await corosync.close();
@@ -190,17 +161,14 @@ for (const { title, answers, reason } of unusableCorosyncs) {
     await using standin = await startStandin();
     Object.assign(standin.answers, answers(standin));
     const corosync = watched(standin.start(watchArguments));
-    for (let attempt = 0; attempt < 3; attempt += 1)
-      await corosync.next("disconnected");
+    for (let attempt = 0; attempt < 3; attempt += 1) await corosync.next("disconnected");
     await corosync.close();
 
     const lines = corosync.all();
     const [logged, ...others] = lines.filter((line) => line.kind === "log");
     assert.match(logged?.message ?? "", reason);
     assert.deepEqual(others, []);
-    const events = lines
-      .filter((line) => line.kind !== "log")
-      .map((event) => ({ ...event, at: at(1000) }));
+    const events = lines.filter((line) => line.kind !== "log").map((event) => ({ ...event, at: at(1000) }));
     for (let count = 1; count <= events.length; count += 1) {
       const { state, changes } = run(events.slice(0, count));
       const metrics = await metricsOf(() => state, 1000).render();

@@ -22,17 +22,10 @@ import {
   type Standin,
   startStandin,
 } from "../native/standin.ts";
-import {
-  TIMEOUT_MS,
-  watchArguments,
-  type Watched,
-  watched,
-} from "./watched.ts";
+import { TIMEOUT_MS, watchArguments, type Watched, watched } from "./watched.ts";
 
 const hangs = () => undefined;
-const addonDirectory = resolve(
-  process.env["ADDON_DIRECTORY"] ?? "native/build/Release",
-);
+const addonDirectory = resolve(process.env["ADDON_DIRECTORY"] ?? "native/build/Release");
 
 function watch(standin: Standin): Watched {
   return watched(standin.start(watchArguments));
@@ -73,19 +66,13 @@ test("if the exporter hangs until its event queue overflows, it reconnects and c
     return CS_OK;
   };
   // The thread has two connections.
-  const finalized = () =>
-    standin.calls.filter((call) => call === "votequorum_finalize").length;
+  const finalized = () => standin.calls.filter((call) => call === "votequorum_finalize").length;
   const finalizedBefore = finalized();
   const filling = Array<string>(1_000).fill("quorum 1 1 1 2 1");
   standin.send("quorum 0 1 1 2 1", ...filling, "nodelist 1 1");
-  await until(
-    "the thread has disconnected",
-    () => finalized() >= finalizedBefore + 2,
-  );
+  await until("the thread has disconnected", () => finalized() >= finalizedBefore + 2);
   rmSync(hangFile);
-  await corosync.next("log", ({ message }) =>
-    message.includes("missed events"),
-  );
+  await corosync.next("log", ({ message }) => message.includes("missed events"));
   const connected = await corosync.next("connected");
   await corosync.next("poll");
 
@@ -95,9 +82,7 @@ test("if the exporter hangs until its event queue overflows, it reconnects and c
       (state, event) => applyCorosyncEvent(state, event).state,
       initialState(now(), { freshForMs: Infinity, bootId: "boot" }),
     );
-  const before = stateAfter(
-    events.filter(({ at }) => at.monotonicMs < connected.at.monotonicMs),
-  );
+  const before = stateAfter(events.filter(({ at }) => at.monotonicMs < connected.at.monotonicMs));
   const { known, counters } = stateAfter(events);
   assert.equal(counters.quorumLost, 1);
   assert.ok(counters.unobservedMs > before.counters.unobservedMs);
@@ -115,10 +100,7 @@ test("after the exporter was paused, it waits a full timeout again before it rep
   await sleep(4 * TIMEOUT_MS);
   const resumedMs = now().monotonicMs;
   child.kill("SIGCONT");
-  const { at } = await corosync.next(
-    "timeout",
-    (each) => each.at.monotonicMs > resumedMs,
-  );
+  const { at } = await corosync.next("timeout", (each) => each.at.monotonicMs > resumedMs);
   assert.ok(at.monotonicMs - resumedMs > 0.9 * TIMEOUT_MS);
 });
 
@@ -140,10 +122,7 @@ test("a poll that is answered while the exporter is paused keeps the time at whi
   // Until the answer is too old to be shown.
   await sleep(2 * TIMEOUT_MS);
   child.kill("SIGCONT");
-  const { askedAt } = await corosync.next(
-    "poll",
-    ({ at }) => at.monotonicMs > stoppedMs,
-  );
+  const { askedAt } = await corosync.next("poll", ({ at }) => at.monotonicMs > stoppedMs);
   assert.ok(askedAt.monotonicMs < stoppedMs);
 });
 
@@ -163,10 +142,7 @@ test("every answer of a corosync that is slow is reported, with the time at whic
   };
   await until("three slow answers", () => answeredMs.length === 3);
   for (const ms of answeredMs) {
-    await corosync.next(
-      "poll",
-      ({ askedAt, at }) => askedAt.monotonicMs < ms && ms < at.monotonicMs,
-    );
+    await corosync.next("poll", ({ askedAt, at }) => askedAt.monotonicMs < ms && ms < at.monotonicMs);
   }
 });
 
@@ -197,8 +173,7 @@ test("a failed getinfo ends the connection, CS_ERR_TRY_AGAIN does not", async ()
   await corosync.next("poll");
   const getinfo = answers["votequorum_getinfo"] ?? hangs;
   const failures = [CS_ERR_TRY_AGAIN, CS_ERR_TRY_AGAIN, CS_ERR_LIBRARY];
-  answers["votequorum_getinfo"] = (nodeId) =>
-    failures.shift() ?? getinfo(nodeId);
+  answers["votequorum_getinfo"] = (nodeId) => failures.shift() ?? getinfo(nodeId);
   const { call, code } = await corosync.next("disconnected");
   assert.deepEqual([call, code], ["votequorum_getinfo", "CS_ERR_LIBRARY"]);
   assert.deepEqual(failures, []);
@@ -219,9 +194,7 @@ test("a poll result that is newer than pending callbacks is dropped, so that a q
     return `${CS_OK} 1 1 1 2 2 1 2 0 0`;
   };
   await corosync.next("quorum", ({ quorate }) => !quorate);
-  const polls = corosync
-    .all()
-    .flatMap((line) => (line.kind === "poll" ? [line.nodes[0].flags] : []));
+  const polls = corosync.all().flatMap((line) => (line.kind === "poll" ? [line.nodes[0].flags] : []));
   assert.ok(!polls.includes(0));
 });
 
@@ -229,14 +202,12 @@ test("other nodes are only queried after a change, because each query is recorde
   await using standin = await startStandin();
   const { answers, calls } = standin;
   const corosync = watch(standin);
-  const asked = () =>
-    calls.filter((call) => call === "votequorum_getinfo 2").length;
+  const asked = () => calls.filter((call) => call === "votequorum_getinfo 2").length;
   for (let poll = 0; poll < 3; poll += 1) await corosync.next("poll");
   assert.equal(asked(), 1);
   // A change of votes without a callback.
   const getinfo = answers["votequorum_getinfo"] ?? hangs;
-  answers["votequorum_getinfo"] = (nodeId) =>
-    nodeId === "0" ? `${CS_OK} 1 1 1 2 2 3 2 2 0` : getinfo(nodeId);
+  answers["votequorum_getinfo"] = (nodeId) => (nodeId === "0" ? `${CS_OK} 1 1 1 2 2 3 2 2 0` : getinfo(nodeId));
   await corosync.next("poll", ({ nodes }) => nodes[0].totalVotes === 3);
   assert.equal(asked(), 2);
   // A callback, because a node without votes leaves without a change of votes.
@@ -261,13 +232,7 @@ test("a full event queue keeps its oldest 1,000 events, and stores identical ans
   const kinds = watched(child)
     .all()
     .map((line) => ("nodes" in line ? "poll with answers" : line.kind));
-  assert.deepEqual(kinds, [
-    "connected",
-    "nodelist",
-    "quorum",
-    "poll with answers",
-    ...Array<string>(996).fill("poll"),
-  ]);
+  assert.deepEqual(kinds, ["connected", "nodelist", "quorum", "poll with answers", ...Array<string>(996).fill("poll")]);
 });
 
 test("each connection error is logged once", async () => {
@@ -278,9 +243,7 @@ test("each connection error is logged once", async () => {
   await corosync.next("disconnected");
   standin.answers["votequorum_initialize"] = () => CS_ERR_ACCESS;
   await corosync.next("disconnected", ({ code }) => code === "CS_ERR_ACCESS");
-  const explained = corosync
-    .all()
-    .flatMap((line) => (line.kind === "log" ? [line.message] : []));
+  const explained = corosync.all().flatMap((line) => (line.kind === "log" ? [line.message] : []));
   assert.equal(explained.length, 2);
 });
 
@@ -306,18 +269,8 @@ test("without libvotequorum the exporter runs, and the log names the package", a
   const messages: unknown[] = [];
   const warn = (_: unknown, message?: string) => messages.push(message);
   const corosync = watchCorosync(
-    {
-      pollIntervalMs: 100,
-      timeoutMs: 100,
-      collectCmap: true,
-      addonDirectory: folder,
-      bootId: "",
-    },
-    {
-      now,
-      log: { debug: warn, info: warn, warn, error: warn },
-      apply: (each) => events.push(...each),
-    },
+    { pollIntervalMs: 100, timeoutMs: 100, collectCmap: true, addonDirectory: folder, bootId: "" },
+    { now, log: { debug: warn, info: warn, warn, error: warn }, apply: (each) => events.push(...each) },
   );
   await corosync.close();
   rmSync(folder, { recursive: true });
@@ -344,8 +297,7 @@ test("a sync that begins during a read of cmap stops it before the next key, and
   ]);
   const value = `${CS_OK} ${CMAP_UINT8} 1`;
   standin.answers["cmap_get"] = (key) => (key === "key4" ? undefined : value);
-  const asked = () =>
-    standin.calls.flatMap((call) => /^cmap_get (.*)/.exec(call)?.[1] ?? []);
+  const asked = () => standin.calls.flatMap((call) => /^cmap_get (.*)/.exec(call)?.[1] ?? []);
   await until("the fifth key", () => asked().includes("key4"));
   child.kill("SIGUSR2");
   await until("the pause", () => child.lines.includes("SIGUSR2"));
@@ -370,9 +322,7 @@ test("names are read even without the stats map, invalid UTF-8 is replaced, and 
     cmap_initialize_map: () => CS_ERR_NOT_EXIST,
     cmap_get(key: string) {
       const [type, bytes] = cmap[key] ?? [];
-      return bytes === undefined
-        ? CS_ERR_NOT_EXIST
-        : [CS_OK, type, ...bytes].join(" ");
+      return bytes === undefined ? CS_ERR_NOT_EXIST : [CS_OK, type, ...bytes].join(" ");
     },
   });
   const corosync = watch(standin);
@@ -392,10 +342,7 @@ test("a link that is down has no latency", () => {
   };
   const latencies = [1, 0].map((connected) => {
     const link = "stats.knet.node2.link0";
-    const stats = {
-      [`${link}.connected`]: connected,
-      [`${link}.latency_ave`]: 250,
-    };
+    const stats = { [`${link}.connected`]: connected, [`${link}.latency_ave`]: 250 };
     return parseKnetLinks(config, stats)[0]?.latencySeconds;
   });
   assert.deepEqual(latencies, [0.00025, undefined]);

@@ -14,21 +14,14 @@ const logs =
   (fields: object | string, message = fields) => {
     write({ kind: "log", level, message });
   };
-const log = {
-  debug: logs("debug"),
-  info: logs("info"),
-  warn: logs("warn"),
-  error: logs("error"),
-};
+const log = { debug: logs("debug"), info: logs("info"), warn: logs("warn"), error: logs("error") };
 
 const corosync = watchCorosync(
   {
     pollIntervalMs: 100,
     timeoutMs: TIMEOUT_MS,
     collectCmap: true,
-    addonDirectory: resolve(
-      process.env["ADDON_DIRECTORY"] ?? "native/build/Release",
-    ),
+    addonDirectory: resolve(process.env["ADDON_DIRECTORY"] ?? "native/build/Release"),
     bootId: "boot",
   },
   {

@@ -8,10 +8,7 @@ import type { Child } from "../native/standin.ts";
 export const TIMEOUT_MS = 400;
 
 /** Arguments for Node.js. */
-export const watchArguments: readonly string[] = [
-  "--import=tsx",
-  fileURLToPath(new URL("watch.ts", import.meta.url)),
-];
+export const watchArguments: readonly string[] = ["--import=tsx", fileURLToPath(new URL("watch.ts", import.meta.url))];
 
 export type Line =
   /** `index` is the position in the batch of events. */
@@ -37,10 +34,7 @@ export function watched({ lines, kill, exited }: Child): Watched {
     next: (kind, fits = () => true) =>
       until(`${kind} after ${lines[start - 1] ?? "the start"}`, () => {
         type Found = Extract<Line, { kind: typeof kind }>;
-        const found = all().findIndex(
-          (line, index) =>
-            index >= start && line.kind === kind && fits(line as Found),
-        );
+        const found = all().findIndex((line, index) => index >= start && line.kind === kind && fits(line as Found));
         if (found === -1) return undefined;
         start = found + 1;
         return all()[found] as Found;

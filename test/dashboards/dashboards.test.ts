@@ -1,12 +1,7 @@
 import assert from "node:assert/strict";
 import { readFileSync } from "node:fs";
 import { test } from "node:test";
-import {
-  clusterState,
-  clusterStates,
-  lastLosses,
-  THIS_CLUSTER,
-} from "../../dashboards/queries.ts";
+import { clusterState, clusterStates, lastLosses, THIS_CLUSTER } from "../../dashboards/queries.ts";
 import { metricSections } from "../../src/metrics/metrics.ts";
 import { needs } from "../needs.ts";
 import { startPrometheusOfAnIncident } from "./prometheus.ts";
@@ -19,21 +14,15 @@ const dashboards = [
 
 /** The names of our metrics, recorded series and alert series in these queries. */
 function seriesIn(queries: readonly string[]): readonly string[] {
-  const name =
-    /\b(?:(?:\w+:)?(?:votequorum|corosync|process)_[\w:]+|ALERTS\w*)/g;
+  const name = /\b(?:(?:\w+:)?(?:votequorum|corosync|process)_[\w:]+|ALERTS\w*)/g;
   return queries.flatMap((expr) => expr.match(name) ?? []);
 }
 
 test("queries use existing metrics and recorded series", () => {
   const recorded = ["votequorum", "qnetd"].flatMap(
-    (name) =>
-      readFileSync(`alerts/${name}.rules.yml`, "utf8").match(
-        /(?<=record: )\S+/g,
-      ) ?? [],
+    (name) => readFileSync(`alerts/${name}.rules.yml`, "utf8").match(/(?<=record: )\S+/g) ?? [],
   );
-  const exported = metricSections.flatMap(({ metrics }) =>
-    Object.keys(metrics),
-  );
+  const exported = metricSections.flatMap(({ metrics }) => Object.keys(metrics));
   const existing = [...exported, ...recorded, "ALERTS", "ALERTS_FOR_STATE"];
   const queries = [cluster, fleet].flatMap(queriesOf);
   const asked = seriesIn(queries);
@@ -57,8 +46,7 @@ test("the documented federation has every series of the fleet dashboard", () => 
 });
 
 test("no subquery has a fixed step, for which VictoriaMetrics would refuse a long time range", () => {
-  for (const expr of [cluster, fleet].flatMap(queriesOf))
-    assert.doesNotMatch(expr, /:(\d+[a-z]+)?\]/);
+  for (const expr of [cluster, fleet].flatMap(queriesOf)) assert.doesNotMatch(expr, /:(\d+[a-z]+)?\]/);
 });
 
 test("panels have unique IDs and do not overlap", () => {
@@ -72,10 +60,7 @@ test("panels have unique IDs and do not overlap", () => {
   ]);
   for (const panels of layouts) {
     const cells = panels.flatMap(({ gridPos: { x, y, w, h } }) =>
-      Array.from({ length: w * h }, (_, i) => [
-        x + (i % w),
-        y + (i - (i % w)) / w,
-      ]),
+      Array.from({ length: w * h }, (_, i) => [x + (i % w), y + (i - (i % w)) / w]),
     );
     assert.ok(cells.every(([x = 0]) => x < 24));
     assert.equal(new Set(cells.map(String)).size, cells.length);
@@ -84,12 +69,10 @@ test("panels have unique IDs and do not overlap", () => {
 
 test("quorum, missing nodes and votes fit the screen of a laptop", () => {
   const titles = cluster.firstScreen.map(({ title }) => title);
-  for (const title of ["Quorum", "Missing nodes", "Votes"])
-    assert.ok(titles.includes(title), title);
+  for (const title of ["Quorum", "Missing nodes", "Votes"]) assert.ok(titles.includes(title), title);
   // GRID_CELL_HEIGHT and GRID_CELL_VMARGIN.
   const linePixels = 30 + 8;
-  for (const { title, gridPos } of cluster.firstScreen)
-    assert.ok((gridPos.y + gridPos.h) * linePixels < 750, title);
+  for (const { title, gridPos } of cluster.firstScreen) assert.ok((gridPos.y + gridPos.h) * linePixels < 750, title);
 });
 
 test(
@@ -108,9 +91,7 @@ test(
         }
       }
     }
-    const partly = clusterStates.find(
-      ({ text }) => text === "Some nodes lack quorum",
-    );
+    const partly = clusterStates.find(({ text }) => text === "Some nodes lack quorum");
     assert.deepEqual(answers.get("cluster: Quorum"), [`shop ${partly?.value}`]);
     assert.deepEqual(
       answers.get("cluster: Missing nodes")?.map((row) => row.split(" ")[0]),

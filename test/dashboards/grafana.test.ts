@@ -27,11 +27,7 @@ test("tables and stats use instant queries, and timelines and charts use range q
   for (const { type, title, targets } of panels) {
     const isOverTime = type === "state-timeline" || type === "timeseries";
     for (const { instant, range, format, legendFormat } of targets) {
-      assert.deepEqual(
-        { instant, range },
-        { instant: !isOverTime, range: isOverTime },
-        title,
-      );
+      assert.deepEqual({ instant, range }, { instant: !isOverTime, range: isOverTime }, title);
       assert.equal(format === "table", type === "table", title);
       if (isOverTime) assert.notEqual(legendFormat, "", title);
     }
@@ -43,8 +39,7 @@ test("a stat panel without data is not green", () => {
   for (const { title, fieldConfig, options } of panelsOf("stat")) {
     const base = fieldConfig.defaults.thresholds?.steps[0]?.color;
     assert.ok(base !== undefined && base !== colours.good, title);
-    if (options["colorMode"] === "background_solid")
-      assert.equal(base, colours.unknown, title);
+    if (options["colorMode"] === "background_solid") assert.equal(base, colours.unknown, title);
   }
 });
 
@@ -56,9 +51,7 @@ test("a table shows all of its queries", () => {
     assert.equal(join?.id, "joinByField", title);
     assert.equal(filter?.id, "filterFieldsByName", title);
     const values = targets.map(({ refId }) => `Value #${refId}`);
-    const shown = filter.options.include.names.filter((name) =>
-      name.startsWith("Value"),
-    );
+    const shown = filter.options.include.names.filter((name) => name.startsWith("Value"));
     assert.deepEqual(shown, values.slice(0, shown.length), title);
   }
 });
@@ -99,9 +92,7 @@ test("the text for an empty table does not appear in empty cells", () => {
 test("all columns fit a screen of 1280 pixels, with five nodes", () => {
   for (const panel of panelsOf("table")) {
     const { title, gridPos, fieldConfig, transformations } = panel;
-    const isMatrix = transformations.some(
-      ({ id }) => id === "groupingToMatrix",
-    );
+    const isMatrix = transformations.some(({ id }) => id === "groupingToMatrix");
     const columns = namedColumns(panel).length + (isMatrix ? 5 : 0);
     const { minWidth = 150 } = fieldConfig.defaults.custom;
     assert.ok(columns * minWidth < (1280 * gridPos.w) / 24, title);
@@ -113,17 +104,12 @@ test("a link opens the right cluster, whatever its name", () => {
   const urls = panelsOf("table")
     .flatMap(({ fieldConfig }) => fieldConfig.overrides)
     .flatMap(({ properties }) => properties.filter(({ id }) => id === "links"))
-    .flatMap(({ value }) =>
-      v.parse(v.array(v.object({ url: v.string() })), value),
-    )
+    .flatMap(({ value }) => v.parse(v.array(v.object({ url: v.string() })), value))
     .map(({ url }) => url)
     .filter((url) => url.startsWith(`/d/${cluster.uid}?`));
   assert.notEqual(urls.length, 0);
   for (const url of urls) {
-    assert.ok(
-      url.includes("var-cluster_name=${__value.text:percentencode}"),
-      url,
-    );
+    assert.ok(url.includes("var-cluster_name=${__value.text:percentencode}"), url);
   }
 });
 
@@ -132,10 +118,7 @@ test("annotations have one series per node, so that a fenced node's mark does no
   assert.equal(cluster.annotations.list.length, 3);
   for (const { expr, useValueForTime } of cluster.annotations.list) {
     assert.ok(useValueForTime);
-    assert.match(
-      expr,
-      /^max by \(node_name\) \(\w+_timestamp_seconds\{.+\} > 0\) \* 1000$/,
-    );
+    assert.match(expr, /^max by \(node_name\) \(\w+_timestamp_seconds\{.+\} > 0\) \* 1000$/);
   }
 });
 
@@ -164,8 +147,7 @@ function panelsOf(type: Panel["type"]): readonly Panel[] {
 function namedColumns({ transformations }: Panel): readonly string[] {
   return transformations.flatMap(({ id, options }) => {
     if (id === "organize") return Object.values(options.renameByName);
-    if (id === "groupingToMatrix")
-      return `${options.rowField}\\${options.columnField}`;
+    if (id === "groupingToMatrix") return `${options.rowField}\\${options.columnField}`;
     return [];
   });
 }

@@ -13,14 +13,7 @@ import { flagBits } from "../../src/state/quorum/flags.ts";
 import type { State } from "../../src/state/quorum/state.ts";
 import { rules } from "../alerts/shipped.ts";
 import { metricsOf } from "../metrics/metrics-of.ts";
-import {
-  at,
-  cmap,
-  connected,
-  disconnected,
-  membership,
-  run,
-} from "../state/quorum/events.ts";
+import { at, cmap, connected, disconnected, membership, run } from "../state/quorum/events.ts";
 import { interpolate } from "./shipped.ts";
 
 interface PrometheusOfAnIncident {
@@ -32,13 +25,9 @@ interface PrometheusOfAnIncident {
 }
 
 /** Only these rules are loaded, because the rest of the dashboards must work without any. */
-const earlyWarnings = rules.filter(({ record = "" }) =>
-  /^(path|cluster):corosync_.*(ratio|seconds)$/.test(record),
-);
+const earlyWarnings = rules.filter(({ record = "" }) => /^(path|cluster):corosync_.*(ratio|seconds)$/.test(record));
 
-export async function startPrometheusOfAnIncident(
-  t: TestContext,
-): Promise<PrometheusOfAnIncident> {
+export async function startPrometheusOfAnIncident(t: TestContext): Promise<PrometheusOfAnIncident> {
   const network = await startNetwork();
   t.after(() => network.hub.end());
   const exporters = [
@@ -55,18 +44,12 @@ export async function startPrometheusOfAnIncident(
   const prometheus = await startPrometheus(network, {
     global: { scrape_interval: "1s", evaluation_interval: "1s" },
     rule_files: ["rules.yml"],
-    scrape_configs: [
-      { job_name: "any", file_sd_configs: [{ files: ["targets.json"] }] },
-    ],
+    scrape_configs: [{ job_name: "any", file_sd_configs: [{ files: ["targets.json"] }] }],
   });
 
   async function ask(expr: string): Promise<readonly string[]> {
     const series = await prometheus.query(interpolate(expr));
-    return series
-      .map(({ metric, value }) =>
-        [...Object.values(metric), value[1]].join(" "),
-      )
-      .sort();
+    return series.map(({ metric, value }) => [...Object.values(metric), value[1]].join(" ")).sort();
   }
 
   await until("both exporters were scraped twice", async () => {
@@ -74,10 +57,7 @@ export async function startPrometheusOfAnIncident(
     return scraped.length === 2;
   });
   for (const { record = "" } of earlyWarnings) {
-    await until(
-      `${record} is recorded`,
-      async () => (await ask(record)).length > 0,
-    );
+    await until(`${record} is recorded`, async () => (await ask(record)).length > 0);
   }
   return {
     ask,
@@ -122,26 +102,13 @@ function stateOf(ownNodeId: number, members: readonly number[]): State {
     {
       kind: "cmap",
       at: at(2000),
-      config: {
-        ...config,
-        ownNodeId,
-        clusterName: "shop",
-        hasQdevice: true,
-      },
+      config: { ...config, ownNodeId, clusterName: "shop", hasQdevice: true },
       stats: stats && { ...stats, pauses },
     },
     {
       kind: "token",
       at: at(2000),
-      sample: {
-        hasArrived: true,
-        seenAt: at(2000),
-        awayMs: 0,
-        memberships: 1,
-        gathers: 1,
-        timeouts: 0,
-        lagMs: 0,
-      },
+      sample: { hasArrived: true, seenAt: at(2000), awayMs: 0, memberships: 1, gathers: 1, timeouts: 0, lagMs: 0 },
     },
   ];
   return run(events.map(asSeen)).state;
@@ -149,45 +116,21 @@ function stateOf(ownNodeId: number, members: readonly number[]): State {
 
 /** The state after one more read of cmap. */
 function degrade(state: State, reads: number): State {
-  const read = cmap(2000, {
-    latencySeconds: 0.001 + 0.0001 * reads,
-    pings: { sent: 10 * reads, answered: 5 * reads },
-  });
+  const read = cmap(2000, { latencySeconds: 0.001 + 0.0001 * reads, pings: { sent: 10 * reads, answered: 5 * reads } });
   const stats = read.stats && {
     ...read.stats,
-    totem: {
-      ...read.stats.totem,
-      retransmits: 5 * reads,
-      messagesReceived: 10 * reads,
-    },
+    totem: { ...read.stats.totem, retransmits: 5 * reads, messagesReceived: 10 * reads },
   };
-  return run([{ ...read, config: state.config ?? read.config, stats }], state)
-    .state;
+  return run([{ ...read, config: state.config ?? read.config, stats }], state).state;
 }
 
 async function serve(initial: State, host: string): Promise<Server> {
   let state = initial;
   let scrapes = 0;
   const metrics = metricsOf(() => state, 2500, {
-    receivers: () => [
-      {
-        kind: "webhook",
-        name: "https://ntfy",
-        pending: 0,
-        error: null,
-        sent: 1,
-        failed: 0,
-      },
-    ],
+    receivers: () => [{ kind: "webhook", name: "https://ntfy", pending: 0, error: null, sent: 1, failed: 0 }],
     alertmanagers: () => [
-      {
-        url: "http://alertmanager:9093",
-        pending: 0,
-        error: null,
-        clockSkewSeconds: null,
-        sent: 1,
-        failed: 0,
-      },
+      { url: "http://alertmanager:9093", pending: 0, error: null, clockSkewSeconds: null, sent: 1, failed: 0 },
     ],
   });
   const server = createServer((_, response) => {

@@ -14,18 +14,12 @@ function assertQuery(
   assertRuleTests([
     {
       interval: "1m",
-      input_series: Object.entries(input).map(([series, values]) => ({
-        series,
-        values,
-      })),
+      input_series: Object.entries(input).map(([series, values]) => ({ series, values })),
       promql_expr_test: [
         {
           expr: interpolate(expr, "10m"),
           eval_time: "20m",
-          exp_samples: Object.entries(expected).map(([labels, value]) => ({
-            labels,
-            value,
-          })),
+          exp_samples: Object.entries(expected).map(([labels, value]) => ({ labels, value })),
         },
       ],
     },
@@ -36,17 +30,13 @@ test("the fleet dashboard lists every quorum device that is down, and the cluste
   const input = {
     'up{instance="used"}': "1x20",
     'corosync_qnetd_up{instance="used"}': "1 0x19",
-    'corosync_qnetd_cluster_connected_nodes{instance="used",cluster_name="shop"}':
-      "2 stale",
+    'corosync_qnetd_cluster_connected_nodes{instance="used",cluster_name="shop"}': "2 stale",
     'corosync_qnetd_up{instance="other"}': "1 0x19",
   };
   const down = (instance: string) => ({
     [`{alertname="CorosyncQnetdDown",instance="${instance}",severity="warning"}`]: 60_000,
   });
-  assertQuery(queryOf(fleet, "Firing alerts"), input, {
-    ...down("used"),
-    ...down("other"),
-  });
+  assertQuery(queryOf(fleet, "Firing alerts"), input, { ...down("used"), ...down("other") });
   assertQuery(queryOf(cluster, "Firing alerts"), input, down("used"));
 });
 
@@ -59,16 +49,10 @@ test("the fleet shows the lowest token headroom of the time range, and none for 
       'corosync_totem_token_timeout_seconds{cluster_name="late"}': "4x20",
       'corosync_totem_token_timeout_seconds{cluster_name="lost"}': "4x20",
       'corosync_totem_token_longest_gap_seconds{cluster_name="calm"}': "0x20",
-      'corosync_totem_token_longest_gap_seconds{cluster_name="late"}':
-        "0 3x4 0x15",
-      'corosync_totem_token_longest_gap_seconds{cluster_name="lost"}':
-        "0 5x4 0x15",
+      'corosync_totem_token_longest_gap_seconds{cluster_name="late"}': "0 3x4 0x15",
+      'corosync_totem_token_longest_gap_seconds{cluster_name="lost"}': "0 5x4 0x15",
     },
-    {
-      '{cluster_name="calm"}': 0.75,
-      '{cluster_name="late"}': 0.25,
-      '{cluster_name="lost"}': 0,
-    },
+    { '{cluster_name="calm"}': 0.75, '{cluster_name="late"}': 0.25, '{cluster_name="lost"}': 0 },
   );
 });
 
@@ -78,11 +62,9 @@ test("a cluster whose link is only slow still has a value for packet loss, so th
     queryOf(fleet, "Lossy and slow links, worst first"),
     {
       'corosync_knet_link_pings_sent_total{cluster_name="lossy"}': "0+60x20",
-      'corosync_knet_link_pings_answered_total{cluster_name="lossy"}':
-        "0+45x20",
+      'corosync_knet_link_pings_answered_total{cluster_name="lossy"}': "0+45x20",
       'corosync_knet_link_latency_seconds{cluster_name="slow"}': "0.001x20",
-      'corosync_knet_link_recent_latency_seconds{cluster_name="slow"}':
-        "0.02x20",
+      'corosync_knet_link_recent_latency_seconds{cluster_name="slow"}': "0.02x20",
     },
     { '{cluster_name="lossy"}': 0.25, '{cluster_name="slow"}': 0 },
   );
@@ -128,11 +110,7 @@ test("the panel Missing nodes lists all nodes if each is isolated, and shows Unk
       { '{peer_name="n1"}': 0, '{peer_name="n2"}': 0 },
     );
   }
-  assertQuery(
-    expr,
-    { [sees("n1", "n1")]: "1x5 stale" },
-    { '{peer_name="Unknown"}': -1 },
-  );
+  assertQuery(expr, { [sees("n1", "n1")]: "1x5 stale" }, { '{peer_name="Unknown"}': -1 });
 });
 
 test("token headroom is shown as 0 after a token loss, and while membership is stuck", () => {
@@ -144,12 +122,8 @@ test("token headroom is shown as 0 after a token loss, and while membership is s
     { [of("n1", "corosync_totem_token_losses_total")]: "3x18 4 4" },
     { [of("n1", "votequorum_sync_blocked_seconds")]: "0x18 30 90" },
   ];
-  for (const expr of [
-    queryOf(cluster, "Token headroom"),
-    queryOf(fleet, "Token headroom, lowest first"),
-  ]) {
-    for (const fault of faults)
-      assertQuery(expr, { ...calm, ...fault }, { '{cluster_name="shop"}': 0 });
+  for (const expr of [queryOf(cluster, "Token headroom"), queryOf(fleet, "Token headroom, lowest first")]) {
+    for (const fault of faults) assertQuery(expr, { ...calm, ...fault }, { '{cluster_name="shop"}': 0 });
   }
 });
 
@@ -166,12 +140,8 @@ test("a cluster that stopped pushing 3 minutes ago shows No response, although P
   assertQuery(queryOf(cluster, "Quorum"), input, noResponse);
   assertQuery(queryOf(fleet, "Clusters, worst first"), input, noResponse);
   assertQuery(queryOf(cluster, "Failures tolerated"), input, {});
-  assertQuery(queryOf(cluster, "Missing nodes"), input, {
-    '{peer_name="Unknown"}': -1,
-  });
-  assertQuery(queryOf(cluster, "Quorum on each node"), input, {
-    '{node_name="n1"}': 5,
-  });
+  assertQuery(queryOf(cluster, "Missing nodes"), input, { '{peer_name="Unknown"}': -1 });
+  assertQuery(queryOf(cluster, "Quorum on each node"), input, { '{node_name="n1"}': 5 });
 });
 
 // Grafana-managed alerting records series, but has no ALERTS.
@@ -191,9 +161,7 @@ test("the dashboard shows a split brain even if its alert does not fire", () => 
 });
 
 function stateCalled(name: string): number {
-  return (
-    clusterStates.find(({ text }) => text === name)?.value ?? assert.fail(name)
-  );
+  return clusterStates.find(({ text }) => text === name)?.value ?? assert.fail(name);
 }
 
 test("the panel Failures tolerated shows 0 while membership is stuck", () => {
@@ -210,10 +178,7 @@ test("the panel Failures tolerated shows 0 while membership is stuck", () => {
 test("the packet loss panel shows 100% for a disconnected link", () => {
   assertQuery(
     queryOf(cluster, "Packet loss to each node"),
-    {
-      'corosync_knet_link_connected{cluster_name="shop",peer_name="n2",link="1"}':
-        "1x10 0x9",
-    },
+    { 'corosync_knet_link_connected{cluster_name="shop",peer_name="n2",link="1"}': "1x10 0x9" },
     { '{peer_name="n2",link="1"}': 1 },
   );
 });
@@ -238,11 +203,9 @@ test("the dashboard counts how often each node left, without the departures that
   for (const [node, own] of Object.entries(cuts)) {
     const labels = `cluster_name="shop",node_name="${node}"`;
     input[`votequorum_quorate{${labels}}`] = "1x9 0 1x9";
-    input[`votequorum_quorum_changes_total{${labels},to="inquorate"}`] =
-      risesBy(own);
+    input[`votequorum_quorum_changes_total{${labels},to="inquorate"}`] = risesBy(own);
     for (const [peer, theirs] of Object.entries(cuts))
-      input[`votequorum_node_leaves_total{${labels},peer_name="${peer}"}`] =
-        risesBy(peer === node ? 0 : own + theirs);
+      input[`votequorum_node_leaves_total{${labels},peer_name="${peer}"}`] = risesBy(peer === node ? 0 : own + theirs);
   }
   assertQuery(queryOf(cluster, "What happened to each node"), input, {
     '{node_name="n1"}': 1,

@@ -10,9 +10,7 @@ const transformationSchema = v.variant("id", [
   }),
   v.object({
     id: v.literal("filterFieldsByName"),
-    options: v.strictObject({
-      include: v.object({ names: v.array(v.string()) }),
-    }),
+    options: v.strictObject({ include: v.object({ names: v.array(v.string()) }) }),
   }),
   v.object({
     id: v.literal("organize"),
@@ -24,17 +22,11 @@ const transformationSchema = v.variant("id", [
   v.object({
     id: v.literal("sortBy"),
     // Grafana ignores all entries but the first.
-    options: v.strictObject({
-      sort: v.strictTuple([v.object({ field: v.string() })]),
-    }),
+    options: v.strictObject({ sort: v.strictTuple([v.object({ field: v.string() })]) }),
   }),
   v.object({
     id: v.literal("groupingToMatrix"),
-    options: v.strictObject({
-      rowField: v.string(),
-      columnField: v.string(),
-      valueField: v.literal("Value"),
-    }),
+    options: v.strictObject({ rowField: v.string(), columnField: v.string(), valueField: v.literal("Value") }),
   }),
 ]);
 
@@ -42,12 +34,7 @@ const panelSchema = v.object({
   id: v.number(),
   type: v.picklist(["stat", "state-timeline", "timeseries", "table"]),
   title: v.string(),
-  gridPos: v.object({
-    x: v.number(),
-    y: v.number(),
-    w: v.number(),
-    h: v.number(),
-  }),
+  gridPos: v.object({ x: v.number(), y: v.number(), w: v.number(), h: v.number() }),
   targets: v.array(
     v.object({
       refId: v.string(),
@@ -65,17 +52,12 @@ const panelSchema = v.object({
       unit: v.optional(v.string()),
       noValue: v.optional(v.string()),
       mappings: v.optional(v.array(v.unknown()), []),
-      thresholds: v.optional(
-        v.object({ steps: v.array(v.object({ color: v.string() })) }),
-      ),
+      thresholds: v.optional(v.object({ steps: v.array(v.object({ color: v.string() })) })),
       custom: v.optional(v.object({ minWidth: v.optional(v.number()) }), {}),
     }),
     overrides: v.array(
       v.object({
-        matcher: v.object({
-          id: v.picklist(["byName", "byType"]),
-          options: v.string(),
-        }),
+        matcher: v.object({ id: v.picklist(["byName", "byType"]), options: v.string() }),
         properties: v.array(v.object({ id: v.string(), value: v.unknown() })),
       }),
     ),
@@ -96,20 +78,11 @@ const dashboardSchema = v.object({
   panels: v.array(v.variant("type", [panelSchema, rowSchema])),
   templating: v.object({
     list: v.array(
-      v.object({
-        type: v.string(),
-        current: v.optional(v.object({ text: v.string(), value: v.string() })),
-      }),
+      v.object({ type: v.string(), current: v.optional(v.object({ text: v.string(), value: v.string() })) }),
     ),
   }),
   annotations: v.object({
-    list: v.array(
-      v.object({
-        name: v.string(),
-        expr: v.string(),
-        useValueForTime: v.boolean(),
-      }),
-    ),
+    list: v.array(v.object({ name: v.string(), expr: v.string(), useValueForTime: v.boolean() })),
   }),
 });
 
@@ -125,10 +98,7 @@ interface ShippedDashboard extends v.InferOutput<typeof dashboardSchema> {
 export const cluster = read("dashboards/votequorum-cluster.json");
 export const fleet = read("dashboards/votequorum-fleet.json");
 
-export function queriesOf({
-  panels,
-  annotations,
-}: ShippedDashboard): readonly string[] {
+export function queriesOf({ panels, annotations }: ShippedDashboard): readonly string[] {
   const targets = panels.flatMap((panel) => panel.targets);
   return [...targets, ...annotations.list].map(({ expr }) => expr);
 }
@@ -141,11 +111,7 @@ export function queryOf({ panels }: ShippedDashboard, title: string): string {
 }
 
 /** Replaces the variables as Grafana does, for the cluster "shop". */
-export function interpolate(
-  expr: string,
-  step = "1s",
-  rateInterval = "4m",
-): string {
+export function interpolate(expr: string, step = "1s", rateInterval = "4m"): string {
   return expr
     .replaceAll("$cluster_name", "shop")
     .replaceAll("$__range", "1h")
@@ -154,10 +120,7 @@ export function interpolate(
 }
 
 function read(path: string): ShippedDashboard {
-  const parsed = v.parse(
-    dashboardSchema,
-    JSON.parse(readFileSync(path, "utf8")),
-  );
+  const parsed = v.parse(dashboardSchema, JSON.parse(readFileSync(path, "utf8")));
   const firstScreen = parsed.panels.filter((panel) => panel.type !== "row");
   const rows = parsed.panels.filter((panel) => panel.type === "row");
   const panels = [...firstScreen, ...rows.flatMap((row) => row.panels)];

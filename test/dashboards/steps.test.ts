@@ -4,11 +4,7 @@ import assert from "node:assert/strict";
 import { test } from "node:test";
 import * as v from "valibot";
 import { colours } from "../../dashboards/fields.ts";
-import {
-  assertRuleTests,
-  type InputSeries,
-  type QueryTest,
-} from "../alerts/promtool.ts";
+import { assertRuleTests, type InputSeries, type QueryTest } from "../alerts/promtool.ts";
 import { cluster, interpolate, queryOf } from "./shipped.ts";
 
 const NODES = ["n1", "n2", "n3"];
@@ -41,9 +37,7 @@ function isFault(minute: number): boolean {
 }
 
 test("a healthy cluster is green throughout, also across a restart of its exporters", () => {
-  const history: History = (_, minute) => ({
-    votequorum_unobserved_seconds_total: minute < 32 ? 0 : 2,
-  });
+  const history: History = (_, minute) => ({ votequorum_unobserved_seconds_total: minute < 32 ? 0 : 2 });
   assertFaults(QUORUM, history, {});
   assertFaults(DEVICE, history, {});
   assertFaults(LINKS, history, {});
@@ -54,9 +48,7 @@ test("the timelines show 'no response' while a whole cluster is off, whether it 
     const history: History = (_, minute) => (isFault(minute) ? off : {});
     assertFaults(QUORUM, history, { "no response": NODES });
     assertFaults(DEVICE, history, { "no response from node": NODES });
-    assertPoints(LINKS, history, (query, points) => [
-      [`max_over_time(absent(${query})${points})`, { "{}": 1 }],
-    ]);
+    assertPoints(LINKS, history, (query, points) => [[`max_over_time(absent(${query})${points})`, { "{}": 1 }]]);
   }
 });
 
@@ -68,13 +60,9 @@ test("an outage that spans the boundary between two steps is shown in both", () 
 });
 
 test("an outage between two scrapes is shown as 'no response', from the counter of unobserved seconds", () => {
-  assertFaults(
-    QUORUM,
-    (_, minute) => ({
-      votequorum_unobserved_seconds_total: minute < 32 ? 0 : 40,
-    }),
-    { "no response": NODES },
-  );
+  assertFaults(QUORUM, (_, minute) => ({ votequorum_unobserved_seconds_total: minute < 32 ? 0 : 40 }), {
+    "no response": NODES,
+  });
 });
 
 test("the timeline shows a node that was off as 'down', and one whose exporter was off as 'not monitored'", () => {
@@ -84,12 +72,7 @@ test("the timeline shows a node that was off as 'down', and one whose exporter w
       if (!isFault(minute)) return {};
       return node === "n3" ? "stale" : seen;
     };
-  assertFaults(
-    QUORUM,
-    without3({ [sees("n3")]: 0 }),
-    { down: ["n3"] },
-    ON_RETURN,
-  );
+  assertFaults(QUORUM, without3({ [sees("n3")]: 0 }), { down: ["n3"] }, ON_RETURN);
   assertFaults(QUORUM, without3({}), { "not monitored": ["n3"] });
 });
 
@@ -98,9 +81,7 @@ test("the Votes chart drops while a node is off, although that node itself never
     if (!isFault(minute)) return {};
     return node === "n3" ? "stale" : { votequorum_total_votes: 2 };
   };
-  assertPoints("Votes", history, (query, points) => [
-    [`min_over_time((${query})${points})`, { "{}": 2 }],
-  ]);
+  assertPoints("Votes", history, (query, points) => [[`min_over_time((${query})${points})`, { "{}": 2 }]]);
 });
 
 test("nodes that were rebooted in turn within one query step are each shown as 'down'", () => {
@@ -122,13 +103,8 @@ test("the timeline shows separate states for no quorum, blocked services and a c
     n2: { votequorum_sync_blocked_seconds: 40 },
     n3: { votequorum_up: 0 },
   };
-  const history: History = (node, minute) =>
-    minute === 32 ? (faults[node] ?? {}) : {};
-  assertFaults(QUORUM, history, {
-    "NO QUORUM": ["n1"],
-    "SERVICES BLOCKED": ["n2"],
-    "corosync not responding": ["n3"],
-  });
+  const history: History = (node, minute) => (minute === 32 ? (faults[node] ?? {}) : {});
+  assertFaults(QUORUM, history, { "NO QUORUM": ["n1"], "SERVICES BLOCKED": ["n2"], "corosync not responding": ["n3"] });
   assertFaults(DEVICE, history, { "no response from node": ["n3"] });
 });
 
@@ -149,28 +125,20 @@ test("a loss of quorum, of a link or of the token between two scrapes is shown, 
 test("the timeline shows 'no vote' for a node for which the quorum device did not vote", () => {
   assertFaults(
     DEVICE,
-    (node, minute) => ({
-      votequorum_qdevice_cast_vote: Number(node !== "n3" || !isFault(minute)),
-    }),
+    (node, minute) => ({ votequorum_qdevice_cast_vote: Number(node !== "n3" || !isFault(minute)) }),
     { "no vote": ["n3"] },
   );
 });
 
 test("a cluster is not drawn as down before its targets were added, nor in the step in which they were", () => {
   const history: History = (_, minute) =>
-    minute < 35
-      ? "_"
-      : { [LOSSES]: 7, votequorum_unobserved_seconds_total: 900 };
+    minute < 35 ? "_" : { [LOSSES]: 7, votequorum_unobserved_seconds_total: 900 };
   assertFaults(QUORUM, history, {});
   assertFaults(DEVICE, history, {});
 });
 
 test("a member is shown as 'not monitored' until its scrape target is added", () => {
-  assertFaults(
-    QUORUM,
-    (node, minute) => (node === "n3" && minute < 35 ? "_" : {}),
-    { "not monitored": ["n3"] },
-  );
+  assertFaults(QUORUM, (node, minute) => (node === "n3" && minute < 35 ? "_" : {}), { "not monitored": ["n3"] });
 });
 
 test("packet loss has a value at every point, although Grafana assumes a scrape every 15 s", () => {
@@ -179,19 +147,11 @@ test("packet loss has a value at every point, although Grafana assumes a scrape 
     [`corosync_knet_link_pings_answered_total ${TO_N3}`]: 60 * minute,
   });
   assertPoints("Packet loss to each node", history, (query, points) => [
-    [
-      `round(100 * min_over_time((max(${query}) or vector(0))${points}))`,
-      { "{}": 25 },
-    ],
+    [`round(100 * min_over_time((max(${query}) or vector(0))${points}))`, { "{}": 25 }],
   ]);
 });
 
-const mappingSchema = v.object({
-  options: v.record(
-    v.string(),
-    v.object({ text: v.string(), color: v.string() }),
-  ),
-});
+const mappingSchema = v.object({ options: v.record(v.string(), v.object({ text: v.string(), color: v.string() })) });
 
 /** Asserts in which rows each state other than the green one ever appears, and that the green one appears too. */
 function assertFaults(
@@ -201,23 +161,13 @@ function assertFaults(
   ignored?: string,
 ): void {
   const panel = cluster.panels.find((each) => each.title === title);
-  const states = Object.entries(
-    v.parse(mappingSchema, panel?.fieldConfig.defaults.mappings[0]).options,
-  );
-  const [green] =
-    states.find(([, { color }]) => color === colours.good) ??
-    assert.fail(title);
-  const valueOf = (name: string) =>
-    states.find(([, { text }]) => text === name)?.[0] ?? assert.fail(name);
-  const isFaulty =
-    ignored === undefined
-      ? `!= ${green}`
-      : `!= ${green} != ${valueOf(ignored)}`;
+  const states = Object.entries(v.parse(mappingSchema, panel?.fieldConfig.defaults.mappings[0]).options);
+  const [green] = states.find(([, { color }]) => color === colours.good) ?? assert.fail(title);
+  const valueOf = (name: string) => states.find(([, { text }]) => text === name)?.[0] ?? assert.fail(name);
+  const isFaulty = ignored === undefined ? `!= ${green}` : `!= ${green} != ${valueOf(ignored)}`;
   const label = title === LINKS ? "peer_name" : "node_name";
   const faults = Object.entries(expected).flatMap(([name, rows]) =>
-    rows.map(
-      (row) => [`{${label}="${row}",state="${valueOf(name)}"}`, 1] as const,
-    ),
+    rows.map((row) => [`{${label}="${row}",state="${valueOf(name)}"}`, 1] as const),
   );
   assertPoints(title, history, (query, points) => [
     [
@@ -237,24 +187,15 @@ function assertPoints(
   history: History,
   checksOf: (query: string, points: string) => readonly Check[],
 ): void {
-  const promql_expr_test = STEP_SECONDS.flatMap(
-    (step): readonly QueryTest[] => {
-      const rateInterval = Math.max(step + 15, 60);
-      const query = interpolate(
-        queryOf(cluster, title),
-        `${step}s`,
-        `${rateInterval}s`,
-      );
-      return checksOf(query, `[35m:${step}s]`).map(([expr, expected]) => ({
-        expr: `# ${title}, steps of ${step} s\n${expr}`,
-        eval_time: "1h",
-        exp_samples: Object.entries(expected).map(([labels, value]) => ({
-          labels,
-          value,
-        })),
-      }));
-    },
-  );
+  const promql_expr_test = STEP_SECONDS.flatMap((step): readonly QueryTest[] => {
+    const rateInterval = Math.max(step + 15, 60);
+    const query = interpolate(queryOf(cluster, title), `${step}s`, `${rateInterval}s`);
+    return checksOf(query, `[35m:${step}s]`).map(([expr, expected]) => ({
+      expr: `# ${title}, steps of ${step} s\n${expr}`,
+      eval_time: "1h",
+      exp_samples: Object.entries(expected).map(([labels, value]) => ({ labels, value })),
+    }));
+  });
   const tests = SCRAPE_SECONDS.map((seconds) => ({
     interval: `${seconds}s`,
     input_series: seriesOf(history, seconds),
@@ -264,25 +205,16 @@ function assertPoints(
   assertRuleTests(tests, "1h", []);
 }
 
-function seriesOf(
-  history: History,
-  scrapeSeconds: number,
-): readonly InputSeries[] {
+function seriesOf(history: History, scrapeSeconds: number): readonly InputSeries[] {
   return NODES.flatMap((node) => {
-    const scrapes = Array.from(
-      { length: 3600 / scrapeSeconds + 1 },
-      (_, index) => history(node, (index * scrapeSeconds) / 60),
+    const scrapes = Array.from({ length: 3600 / scrapeSeconds + 1 }, (_, index) =>
+      history(node, (index * scrapeSeconds) / 60),
     );
     return Object.entries(healthy(node)).map(([key, usual]) => {
       const [metric, ...more] = key.split(" ");
       const labels = ['cluster_name="shop"', `node_name="${node}"`, ...more];
-      const values = scrapes.map((scrape) =>
-        typeof scrape === "string" ? scrape : (scrape[key] ?? usual),
-      );
-      return {
-        series: `${metric}{${labels.join()}}`,
-        values: values.join(" "),
-      };
+      const values = scrapes.map((scrape) => (typeof scrape === "string" ? scrape : (scrape[key] ?? usual)));
+      return { series: `${metric}{${labels.join()}}`, values: values.join(" ") };
     });
   });
 }

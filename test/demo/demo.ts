@@ -22,13 +22,7 @@ export async function startDemo(
   args: readonly string[],
   wrapper: readonly string[] = [],
 ): Promise<Demo> {
-  const child = spawn([
-    ...wrapper,
-    process.execPath,
-    "--import=tsx",
-    "demo/main.ts",
-    ...args,
-  ]);
+  const child = spawn([...wrapper, process.execPath, "--import=tsx", "demo/main.ts", ...args]);
   t.after(async () => {
     if (child.kill()) await once(child, "close");
   });

@@ -9,8 +9,7 @@ async function stageOf(words: string): Promise<string> {
 }
 
 test("npm start installs no system package for --mode recording, -h or an invalid flag", async () => {
-  for (const words of ["--mode recording", "-h", "--mod=recording"])
-    assert.equal(await stageOf(words), "none", words);
+  for (const words of ["--mode recording", "-h", "--mod=recording"]) assert.equal(await stageOf(words), "none", words);
 });
 
 test("npm start with --mode cluster installs Prometheus only with --monitoring", async () => {

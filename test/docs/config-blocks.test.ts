@@ -12,21 +12,13 @@ const FILE = "/etc/votequorum-exporter/config.yml";
 const PHONE_PAGE = "docs/alerting/notifications.md";
 
 const blocks = readPages()
-  .flatMap(({ path, markdown }) =>
-    (markdown.match(/(?<=```yaml\n).*?(?=```)/gs) ?? []).map((yaml) => ({
-      path,
-      yaml,
-    })),
-  )
+  .flatMap(({ path, markdown }) => (markdown.match(/(?<=```yaml\n).*?(?=```)/gs) ?? []).map((yaml) => ({ path, yaml })))
   .filter(({ yaml }) => isForConfigFile(yaml));
 
 /** A block that forgets to name the file is recognized by its keys. Labels under `global` belong to prometheus.yml. */
 function isForConfigFile(yaml: string): boolean {
   const withoutGlobal = yaml.replace(/^global:.*/ms, "");
-  return (
-    yaml.includes(FILE) ||
-    /- url(_file)?:|^ *external_labels:/m.test(withoutGlobal)
-  );
+  return yaml.includes(FILE) || /- url(_file)?:|^ *external_labels:/m.test(withoutGlobal);
 }
 
 function paste(file: string, block: string): string {
@@ -39,8 +31,7 @@ function paste(file: string, block: string): string {
 const shipped = readFileSync(join(ROOT, "packaging/config.yml"), "utf8");
 const phoneSteps = readFileSync(join(ROOT, PHONE_PAGE), "utf8");
 const phoneLine = /echo '(.+)' \| ssh/.exec(phoneSteps)?.[1] ?? assert.fail();
-const heartbeat =
-  blocks.find(({ path }) => path === PHONE_PAGE) ?? assert.fail();
+const heartbeat = blocks.find(({ path }) => path === PHONE_PAGE) ?? assert.fail();
 const withPhone = `${shipped}${phoneLine}\n`;
 const withHeartbeat = paste(withPhone, heartbeat.yaml);
 
@@ -48,19 +39,14 @@ for (const block of blocks) {
   const { path, yaml } = block;
   const key = /^[ -]*(\w+):/m.exec(yaml)?.[1] ?? "";
   test(`the block with "${key}" in ${path} is valid when pasted into config.yml, with or without earlier receivers`, async (t) => {
-    const files = [
-      shipped,
-      withPhone,
-      ...(block === heartbeat ? [] : [withHeartbeat]),
-    ];
+    const files = [shipped, withPhone, ...(block === heartbeat ? [] : [withHeartbeat])];
     for (const text of files.map((file) => paste(file, yaml))) {
       const folder = folderOf(t, {
         "config.yml": text,
         "alertmanager.password": "secret",
         "ca.pem": rootCertificates[0] ?? "",
       });
-      const { alertmanagers, notifiers, webhooks, heartbeats } =
-        await readReceiversFile(`${folder}/config.yml`, {});
+      const { alertmanagers, notifiers, webhooks, heartbeats } = await readReceiversFile(`${folder}/config.yml`, {});
       assert.equal(
         [alertmanagers, notifiers, webhooks, heartbeats].flat().length,
         text.match(/^ +- url:/gm)?.length ?? 0,

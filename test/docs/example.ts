@@ -21,18 +21,12 @@ const OMISSION = "…";
 const PROMPT = /^(?:\$|\w*>) /m;
 
 /** @param printed the output of each command in the example, in order */
-export function assertExample(
-  name: string,
-  ...printed: readonly string[]
-): void {
+export function assertExample(name: string, ...printed: readonly string[]): void {
   const { path, steps } = exampleOf(name);
   assert.equal(printed.length, steps.length, `commands in example "${name}"`);
   for (const [index, { command, output }] of steps.entries()) {
     const actual = printed[index] ?? "";
-    assert.ok(
-      matches(output, actual),
-      `${path} shows for "${command}":\n${output}\n\nThe program prints:\n${actual}`,
-    );
+    assert.ok(matches(output, actual), `${path} shows for "${command}":\n${output}\n\nThe program prints:\n${actual}`);
   }
 }
 

@@ -13,17 +13,13 @@ test("every relative link in the manual leads to a file, and to a heading in it"
   const links = pages.flatMap(linksOf);
   assert.ok(links.some(({ anchor }) => anchor !== undefined));
   const broken = links.filter(({ to, anchor }) =>
-    anchor === undefined
-      ? !existsSync(join(ROOT, to))
-      : anchors.get(to)?.includes(anchor) !== true,
+    anchor === undefined ? !existsSync(join(ROOT, to)) : anchors.get(to)?.includes(anchor) !== true,
   );
   assert.deepEqual(broken, []);
 });
 
 test("every docs/ path that is mentioned in src/ exists", () => {
-  const named = sourcesIn("src").flatMap(
-    (text) => text.match(/\bdocs\/[\w/-]+\.md/g) ?? [],
-  );
+  const named = sourcesIn("src").flatMap((text) => text.match(/\bdocs\/[\w/-]+\.md/g) ?? []);
   assert.ok(named.length > 0);
   assert.deepEqual(
     named.filter((path) => !existsSync(join(ROOT, path))),
@@ -36,26 +32,18 @@ test("every page is listed in the README or in the index of runbooks", () => {
     .filter(({ path }) => path.endsWith("README.md"))
     .flatMap(linksOf)
     .map(({ to }) => to);
-  const unlisted = pages
-    .map(({ path }) => path)
-    .filter((path) => path.startsWith("docs/") && !listed.includes(path));
+  const unlisted = pages.map(({ path }) => path).filter((path) => path.startsWith("docs/") && !listed.includes(path));
   assert.deepEqual(unlisted, []);
 });
 
 test("no two pages have the same file name, because a node serves them without their folders", () => {
-  const names = pages
-    .filter(({ path }) => path.startsWith("docs/"))
-    .map(({ path }) => basename(path));
+  const names = pages.filter(({ path }) => path.startsWith("docs/")).map(({ path }) => basename(path));
   assert.deepEqual(names, [...new Set(names)]);
 });
 
 test("every console example has its own name, and a test that compares it with real output", () => {
-  const asserted = sourcesIn("test").flatMap(
-    (text) => text.match(/(?<=assertExample\(\s*")[^"]+/g) ?? [],
-  );
-  const names = readExamples().map(
-    ({ name, path }) => name ?? `unnamed, in ${path}`,
-  );
+  const asserted = sourcesIn("test").flatMap((text) => text.match(/(?<=assertExample\(\s*")[^"]+/g) ?? []);
+  const names = readExamples().map(({ name, path }) => name ?? `unnamed, in ${path}`);
   assert.deepEqual(names.sort(), [...new Set(asserted)].sort());
 });
 

@@ -24,14 +24,9 @@ export async function agree(
 function differences(scrape: Scrape, status: QuorumStatus): readonly string[] {
   // As printed: "A,V,NMW" is alive, votes, not master wins; "NR" not registered.
   const own = scrape.samples[0]?.labels["node_name"];
-  const qdevice =
-    status.members.find(({ name }) => name === own)?.qdevice?.split(",") ?? [];
+  const qdevice = status.members.find(({ name }) => name === own)?.qdevice?.split(",") ?? [];
   const flag = (name: string, printed: string) =>
-    [
-      "votequorum_flag",
-      status.flags.includes(printed),
-      { flag: name },
-    ] as const;
+    ["votequorum_flag", status.flags.includes(printed), { flag: name }] as const;
   const expected: readonly (readonly [string, number | boolean, Labels?])[] = [
     ["votequorum_up", 1],
     ["votequorum_quorate", status.quorate],
@@ -54,9 +49,7 @@ function differences(scrape: Scrape, status: QuorumStatus): readonly string[] {
       ] as const;
     }),
   ];
-  const members = scrape
-    .all("votequorum_node_state", { state: "member" })
-    .filter(({ value }) => value === 1);
+  const members = scrape.all("votequorum_node_state", { state: "member" }).filter(({ value }) => value === 1);
   const wrong = expected
     .filter(([name, value, labels]) => {
       return scrape.value(name, labels) !== Number(value);

@@ -29,9 +29,7 @@ test("a quorum loss between two scrapes is counted, also after kill -9", async (
   const node = cluster.node(1);
   const before = await exporter.shows("quorum", isQuorate);
   assert.equal(losses(before), 0);
-  const stream = await fetch(`${exporter.url}/api/v1/events/stream`, {
-    signal: AbortSignal.timeout(60_000),
-  });
+  const stream = await fetch(`${exporter.url}/api/v1/events/stream`, { signal: AbortSignal.timeout(60_000) });
 
   await node.cut();
   await until("a loss", async () => !(await node.quorumtool()).quorate);
@@ -110,10 +108,7 @@ test("a clean stop of corosync is recorded even if the exporter stops while its 
   await own.shows("quorum", isQuorate);
   // Like a clean stop that leaves a poll unanswered.
   node.corosync.freeze();
-  await own.shows(
-    "votequorum_up 0",
-    (scrape) => scrape.value("votequorum_up") === 0,
-  );
+  await own.shows("votequorum_up 0", (scrape) => scrape.value("votequorum_up") === 0);
   await node.run("rm /run/corosync.pid");
   await own.service.stop();
   await node.corosync.kill();
@@ -121,9 +116,7 @@ test("a clean stop of corosync is recorded even if the exporter stops while its 
   await own.service.start();
   await own.shows("the journal", (scrape) => losses(scrape) !== undefined);
   const answer = await own.get("/api/v1/events?kind=corosync-exited");
-  const { events } = (await answer.json()) as {
-    events: { hasCrashed?: boolean }[];
-  };
+  const { events } = (await answer.json()) as { events: { hasCrashed?: boolean }[] };
   assert.deepEqual(
     events.map(({ hasCrashed }) => hasCrashed),
     [false],

@@ -14,25 +14,15 @@ function untilAnnounced({ url, get }: Exporter): Promise<unknown> {
   return until(`${url} knows that the failure was announced`, async () => {
     const text = await (await get("/api/v1/status")).text();
     assert.ok(!text.includes(TOKEN));
-    const { messages } = v.parse(
-      v.object({ messages: receiverReportsSchema }),
-      JSON.parse(text),
-    );
+    const { messages } = v.parse(v.object({ messages: receiverReportsSchema }), JSON.parse(text));
     return messages[0]?.problems[0]?.wasAnnounced;
   });
 }
 
 test("with TLS and a password between exporters, a node learns that its peer has already sent the notification", async () => {
-  await using cluster = await startCluster({
-    nodes: 3,
-    timers: "default",
-    resolveNames: true,
-  });
+  await using cluster = await startCluster({ nodes: 3, timers: "default", resolveNames: true });
   using receiver = await startRecorder(cluster.hostAddress);
-  const flags = [
-    `--notify.url=gotify+${receiver.url}?token=${TOKEN}`,
-    SECURED_FLAG,
-  ];
+  const flags = [`--notify.url=gotify+${receiver.url}?token=${TOKEN}`, SECURED_FLAG];
   const exporters = await startExporters(cluster, flags, await secure(cluster));
   // A node that vanishes is told from a stopped one by the token.
   for (const { get } of exporters) {
@@ -51,9 +41,7 @@ test("with TLS and a password between exporters, a node learns that its peer has
   await Promise.all(exporters.slice(0, 2).map(untilAnnounced));
 
   assert.deepEqual(
-    receiver.requests.map(
-      ({ body }) => (JSON.parse(body) as { title: string }).title,
-    ),
+    receiver.requests.map(({ body }) => (JSON.parse(body) as { title: string }).title),
     ["lab: node3 is down or cut off"],
   );
 });

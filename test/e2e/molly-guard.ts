@@ -11,20 +11,14 @@ type GuardedShell = (command: string) => Promise<string>;
 /** script(1) runs a command in a terminal. */
 export const IN_TERMINAL = "script -qec $REBOOT /dev/null";
 
-export function installMollyGuard(
-  t: TestContext,
-  node: ClusterNode,
-): GuardedShell {
+export function installMollyGuard(t: TestContext, node: ClusterNode): GuardedShell {
   const folder = folderOf(t, {
     reboot: '#!/bin/sh\necho "The host reboots"\n',
     command: `#!/bin/sh\nexec ${launchCommand().join(" ")} "$@"\n`,
     // $PATIENCE replaces the 60 seconds for a reply.
     timeout: '#!/bin/bash\nexec /usr/bin/timeout "${@/#60/${PATIENCE:-60}}"\n',
   });
-  execFileSync("sh", ["-ec", "apt-get download molly-guard; dpkg -x *.deb ."], {
-    cwd: folder,
-    stdio: "ignore",
-  });
+  execFileSync("sh", ["-ec", "apt-get download molly-guard; dpkg -x *.deb ."], { cwd: folder, stdio: "ignore" });
   // The node has its own /etc. An overlay in a mount namespace keeps the rest off this host.
   const setUp = `
     mount -t tmpfs tmpfs /mnt
@@ -41,8 +35,6 @@ export function installMollyGuard(
     ln -s /usr/lib/molly-guard/molly-guard $REBOOT`;
   return (command) => {
     const script = `${setUp}\n${command} || echo "exit code $?"`;
-    return node.run(
-      `unshare --mount sh -ec '${script.replaceAll("'", `'\\''`)}'`,
-    );
+    return node.run(`unshare --mount sh -ec '${script.replaceAll("'", `'\\''`)}'`);
   };
 }

@@ -21,16 +21,10 @@ test("Prometheus scrapes each node, and evaluates the shipped rules without erro
   const { prometheus } = monitoring;
   const quorate = await until("3 quorate nodes", async () => {
     // An exporter shows quorum before it has read the names from cmap.
-    const series = await prometheus.query(
-      'votequorum_quorate{cluster_name="paging"} == 1',
-    );
+    const series = await prometheus.query('votequorum_quorate{cluster_name="paging"} == 1');
     return series.length === 3 && series;
   });
-  assert.deepEqual(quorate.map(({ metric }) => metric["node_name"]).sort(), [
-    "node1",
-    "node2",
-    "node3",
-  ]);
+  assert.deepEqual(quorate.map(({ metric }) => metric["node_name"]).sort(), ["node1", "node2", "node3"]);
   const rules = await until("all rules evaluated", async () => {
     const response = await fetch(`${prometheus.url}/api/v1/rules`);
     const text = await response.text();
@@ -89,10 +83,7 @@ test("an Alertmanager that is down raises one ticket, not one for each cluster",
   const group = await until("both alerts are routed", async () => {
     const query = `filter=alertmanager="${alertmanager}"`;
     const response = await fetch(`${url}/groups?${query}`);
-    const groups = (await response.json()) as {
-      labels: unknown;
-      alerts: readonly unknown[];
-    }[];
+    const groups = (await response.json()) as { labels: unknown; alerts: readonly unknown[] }[];
     return groups.flatMap((each) => each.alerts).length === 2 && groups;
   });
   assert.deepEqual(

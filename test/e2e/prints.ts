@@ -4,12 +4,7 @@ import { type LaunchOptions, runCommand } from "../../lab/launcher.ts";
 import type { Machine } from "../../lab/machine.ts";
 import { until } from "../../lab/until.ts";
 
-type Prints = (
-  node: Machine,
-  words: string,
-  exitCode: number,
-  output: RegExp,
-) => Promise<void>;
+type Prints = (node: Machine, words: string, exitCode: number, output: RegExp) => Promise<void>;
 
 /** It repeats the command until that matches, because nodes learn of a change one after the other. */
 export function printsWith(options: LaunchOptions): Prints {

@@ -24,10 +24,7 @@ before(async () => {
   const hang = `--import=data:text/javascript,${encodeURIComponent(HANG)}`;
   exporter = await startExporter(
     cluster.node(1),
-    [
-      `--corosync.poll-interval=${POLL_MS}ms`,
-      `--corosync.timeout=${TIMEOUT_MS}ms`,
-    ],
+    [`--corosync.poll-interval=${POLL_MS}ms`, `--corosync.timeout=${TIMEOUT_MS}ms`],
     { env: { NODE_OPTIONS: hang } },
   );
 });
@@ -82,9 +79,7 @@ test("while corosync is frozen there is votequorum_up 0 and no votequorum_quorat
   });
   assert.deepEqual(frozen.all("votequorum_quorate"), []);
   assert.deepEqual(frozen.all("votequorum_node_state"), []);
-  await until("the log says so", () =>
-    exporter.service.stderr.includes("corosync stopped answering"),
-  );
+  await until("the log says so", () => exporter.service.stderr.includes("corosync stopped answering"));
   node.corosync.thaw();
   await agree(node, exporter, "quorum", (status) => status.quorate);
 });

@@ -6,20 +6,9 @@ import { isDeepStrictEqual } from "node:util";
 import type { Cluster } from "../../lab/cluster.ts";
 import { type Fault, inflict } from "../soak/faults.ts";
 import type { Witness } from "../soak/witness.ts";
-import {
-  ENDS_WITHIN_MS,
-  judge,
-  PAGES_WITHIN_MS,
-  TOLD_WITHIN_MS,
-  type Violation,
-} from "./judge.ts";
+import { ENDS_WITHIN_MS, judge, PAGES_WITHIN_MS, TOLD_WITHIN_MS, type Violation } from "./judge.ts";
 import { startReceivers } from "./real-receivers.ts";
-import {
-  type Condition,
-  describeRecording,
-  type Moment,
-  type NodeFacts,
-} from "./recording.ts";
+import { type Condition, describeRecording, type Moment, type NodeFacts } from "./recording.ts";
 
 interface Audit extends Disposable {
   /** For each exporter. */
@@ -43,10 +32,7 @@ const SAMPLE_MS = 100;
 /** For corosync to notice that a fault has begun or ended. */
 const MARGIN_MS = 15_000;
 /** The soak freezes exporters, which the recording does not show, so these rules cannot be judged. */
-const TO_THE_SECOND: readonly Violation["rule"][] = [
-  "urgent means now",
-  "nothing urgent about a node that works",
-];
+const TO_THE_SECOND: readonly Violation["rule"][] = ["urgent means now", "nothing urgent about a node that works"];
 const ROUNDS_PER_CYCLE = 60;
 
 export async function startAudit(cluster: Cluster): Promise<Audit> {
@@ -61,25 +47,12 @@ export async function startAudit(cluster: Cluster): Promise<Audit> {
   let rounds = 0;
 
   function sample(): void {
-    const nodes = witnesses.map((each, index) =>
-      factsOf(each, index + 1, each === crashed),
-    );
-    const facts = {
-      nodes,
-      failing: receivers.failing(),
-      isQnetdDown: false,
-      hasFailure,
-    };
-    if (!isDeepStrictEqual({ ...moments.at(-1), ms: 0 }, { ...facts, ms: 0 }))
-      moments.push({ ...facts, ms: nowMs() });
+    const nodes = witnesses.map((each, index) => factsOf(each, index + 1, each === crashed));
+    const facts = { nodes, failing: receivers.failing(), isQnetdDown: false, hasFailure };
+    if (!isDeepStrictEqual({ ...moments.at(-1), ms: 0 }, { ...facts, ms: 0 })) moments.push({ ...facts, ms: nowMs() });
   }
 
-  function hit(
-    kind: Fault["kind"],
-    nodeId: number,
-    durationMs: number,
-    delayMs = 0,
-  ): Promise<void> {
+  function hit(kind: Fault["kind"], nodeId: number, durationMs: number, delayMs = 0): Promise<void> {
     const witness = witnesses[nodeId - 1] ?? assert.fail();
     return inflict({ kind, nodeId, delayMs, durationMs }, witness);
   }
@@ -121,21 +94,12 @@ export async function startAudit(cluster: Cluster): Promise<Audit> {
       hasFailure = true;
       await hit("cut", witnesses.length, PAGES_WITHIN_MS + MARGIN_MS);
       const { told } = receivers;
-      const recording = {
-        moments,
-        receivers: told,
-        holdups: [],
-        endMs: nowMs(),
-      };
+      const recording = { moments, receivers: told, holdups: [], endMs: nowMs() };
       await writeFile(HISTORY_FILE, describeRecording(recording));
-      const violations = judge(recording).filter(
-        ({ rule }) => !TO_THE_SECOND.includes(rule),
-      );
+      const violations = judge(recording).filter(({ rule }) => !TO_THE_SECOND.includes(rule));
       return {
         wrong: violations.map(({ rule, text }) => `${rule}: ${text}`),
-        summary: told
-          .map(({ name, words }) => `${words.length} notifications by ${name}`)
-          .join(", "),
+        summary: told.map(({ name, words }) => `${words.length} notifications by ${name}`).join(", "),
       };
     },
     [Symbol.dispose]() {
@@ -145,11 +109,7 @@ export async function startAudit(cluster: Cluster): Promise<Audit> {
   };
 }
 
-function factsOf(
-  { declared, exporter }: Witness,
-  nodeId: number,
-  hasCrashed: boolean,
-): NodeFacts {
+function factsOf({ declared, exporter }: Witness, nodeId: number, hasCrashed: boolean): NodeFacts {
   const { quorate, members = [nodeId] } = declared.at(-1) ?? {};
   const absent: Condition = hasCrashed ? "crashed" : "stopped";
   const running: Condition = quorate ? "works" : "no quorum";

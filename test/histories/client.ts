@@ -3,31 +3,17 @@ import assert from "node:assert/strict";
 import { subtractMs, type Instant } from "../../src/instant.ts";
 import type { CorosyncEvent } from "../../src/state/quorum/corosync-event.ts";
 import { cmap, config } from "../state/quorum/events.ts";
-import {
-  CONSENSUS_MS,
-  type Corosync,
-  isRunning,
-  type News,
-  TOKEN_MS,
-} from "./ring.ts";
+import { CONSENSUS_MS, type Corosync, isRunning, type News, TOKEN_MS } from "./ring.ts";
 import { type Layout, qdeviceVotesOf } from "./votes.ts";
 
 /** Returns the events for some news, or for a poll. Connects first if it has to. */
-export type Client = (
-  news: News | "poll",
-  at: Instant,
-) => readonly CorosyncEvent[];
+export type Client = (news: News | "poll", at: Instant) => readonly CorosyncEvent[];
 
 export function simulateClient(layout: Layout, node: Corosync): Client {
   const defaults = config(node.votes.infos.map(({ nodeId }) => nodeId));
   const settings = {
     ...defaults,
-    quorum: {
-      ...defaults.quorum,
-      ...(layout.mode === "qdevice lms" && {
-        "quorum.device.net.algorithm": "lms",
-      }),
-    },
+    quorum: { ...defaults.quorum, ...(layout.mode === "qdevice lms" && { "quorum.device.net.algorithm": "lms" }) },
     ownNodeId: node.nodeId,
     tokenTimeoutSeconds: TOKEN_MS / 1_000,
     consensusTimeoutSeconds: CONSENSUS_MS / 1_000,
@@ -42,11 +28,7 @@ export function simulateClient(layout: Layout, node: Corosync): Client {
     const awayMs = hasArrived ? 0 : TOKEN_MS;
     const counters = { memberships, gathers: 1, timeouts: 0, lagMs: 0 };
     const seenAt = subtractMs(at, awayMs);
-    return {
-      kind: "token",
-      at,
-      sample: { hasArrived, awayMs, seenAt, ...counters },
-    };
+    return { kind: "token", at, sample: { hasArrived, awayMs, seenAt, ...counters } };
   }
 
   function membership(at: Instant, isFirst: boolean): readonly CorosyncEvent[] {
@@ -82,29 +64,13 @@ export function simulateClient(layout: Layout, node: Corosync): Client {
   };
 }
 
-function poll(
-  { nodeId, votes: { infos } }: Corosync,
-  at: Instant,
-): CorosyncEvent {
+function poll({ nodeId, votes: { infos } }: Corosync, at: Instant): CorosyncEvent {
   const own = infos[nodeId - 1] ?? assert.fail();
-  return {
-    kind: "poll",
-    at,
-    askedAt: at,
-    nodes: [own, ...infos.filter((each) => each !== own)],
-  };
+  return { kind: "poll", at, askedAt: at, nodes: [own, ...infos.filter((each) => each !== own)] };
 }
 
-function silence(
-  { circumstances: { process } }: Corosync,
-  at: Instant,
-): CorosyncEvent {
+function silence({ circumstances: { process } }: Corosync, at: Instant): CorosyncEvent {
   if (process === "frozen") return { kind: "timeout", at };
   const failure = { call: "votequorum_initialize", code: "CS_ERR_LIBRARY" };
-  return {
-    kind: "disconnected",
-    at,
-    ...failure,
-    hasPidFile: process === "crashed",
-  };
+  return { kind: "disconnected", at, ...failure, hasPidFile: process === "crashed" };
 }

@@ -8,170 +8,136 @@ import { assertRules } from "./property.ts";
 import type { Word } from "./recording.ts";
 import { historyOf, RECEIVERS, type Row } from "./rows.ts";
 
-const flapping = historyOf(
-  3,
-  ...[1, 2, 3, 4, 5, 6].map((n): Row => ["cut", [3], n * 100, n * 100 + 20]),
-);
+const flapping = historyOf(3, ...[1, 2, 3, 4, 5, 6].map((n): Row => ["cut", [3], n * 100, n * 100 + 20]));
 
 const examples: Readonly<Record<string, History>> = {
-  "a node that boots without quorum pages, and its reset does not resolve meanwhile":
-    historyOf(3, ["reset", [1], 10, 20], ["reset", [2, 3], 10, 4_000]),
-  "a fenced node that returns cut off sends the page that it could not send before":
-    historyOf(
-      3,
-      ["refuses", RECEIVERS, 5, 60],
-      ["cut", [3], 10, 400],
-      ["reset", [3], 30, 90],
-    ),
+  "a node that boots without quorum pages, and its reset does not resolve meanwhile": historyOf(
+    3,
+    ["reset", [1], 10, 20],
+    ["reset", [2, 3], 10, 4_000],
+  ),
+  "a fenced node that returns cut off sends the page that it could not send before": historyOf(
+    3,
+    ["refuses", RECEIVERS, 5, 60],
+    ["cut", [3], 10, 400],
+    ["reset", [3], 30, 90],
+  ),
   "a corosync that crashes or hangs on all nodes pages": historyOf(
     3,
     ["crash corosync", [1, 2], 10, 300],
     ["freeze corosync", [3], 10, 300],
   ),
-  "a new page is retried at once, although the requests before it have failed for long":
-    historyOf(
-      3,
-      ["reset", [2], 30, 1_600],
-      ["refuses", RECEIVERS, 487, 563],
-      ["stop corosync", [1], 497, 512],
-      ["stop corosync", [1], 562, 577],
-    ),
-  "a rejected page is sent again": historyOf(
+  "a new page is retried at once, although the requests before it have failed for long": historyOf(
     3,
-    ["answers 404", RECEIVERS, 5, 30],
-    ["cut", [3], 10, 300],
+    ["reset", [2], 30, 1_600],
+    ["refuses", RECEIVERS, 487, 563],
+    ["stop corosync", [1], 497, 512],
+    ["stop corosync", [1], 562, 577],
   ),
-  "nothing resolves while the token is lost": historyOf(
+  "a rejected page is sent again": historyOf(3, ["answers 404", RECEIVERS, 5, 30], ["cut", [3], 10, 300]),
+  "nothing resolves while the token is lost": historyOf(3, ["cut", [3], 10, 30], ["cut", [3], 59, 90]),
+  "an undelivered resolved message is held back while the node is down again": historyOf(
     3,
     ["cut", [3], 10, 30],
-    ["cut", [3], 59, 90],
+    ["refuses", RECEIVERS, 40, 130],
+    ["crash corosync", [3], 110, 200],
   ),
-  "an undelivered resolved message is held back while the node is down again":
-    historyOf(
-      3,
-      ["cut", [3], 10, 30],
-      ["refuses", RECEIVERS, 40, 130],
-      ["crash corosync", [3], 110, 200],
-    ),
-  "a node that still has no quorum pages when the reporting nodes have recovered":
-    historyOf(7, ["split", [5, 6], 10, 60], ["split", [7], 10, 400]),
+  "a node that still has no quorum pages when the reporting nodes have recovered": historyOf(
+    7,
+    ["split", [5, 6], 10, 60],
+    ["split", [7], 10, 400],
+  ),
   "a node that flaps slowly opens at most three incidents": flapping,
-  "an alert resolves if the clock is corrected just after quorum is back":
-    historyOf(
-      3,
-      ["cut", [3], 10, 60],
-      ["reset", [3], 30, 60],
-      ["clock ahead", [3], 40, 66],
-    ),
-  "an alert resolves if the clock is corrected after a future endsAt was sent":
-    historyOf(3, ["clock ahead", [3], 5, 200], ["cut", [3], 10, 60]),
-  "a corrected endsAt is sent to an Alertmanager that was down when the node's clock was corrected":
-    historyOf(
-      3,
-      ["clock ahead", [3], 5, 250],
-      ["cut", [3], 10, 60],
-      ["restarts", RECEIVERS, 200, 1_200],
-    ),
-  "after the clock was set back, a quorum loss that is already over does not page":
-    historyOf(
-      3,
-      ["refuses", RECEIVERS, 20, 638],
-      ["clock behind", [3], 188, 276],
-      ["cut", [3], 543, 615],
-    ),
-  "a clock step and an exporter restart do not make a rebooting node be reported early":
-    historyOf(
-      3,
-      ["reboot", [1], 5, 230],
-      ["clock ahead", [2], 20, 250],
-      ["stop exporter", [2], 80, 100],
-    ),
-  "a restarted Alertmanager gets the resolved alert, although it missed a second quorum loss":
-    historyOf(
-      3,
-      ["cut", [3], 10, 30],
-      ["restarts", RECEIVERS, 40, 200],
-      ["cut", [3], 110, 130],
-      ["stop exporter", [3], 135, 140],
-    ),
-  "a restarted Alertmanager gets the resolved alert, however long it was down":
-    historyOf(
-      3,
-      ["cut", [3], 10, 30],
-      ["restarts", RECEIVERS, 40, 900],
-      ["stop exporter", [3], 120, 130],
-    ),
-  "an undelivered resolved message is held back while the node starts without quorum":
-    historyOf(
-      3,
-      ["cut", [3], 10, 30],
-      ["refuses", RECEIVERS, 40, 400],
-      ["stop corosync", [3], 110, 130],
-      ["cut", [3], 120, 600],
-    ),
+  "an alert resolves if the clock is corrected just after quorum is back": historyOf(
+    3,
+    ["cut", [3], 10, 60],
+    ["reset", [3], 30, 60],
+    ["clock ahead", [3], 40, 66],
+  ),
+  "an alert resolves if the clock is corrected after a future endsAt was sent": historyOf(
+    3,
+    ["clock ahead", [3], 5, 200],
+    ["cut", [3], 10, 60],
+  ),
+  "a corrected endsAt is sent to an Alertmanager that was down when the node's clock was corrected": historyOf(
+    3,
+    ["clock ahead", [3], 5, 250],
+    ["cut", [3], 10, 60],
+    ["restarts", RECEIVERS, 200, 1_200],
+  ),
+  "after the clock was set back, a quorum loss that is already over does not page": historyOf(
+    3,
+    ["refuses", RECEIVERS, 20, 638],
+    ["clock behind", [3], 188, 276],
+    ["cut", [3], 543, 615],
+  ),
+  "a clock step and an exporter restart do not make a rebooting node be reported early": historyOf(
+    3,
+    ["reboot", [1], 5, 230],
+    ["clock ahead", [2], 20, 250],
+    ["stop exporter", [2], 80, 100],
+  ),
+  "a restarted Alertmanager gets the resolved alert, although it missed a second quorum loss": historyOf(
+    3,
+    ["cut", [3], 10, 30],
+    ["restarts", RECEIVERS, 40, 200],
+    ["cut", [3], 110, 130],
+    ["stop exporter", [3], 135, 140],
+  ),
+  "a restarted Alertmanager gets the resolved alert, however long it was down": historyOf(
+    3,
+    ["cut", [3], 10, 30],
+    ["restarts", RECEIVERS, 40, 900],
+    ["stop exporter", [3], 120, 130],
+  ),
+  "an undelivered resolved message is held back while the node starts without quorum": historyOf(
+    3,
+    ["cut", [3], 10, 30],
+    ["refuses", RECEIVERS, 40, 400],
+    ["stop corosync", [3], 110, 130],
+    ["cut", [3], 120, 600],
+  ),
   "a hang that turns into a stuck membership pages": historyOf(
     3,
     ["freeze corosync", [1, 2, 3], 10, 136],
     ["hang in sync", [2], 20, 220],
   ),
-  "a new quorum loss pages although a stale journal shows its alert as sent":
-    historyOf(
-      3,
-      ["cut", [3], 10, 30],
-      ["disk full", [3], 25, 500],
-      ["kill exporter", [3], 120, 150],
-      ["cut", [3], 130, 400],
-    ),
-  "an unsent resolved message is delivered after a restart with a stale journal":
-    historyOf(
-      3,
-      ["cut", [3], 10, 30],
-      ["refuses", RECEIVERS, 40, 200],
-      ["disk full", [3], 120, 300],
-      ["kill exporter", [3], 150, 160],
-    ),
+  "a new quorum loss pages although a stale journal shows its alert as sent": historyOf(
+    3,
+    ["cut", [3], 10, 30],
+    ["disk full", [3], 25, 500],
+    ["kill exporter", [3], 120, 150],
+    ["cut", [3], 130, 400],
+  ),
+  "an unsent resolved message is delivered after a restart with a stale journal": historyOf(
+    3,
+    ["cut", [3], 10, 30],
+    ["refuses", RECEIVERS, 40, 200],
+    ["disk full", [3], 120, 300],
+    ["kill exporter", [3], 150, 160],
+  ),
 };
 
-for (const [title, history] of Object.entries(examples))
-  test(title, () => assertRules(history));
+for (const [title, history] of Object.entries(examples)) test(title, () => assertRules(history));
 
 const longCut = historyOf(3, ["cut", [3], 100, 400]);
-const forgeries: Readonly<
-  Record<Violation["rule"], readonly [History, (word: Word) => readonly Word[]]>
-> = {
-  "nobody is left untold": [
-    longCut,
-    (word) => [{ ...word, isCritical: false }],
-  ],
+const forgeries: Readonly<Record<Violation["rule"], readonly [History, (word: Word) => readonly Word[]]>> = {
+  "nobody is left untold": [longCut, (word) => [{ ...word, isCritical: false }]],
   "no false all-clear": [longCut, (word) => [word, { ...word, isOpen: false }]],
   "what comes back stays one incident": [flapping, (word) => [word, word]],
   "everything ends": [longCut, (word) => (word.isOpen ? [word] : [])],
-  "the next loss pages again": [
-    longCut,
-    (word) => (word.ms < 500_000 ? [word] : []),
-  ],
-  "planned work is silent": [
-    historyOf(3, ["reboot", [3], 10, 700]),
-    (word) => [{ ...word, ms: word.ms - 60_000 }],
-  ],
+  "the next loss pages again": [longCut, (word) => (word.ms < 500_000 ? [word] : [])],
+  "planned work is silent": [historyOf(3, ["reboot", [3], 10, 700]), (word) => [{ ...word, ms: word.ms - 60_000 }]],
   "urgent means now": [longCut, (word) => [{ ...word, ms: word.ms + 3_000 }]],
-  "nothing urgent about a node that works": [
-    longCut,
-    (word) => [{ ...word, isOpen: true }],
-  ],
+  "nothing urgent about a node that works": [longCut, (word) => [{ ...word, isOpen: true }]],
   "no flood": [longCut, (word) => Array.from({ length: 7 }, () => word)],
 };
 
 for (const [rule, [history, forge]] of Object.entries(forgeries)) {
   test(`the judge notices a breach of "${rule}"`, async () => {
     const recording = await play(history);
-    const receivers = recording.receivers.map((told) => ({
-      ...told,
-      words: told.words.flatMap(forge),
-    }));
+    const receivers = recording.receivers.map((told) => ({ ...told, words: told.words.flatMap(forge) }));
     assert.deepEqual(judge(recording), []);
-    assert.ok(
-      judge({ ...recording, receivers }).some((each) => each.rule === rule),
-    );
+    assert.ok(judge({ ...recording, receivers }).some((each) => each.rule === rule));
   });
 }

@@ -22,23 +22,14 @@ const WEBHOOK = [1];
 
 async function record(nodes: number, ...rows: readonly Row[]) {
   const recording = await play(historyOf(nodes, ...rows));
-  const [webhook = assert.fail(), alertmanager = assert.fail()] =
-    recording.receivers;
+  const [webhook = assert.fail(), alertmanager = assert.fail()] = recording.receivers;
   return { recording, webhook, alertmanager };
 }
 
 function pageOf(sender: number, seconds: number): Word {
   const id = `node${sender} CorosyncQuorumLost`;
   const ms = seconds * 1_000;
-  return {
-    id,
-    ms,
-    sender,
-    isOpen: true,
-    isCritical: true,
-    peers: [],
-    text: "",
-  };
+  return { id, ms, sender, isOpen: true, isCritical: true, peers: [], text: "" };
 }
 
 test("the judge allows a page to be late only if its own requests went unanswered, and only until the next retry is due", async () => {
@@ -59,11 +50,7 @@ test("the judge allows a page to be late only if its own requests went unanswere
 });
 
 test("the judge excuses a delay by Retry-After only on the node that got it, and for 2 minutes", async () => {
-  const { recording, webhook, alertmanager } = await record(
-    5,
-    ["answers 429", WEBHOOK, 5, 30],
-    ["cut", [3], 10, 300],
-  );
+  const { recording, webhook, alertmanager } = await record(5, ["answers 429", WEBHOOK, 5, 30], ["cut", [3], 10, 300]);
   assert.ok(isWaitingForReceiver(recording, webhook, 3, 130_000));
   assert.ok(!isWaitingForReceiver(recording, webhook, 5, 130_000));
   assert.ok(!isWaitingForReceiver(recording, alertmanager, 3, 130_000));
@@ -83,11 +70,7 @@ test("the judge lets an alert expire only in Alertmanager, after 4 hours, and if
 });
 
 test("the judge excuses a false page from a wrong clock only in Alertmanager, and only for a node that had failed before", async () => {
-  const { recording, webhook, alertmanager } = await record(
-    3,
-    ["clock ahead", [3], 5, 300],
-    ["cut", [3], 100, 130],
-  );
+  const { recording, webhook, alertmanager } = await record(3, ["clock ahead", [3], 5, 300], ["cut", [3], 100, 130]);
   assert.ok(isFiredByClock(recording, alertmanager, pageOf(3, 200)));
   assert.ok(!isFiredByClock(recording, alertmanager, pageOf(3, 50)));
   assert.ok(!isFiredByClock(recording, alertmanager, pageOf(2, 200)));

@@ -1,16 +1,7 @@
 // Where the judge does not apply a rule. Each exception is a limit in the manual, covers only the node, receiver and
 // incident that it is about, and has a test in exceptions.test.ts.
 import { isDeepStrictEqual } from "node:util";
-import {
-  canTell,
-  covers,
-  during,
-  factsOf,
-  incidentStartMs,
-  momentAt,
-  outageStartMs,
-  periods,
-} from "./periods.ts";
+import { canTell, covers, during, factsOf, incidentStartMs, momentAt, outageStartMs, periods } from "./periods.ts";
 import type { Moment, Recording, Told, Word } from "./recording.ts";
 
 /** An exporter that starts during an outage reports it after 2 minutes, and the next poll can come 30 s later. */
@@ -29,33 +20,20 @@ const RENEW_MS = 60_000;
 const UNRENEWED_MS = 4 * 3_600_000 - 2 * RENEW_MS;
 
 /** Alertmanager resolves an alert that has not been renewed for four hours, because its sender cannot or has forgotten it. */
-export function hasExpired(
-  recording: Recording,
-  receiver: Told,
-  { id, sender, ms }: Word,
-): boolean {
-  const firing = receiver.words.findLast(
-    (word) => word.id === id && word.isOpen && word.ms < ms,
-  );
+export function hasExpired(recording: Recording, receiver: Told, { id, sender, ms }: Word): boolean {
+  const firing = receiver.words.findLast((word) => word.id === id && word.isOpen && word.ms < ms);
   if (receiver.kind !== "alertmanager" || firing === undefined) return false;
   const isCutOff = during(recording, ms - UNRENEWED_MS, ms - RENEW_MS).every(
     (moment) => !canTell(moment, factsOf(moment, sender), receiver),
   );
-  return (
-    ms - firing.ms >= UNRENEWED_MS &&
-    (isCutOff || wasNeverSaved(recording, firing))
-  );
+  return ms - firing.ms >= UNRENEWED_MS && (isCutOff || wasNeverSaved(recording, firing));
 }
 
 /**
  * What a receiver leaves unanswered may have been stored, so it is repeated ever more slowly. Only a page goes on.
  * @param isMeant whether a word is an attempt at the same news in the same incident
  */
-export function isRepeatedSlowly(
-  { lost }: Told,
-  isMeant: (word: Word) => boolean,
-  ms: number,
-): boolean {
+export function isRepeatedSlowly({ lost }: Told, isMeant: (word: Word) => boolean, ms: number): boolean {
   const attempts = lost.filter((word) => word.ms <= ms && isMeant(word));
   const last = attempts.at(-1);
   if (last === undefined) return false;
@@ -69,12 +47,7 @@ export function isRepeatedSlowly(
 }
 
 /** The same for the page about the present outage of a node. */
-export function isPageRepeatedSlowly(
-  recording: Recording,
-  receiver: Told,
-  nodeId: number,
-  ms: number,
-): boolean {
+export function isPageRepeatedSlowly(recording: Recording, receiver: Told, nodeId: number, ms: number): boolean {
   const fromMs = outageStartMs(recording, nodeId, ms);
   const isMeant = (word: Word) =>
     word.isOpen &&
@@ -85,69 +58,38 @@ export function isPageRepeatedSlowly(
 }
 
 /** A node honours `Retry-After`, and lets a request for the same message end before it makes the next. */
-export function isWaitingForReceiver(
-  { holdups }: Recording,
-  { name }: Told,
-  nodeId: number,
-  ms: number,
-): boolean {
+export function isWaitingForReceiver({ holdups }: Recording, { name }: Told, nodeId: number, ms: number): boolean {
   return holdups.some((holdup) => {
     const { sender, receiver, kind } = holdup;
-    const waitMs =
-      kind === "Retry-After" ? LONGEST_RETRY_AFTER_MS : REQUEST_TIMEOUT_MS;
-    return (
-      sender === nodeId &&
-      receiver === name &&
-      holdup.ms <= ms &&
-      ms <= holdup.ms + waitMs
-    );
+    const waitMs = kind === "Retry-After" ? LONGEST_RETRY_AFTER_MS : REQUEST_TIMEOUT_MS;
+    return sender === nodeId && receiver === name && holdup.ms <= ms && ms <= holdup.ms + waitMs;
   });
 }
 
 /** A resolved alert from a node whose clock is ahead ends in Alertmanager's future, so it fires until then. */
-export function isFiredByClock(
-  recording: Recording,
-  { kind }: Told,
-  { sender, ms }: Word,
-): boolean {
+export function isFiredByClock(recording: Recording, { kind }: Told, { sender, ms }: Word): boolean {
   return (
     kind === "alertmanager" &&
     during(recording, incidentStartMs(recording, ms), ms).some(
       (moment) => factsOf(moment, sender).corosync !== "works",
     ) &&
-    during(recording, ms - REQUEST_TIMEOUT_MS, ms).some(
-      (moment) => factsOf(moment, sender).isClockWrong,
-    )
+    during(recording, ms - REQUEST_TIMEOUT_MS, ms).some((moment) => factsOf(moment, sender).isClockWrong)
   );
 }
 
 /** Only the two members of a partition with the lowest IDs report to webhooks at once, and both may be unable to. */
-export function isLeftToLowerIds(
-  recording: Recording,
-  receiver: Told,
-  nodeId: number,
-  ms: number,
-): boolean {
+export function isLeftToLowerIds(recording: Recording, receiver: Told, nodeId: number, ms: number): boolean {
   const reporters = lowerIds(momentAt(recording, ms), nodeId).slice(0, 2);
   const hasWatched = (reporter: number) =>
     during(recording, ms - TAKE_OVER_MS, ms).every((moment) => {
       const node = factsOf(moment, reporter);
       return canTell(moment, node, receiver) && node.members.includes(nodeId);
     });
-  return (
-    receiver.kind === "webhook" &&
-    reporters.length === 2 &&
-    !reporters.some(hasWatched)
-  );
+  return receiver.kind === "webhook" && reporters.length === 2 && !reporters.some(hasWatched);
 }
 
 /** A node needs time to take over when it becomes one of those two, or when an exporter ahead of it ends or starts. */
-export function isTakingOver(
-  recording: Recording,
-  { kind }: Told,
-  nodeId: number,
-  ms: number,
-): boolean {
+export function isTakingOver(recording: Recording, { kind }: Told, nodeId: number, ms: number): boolean {
   const lines = during(recording, ms - TAKE_OVER_MS, ms).map((moment) =>
     lowerIds(moment, nodeId).map((id) => {
       const { exporter, hasReceivers } = factsOf(moment, id);
@@ -155,9 +97,7 @@ export function isTakingOver(
     }),
   );
   const hasChanged = lines.some((line) => !isDeepStrictEqual(line, lines[0]));
-  return (
-    kind === "webhook" && hasChanged && lines.some((line) => line.length >= 2)
-  );
+  return kind === "webhook" && hasChanged && lines.some((line) => line.length >= 2);
 }
 
 function lowerIds(moment: Moment, nodeId: number): readonly number[] {
@@ -165,89 +105,48 @@ function lowerIds(moment: Moment, nodeId: number): readonly number[] {
 }
 
 /** Prometheus' rule reports a node without quorum to Alertmanager, unless the exporter has watched it lose quorum. */
-export function isLeftToPrometheus(
-  recording: Recording,
-  { kind }: Told,
-  nodeId: number,
-  ms: number,
-): boolean {
+export function isLeftToPrometheus(recording: Recording, { kind }: Told, nodeId: number, ms: number): boolean {
   if (kind !== "alertmanager") return false;
   const facts = during(recording, 0, ms).map((each) => factsOf(each, nodeId));
-  const since = facts.slice(
-    facts.findLastIndex(({ corosync }) => corosync === "works"),
-  );
+  const since = facts.slice(facts.findLastIndex(({ corosync }) => corosync === "works"));
   return (
     since.some(({ corosync }) => corosync === "no quorum") &&
-    since.some(
-      ({ corosync, exporter }) =>
-        exporter === undefined || ["stopped", "crashed"].includes(corosync),
-    )
+    since.some(({ corosync, exporter }) => exporter === undefined || ["stopped", "crashed"].includes(corosync))
   );
 }
 
 /** An exporter that ends before it can write its journal does not know what it has sent. */
-export function isForgotten(
-  recording: Recording,
-  { kind, name }: Told,
-  word: Word,
-): boolean {
+export function isForgotten(recording: Recording, { kind, name }: Told, word: Word): boolean {
   // Alertmanager can be asked, unless it has forgotten too.
   const canBeAsked =
-    kind === "alertmanager" &&
-    during(recording, word.ms, Infinity).every(
-      ({ failing }) => !failing.includes(name),
-    );
+    kind === "alertmanager" && during(recording, word.ms, Infinity).every(({ failing }) => !failing.includes(name));
   return !canBeAsked && wasNeverSaved(recording, word);
 }
 
 function wasNeverSaved(recording: Recording, { sender, ms }: Word): boolean {
-  const facts = during(recording, ms, Infinity).map((moment) =>
-    factsOf(moment, sender),
-  );
+  const facts = during(recording, ms, Infinity).map((moment) => factsOf(moment, sender));
   const ended = facts.findIndex(({ exporter }) => exporter === undefined);
-  return (
-    ended >= 0 &&
-    facts.slice(0, Math.max(1, ended)).every(({ isDiskFull }) => isDiskFull)
-  );
+  return ended >= 0 && facts.slice(0, Math.max(1, ended)).every(({ isDiskFull }) => isDiskFull);
 }
 
 /** A host that is shut down while its exporter is dead seems to have been reset. */
-export function isMistakenForReset(
-  recording: Recording,
-  nodeId: number,
-  ms: number,
-): boolean {
+export function isMistakenForReset(recording: Recording, nodeId: number, ms: number): boolean {
   return wentDownUnseen(recording, nodeId, ms, "shut down");
 }
 
 /** A host that is reset after its exporter was stopped seems to have been shut down. */
-export function isMistakenForShutdown(
-  recording: Recording,
-  nodeId: number,
-  ms: number,
-): boolean {
+export function isMistakenForShutdown(recording: Recording, nodeId: number, ms: number): boolean {
   return wentDownUnseen(recording, nodeId, ms, "reset");
 }
 
 /** Whether the host went down in this way after its exporter had ended in the other, in the latest incident of that exporter. */
-function wentDownUnseen(
-  recording: Recording,
-  nodeId: number,
-  ms: number,
-  how: "shut down" | "reset",
-): boolean {
-  const without = periods(
-    recording,
-    (moment) =>
-      moment.ms <= ms && factsOf(moment, nodeId).exporter === undefined,
-  );
+function wentDownUnseen(recording: Recording, nodeId: number, ms: number, how: "shut down" | "reset"): boolean {
+  const without = periods(recording, (moment) => moment.ms <= ms && factsOf(moment, nodeId).exporter === undefined);
   const sinceMs = incidentStartMs(recording, without.at(-1)?.fromMs ?? ms);
   return without
     .filter(({ fromMs }) => fromMs >= sinceMs)
     .some(({ fromMs, untilMs }) => {
-      const [first, ...later] = during(recording, fromMs, untilMs - 1).map(
-        (moment) => factsOf(moment, nodeId),
-      );
+      const [first, ...later] = during(recording, fromMs, untilMs - 1).map((moment) => factsOf(moment, nodeId));
       return (
         first?.model?.host === "on" &&
         first.isExporterKilled === (how === "shut down") &&
@@ -257,16 +156,9 @@ function wentDownUnseen(
 }
 
 /** A node that returns and leaves again while the sender's exporter is down seems to have been away all the time. */
-export function isReturnUnseen(
-  recording: Recording,
-  { id, sender, peers, ms }: Word,
-): boolean {
+export function isReturnUnseen(recording: Recording, { id, sender, peers, ms }: Word): boolean {
   const lastTogether = during(recording, 0, ms)
     .map((moment) => factsOf(moment, sender))
     .findLast(({ members }) => peers.every((peer) => members.includes(peer)));
-  return (
-    id.includes("CorosyncNodeLost") &&
-    lastTogether !== undefined &&
-    lastTogether.exporter === undefined
-  );
+  return id.includes("CorosyncNodeLost") && lastTogether !== undefined && lastTogether.exporter === undefined;
 }

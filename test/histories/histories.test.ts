@@ -2,5 +2,4 @@
 import { test } from "node:test";
 import { assertHistories, assertRules } from "./property.ts";
 
-test("alerts keep all guarantees in random histories of faults", () =>
-  assertHistories(assertRules, 40));
+test("alerts keep all guarantees in random histories of faults", () => assertHistories(assertRules, 40));

@@ -50,9 +50,7 @@ export const outages = [
 ] as const;
 export type Outage = (typeof outages)[number];
 
-export type FaultKind = (
-  typeof failures | typeof plannedWork | typeof hostFaults | typeof outages
-)[number];
+export type FaultKind = (typeof failures | typeof plannedWork | typeof hostFaults | typeof outages)[number];
 
 export interface Fault {
   readonly kind: FaultKind;
@@ -116,20 +114,9 @@ function time(usual: fc.Arbitrary<number>): fc.Arbitrary<number> {
   );
 }
 
-function fault(
-  kinds: readonly FaultKind[],
-  targets: fc.Arbitrary<readonly number[]>,
-): fc.Arbitrary<Fault> {
-  const common = {
-    kind: fc.constantFrom(...kinds),
-    targets,
-    afterSeconds: time(upTo(10, 30, 60, 240)),
-  };
-  const once = fc.record({
-    ...common,
-    forSeconds: time(upTo(15, 90, 300, 500, 800)),
-    pausesSeconds: fc.constant([]),
-  });
+function fault(kinds: readonly FaultKind[], targets: fc.Arbitrary<readonly number[]>): fc.Arbitrary<Fault> {
+  const common = { kind: fc.constantFrom(...kinds), targets, afterSeconds: time(upTo(10, 30, 60, 240)) };
+  const once = fc.record({ ...common, forSeconds: time(upTo(15, 90, 300, 500, 800)), pausesSeconds: fc.constant([]) });
   const flapping = fc.record({
     ...common,
     forSeconds: upTo(30),
@@ -155,17 +142,8 @@ function withNodeOff(
   position: number,
 ): readonly Fault[] {
   const later = faults.slice(position);
-  const forSeconds = later.reduce(
-    (sum, { afterSeconds, forSeconds }) => sum + afterSeconds + forSeconds,
-    900,
-  );
-  const off = {
-    kind,
-    targets,
-    afterSeconds: 30,
-    forSeconds,
-    pausesSeconds: [],
-  };
+  const forSeconds = later.reduce((sum, { afterSeconds, forSeconds }) => sum + afterSeconds + forSeconds, 900);
+  const off = { kind, targets, afterSeconds: 30, forSeconds, pausesSeconds: [] };
   return [...faults.slice(0, position), off, ...later];
 }
 
@@ -173,11 +151,7 @@ function listOf(...faults: readonly fc.Arbitrary<Fault>[]) {
   return fc.array(fc.oneof(...faults), { minLength: 1, maxLength: 8 });
 }
 
-const others = [
-  fault(plannedWork, one),
-  fault(hostFaults, some),
-  fault(outages, some),
-];
+const others = [fault(plannedWork, one), fault(hostFaults, some), fault(outages, some)];
 const failure = fault(failures, some);
 const anything = listOf(failure, failure, ...others);
 const besideNodeOff = fc
@@ -186,9 +160,7 @@ const besideNodeOff = fc
 
 export const histories: fc.Arbitrary<History> = fc
   .record({
-    nodes: fc.oneof(
-      ...[3, 5, MAX_NODES].map((max) => fc.integer({ min: 2, max })),
-    ),
+    nodes: fc.oneof(...[3, 5, MAX_NODES].map((max) => fc.integer({ min: 2, max }))),
     mode: fc.constantFrom(...modes),
     faults: fc.oneof(
       { weight: 4, arbitrary: anything },

@@ -1,10 +1,7 @@
 // A simulated host: its clock, its disk, and an exporter with the real store, pager and saved state.
 import type { ReceiversConfig } from "../../src/config/receivers/receivers-file.ts";
 import type { Instant } from "../../src/instant.ts";
-import {
-  parseSavedState,
-  type SavedParts,
-} from "../../src/journal/saved-state.ts";
+import { parseSavedState, type SavedParts } from "../../src/journal/saved-state.ts";
 import type { HttpSender } from "../../src/net/client.ts";
 import type { Pager, PagerDeps } from "../../src/alerting/delivery/pager.ts";
 import { initialState, toSavedState } from "../../src/state/quorum/state.ts";
@@ -55,13 +52,7 @@ const noReceivers: ReceiversConfig = {
 /** Polls are left out while nothing happens, and a corosync that does not answer is an event. */
 const FRESH_FOR_MS = 86_400_000;
 
-export function simulateHost({
-  clock,
-  connect,
-  send,
-  config,
-  createPager,
-}: HostDeps): Host {
+export function simulateHost({ clock, connect, send, config, createPager }: HostDeps): Host {
   let circumstances: HostCircumstances | undefined;
   let exporter: Exporter | undefined;
   let bootedMs = 0;
@@ -70,10 +61,7 @@ export function simulateHost({
 
   function now(): Instant {
     const offsetMs = circumstances?.clockOffsetMs ?? 0;
-    return {
-      realtimeMs: EPOCH_MS + clock.nowMs() + offsetMs,
-      monotonicMs: clock.nowMs() - bootedMs,
-    };
+    return { realtimeMs: EPOCH_MS + clock.nowMs() + offsetMs, monotonicMs: clock.nowMs() - bootedMs };
   }
 
   function write(isStopping = false): void {
@@ -86,19 +74,13 @@ export function simulateHost({
 
   function start(): void {
     const pid = clock.nowMs();
-    const store = createStore(
-      initialState(now(), {
-        freshForMs: FRESH_FOR_MS,
-        bootId: String(bootedMs),
-      }),
-    );
+    const store = createStore(initialState(now(), { freshForMs: FRESH_FOR_MS, bootId: String(bootedMs) }));
     const isBroken = circumstances?.configFile === "broken";
     const pager = createPager(isBroken ? noReceivers : config, {
       ...realDeps,
       now,
       onChange: write,
-      createClient: () => (request) =>
-        exporter?.pid === pid ? send(request) : new Promise(() => undefined),
+      createClient: () => (request) => (exporter?.pid === pid ? send(request) : new Promise(() => undefined)),
     });
     const saved = JSON.parse(JSON.stringify(journal)) as SavedParts;
     const options = { isStale };

@@ -72,10 +72,7 @@ export function judge(recording: Recording): readonly Violation[] {
   const names = Object.keys(rules) as readonly Violation["rule"][];
   return names.flatMap((rule) =>
     recording.receivers.flatMap((receiver) =>
-      rules[rule](recording, receiver).map((text) => ({
-        rule,
-        text: `${receiver.name}: ${text}`,
-      })),
+      rules[rule](recording, receiver).map((text) => ({ rule, text: `${receiver.name}: ${text}` })),
     ),
   );
 }
@@ -96,46 +93,29 @@ function untold(recording: Recording, receiver: Told): readonly string[] {
         !isLeftToPrometheus(recording, receiver, nodeId, ms) &&
         !isPageRepeatedSlowly(recording, receiver, nodeId, ms),
     );
-    return untoldMs === undefined
-      ? []
-      : `no open page about node${nodeId} ${at(untoldMs)}`;
+    return untoldMs === undefined ? [] : `no open page about node${nodeId} ${at(untoldMs)}`;
   });
 }
 
-function hasOpenPage(
-  recording: Recording,
-  receiver: Told,
-  nodeId: number,
-  ms: number,
-): boolean {
+function hasOpenPage(recording: Recording, receiver: Told, nodeId: number, ms: number): boolean {
   const members = during(recording, ms - LAG_MS[receiver.kind], ms).flatMap(
     (moment) => factsOf(moment, nodeId).members,
   );
-  return openAt(receiver, ms).some(
-    ({ isCritical, sender }) => isCritical && members.includes(sender),
-  );
+  return openAt(receiver, ms).some(({ isCritical, sender }) => isCritical && members.includes(sender));
 }
 
-function falseAllClears(
-  recording: Recording,
-  receiver: Told,
-): readonly string[] {
+function falseAllClears(recording: Recording, receiver: Told): readonly string[] {
   const { kind, words } = receiver;
   return words
     .filter(({ id, isOpen, ms, sender, peers, text }) => {
       if (isOpen) return false;
       const moments = during(recording, ms - LAG_MS[kind], ms);
-      if (
-        id.endsWith("CorosyncQdeviceNotVoting") &&
-        moments.every(({ isQnetdDown }) => isQnetdDown)
-      )
-        return true;
+      if (id.endsWith("CorosyncQdeviceNotVoting") && moments.every(({ isQnetdDown }) => isQnetdDown)) return true;
       const hasWorked = moments
         .map((moment) => factsOf(moment, sender))
         .some(
           ({ corosync, members }) =>
-            corosync === "works" &&
-            (peers.length === 0 || peers.some((id) => members.includes(id))),
+            corosync === "works" && (peers.length === 0 || peers.some((id) => members.includes(id))),
         );
       return !hasWorked || text.includes("services are blocked");
     })
@@ -143,45 +123,34 @@ function falseAllClears(
     .map(({ id, ms, text }) => `resolved ${id} ${at(ms)}: ${text}`);
 }
 
-function repeatedIncidents(
-  recording: Recording,
-  receiver: Told,
-): readonly string[] {
+function repeatedIncidents(recording: Recording, receiver: Told): readonly string[] {
   const limits = [
     [SAME_INCIDENT_MS, 1],
     [KEEPS_COMING_BACK_MS, MAX_INCIDENTS_IN_A_ROW],
   ] as const;
   return nodeIdsOf(recording).flatMap((nodeId) =>
     limits.flatMap(([gapMs, maxIncidents]) =>
-      periods(
-        recording,
-        (moment) => factsOf(moment, nodeId).corosync === "no quorum",
-        gapMs,
-      ).flatMap(({ fromMs, untilMs }) => {
-        // Otherwise words are late, or sent twice because no answer came.
-        const isUndisturbed = during(
-          recording,
-          fromMs - ENDS_WITHIN_MS,
-          untilMs,
-        ).every((moment) => {
-          const node = factsOf(moment, nodeId);
-          return (
-            canTell(moment, node, receiver) &&
-            !node.isClockWrong &&
-            !["stopped", "crashed"].includes(node.corosync)
+      periods(recording, (moment) => factsOf(moment, nodeId).corosync === "no quorum", gapMs).flatMap(
+        ({ fromMs, untilMs }) => {
+          // Otherwise words are late, or sent twice because no answer came.
+          const isUndisturbed = during(recording, fromMs - ENDS_WITHIN_MS, untilMs).every((moment) => {
+            const node = factsOf(moment, nodeId);
+            return (
+              canTell(moment, node, receiver) && !node.isClockWrong && !["stopped", "crashed"].includes(node.corosync)
+            );
+          });
+          const ends = receiver.words.filter(
+            ({ id, isOpen, ms }) =>
+              id === `node${nodeId} CorosyncQuorumLost` &&
+              !isOpen &&
+              ms > fromMs + LAG_MS[receiver.kind] &&
+              ms < untilMs,
           );
-        });
-        const ends = receiver.words.filter(
-          ({ id, isOpen, ms }) =>
-            id === `node${nodeId} CorosyncQuorumLost` &&
-            !isOpen &&
-            ms > fromMs + LAG_MS[receiver.kind] &&
-            ms < untilMs,
-        );
-        return isUndisturbed && ends.length >= maxIncidents
-          ? `${ends.length + 1} incidents of node${nodeId}, the first ${at(fromMs)}`
-          : [];
-      }),
+          return isUndisturbed && ends.length >= maxIncidents
+            ? `${ends.length + 1} incidents of node${nodeId}, the first ${at(fromMs)}`
+            : [];
+        },
+      ),
     ),
   );
 }
@@ -196,46 +165,30 @@ function leftOpen(recording: Recording, receiver: Told): readonly string[] {
       })
       .filter((word) => !isForgotten(recording, receiver, word))
       .filter(
-        ({ id, ms }) =>
-          !isRepeatedSlowly(
-            receiver,
-            (word) => word.id === id && !word.isOpen && word.ms > ms,
-            untilMs,
-          ),
+        ({ id, ms }) => !isRepeatedSlowly(receiver, (word) => word.id === id && !word.isOpen && word.ms > ms, untilMs),
       )
       .map(({ id }) => `${id} is still open ${at(untilMs)}`),
   );
 }
 
 /** The first loss of quorum after a healthy time. */
-function unpagedLosses(
-  recording: Recording,
-  receiver: Told,
-): readonly string[] {
+function unpagedLosses(recording: Recording, receiver: Told): readonly string[] {
   return periods(recording, isHealthy)
     .filter(({ fromMs, untilMs }) => untilMs - fromMs >= ENDS_WITHIN_MS)
     .flatMap(({ untilMs: faultMs }) => {
       const dueMs = faultMs + PAGES_WITHIN_MS;
       const moments = during(recording, faultMs, dueMs);
       const isUndisturbed = moments.every((moment) =>
-        moment.nodes.every(
-          (node) =>
-            canTell(moment, node, receiver) && node.corosync !== "stopped",
-        ),
+        moment.nodes.every((node) => canTell(moment, node, receiver) && node.corosync !== "stopped"),
       );
       const isLost = during(recording, (faultMs + dueMs) / 2, dueMs).every(
         ({ nodes }) => nodes.at(-1)?.corosync === "no quorum",
       );
       const hasPaged = receiver.words.some(
-        ({ isOpen, isCritical, ms }) =>
-          isOpen && isCritical && ms >= faultMs && ms <= dueMs,
+        ({ isOpen, isCritical, ms }) => isOpen && isCritical && ms >= faultMs && ms <= dueMs,
       );
-      const isStillOpen = openAt(receiver, faultMs).some((word) =>
-        isForgotten(recording, receiver, word),
-      );
-      return isUndisturbed && isLost && !hasPaged && !isStillOpen
-        ? `no page for the fault ${at(faultMs)}`
-        : [];
+      const isStillOpen = openAt(receiver, faultMs).some((word) => isForgotten(recording, receiver, word));
+      return isUndisturbed && isLost && !hasPaged && !isStillOpen ? `no page for the fault ${at(faultMs)}` : [];
     });
 }
 
@@ -246,30 +199,22 @@ function noise(recording: Recording, receiver: Told): readonly string[] {
       hasFailure ||
       nodes.every(({ corosync }) => corosync !== "works") ||
       nodes.some(
-        ({ corosync }, node) =>
-          corosync === "no quorum" &&
-          moments[index - 1]?.nodes[node]?.corosync === "works",
+        ({ corosync }, node) => corosync === "no quorum" && moments[index - 1]?.nodes[node]?.corosync === "works",
       ),
   );
   const overdue = nodeIdsOf(recording)
-    .flatMap((nodeId) =>
-      periods(recording, (each) => factsOf(each, nodeId).corosync !== "works"),
-    )
+    .flatMap((nodeId) => periods(recording, (each) => factsOf(each, nodeId).corosync !== "works"))
     .filter(({ fromMs, untilMs }) => untilMs - fromMs >= PLANNED_ABSENCE_MS)
     .map(({ fromMs }) => fromMs + PLANNED_ABSENCE_MS);
   const plannedUntilMs = Math.min(unplanned?.ms ?? Infinity, ...overdue);
   // Whoever was told that something began has to be told that it ended, so only the beginning can be noise.
-  const isOwedEnd = ({ id, isOpen, ms }: Word) =>
-    !isOpen && openAt(receiver, ms - 1).some((open) => open.id === id);
+  const isOwedEnd = ({ id, isOpen, ms }: Word) => !isOpen && openAt(receiver, ms - 1).some((open) => open.id === id);
   return receiver.words
     .filter(
       (word) =>
         word.ms < plannedUntilMs &&
         !isOwedEnd(word) &&
-        !(
-          word.id.endsWith("CorosyncNodeReset") &&
-          isMistakenForReset(recording, word.sender, word.ms)
-        ) &&
+        !(word.id.endsWith("CorosyncNodeReset") && isMistakenForReset(recording, word.sender, word.ms)) &&
         !isReturnUnseen(recording, word),
     )
     .map(({ id, ms }) => `${id} ${at(ms)}`);
@@ -285,9 +230,7 @@ function latePages(recording: Recording, receiver: Told): readonly string[] {
         return node.corosync === "no quorum" && canTell(moment, node, receiver);
       });
       const isTold = openAt(receiver, dueMs).some(
-        (word) =>
-          word.isCritical &&
-          covers(recording, word, nodeId, { fromMs: lostMs, untilMs: dueMs }),
+        (word) => word.isCritical && covers(recording, word, nodeId, { fromMs: lostMs, untilMs: dueMs }),
       );
       const isLate =
         isOwed &&
@@ -296,28 +239,18 @@ function latePages(recording: Recording, receiver: Told): readonly string[] {
         !isWaitingForReceiver(recording, receiver, nodeId, lostMs) &&
         !isPageRepeatedSlowly(recording, receiver, nodeId, dueMs) &&
         !isLeftToLowerIds(recording, receiver, nodeId, dueMs);
-      return isLate
-        ? `no page for the loss of node${nodeId} ${at(lostMs)}`
-        : [];
+      return isLate ? `no page for the loss of node${nodeId} ${at(lostMs)}` : [];
     }),
   );
 }
 
 /** A node may take longer only if another one has paged the phone since this one last worked. */
-function pageDueMs(
-  { kind, words, lost }: Told,
-  nodeId: number,
-  { workedMs, lostMs }: Loss,
-): number {
+function pageDueMs({ kind, words, lost }: Told, nodeId: number, { workedMs, lostMs }: Loss): number {
   const dueMs = lostMs + URGENT_WITHIN_MS[kind];
   const isReportedByOthers =
     kind === "phone" &&
     [...words, ...lost].some(
-      (word) =>
-        isPage(word) &&
-        word.sender !== nodeId &&
-        word.ms >= workedMs &&
-        word.ms <= dueMs,
+      (word) => isPage(word) && word.sender !== nodeId && word.ms >= workedMs && word.ms <= dueMs,
     );
   return isReportedByOthers ? lostMs + SAME_OUTAGE_WITHIN_MS : dueMs;
 }
@@ -331,22 +264,15 @@ function falsePages(recording: Recording, receiver: Told): readonly string[] {
       // A node that writes about itself, straight to the receiver, knows the present.
       const isFirstHand = nodeId === sender && kind !== "alertmanager";
       // An open CorosyncQuorumLost stands for stuck membership too.
-      const isStuck =
-        id.endsWith("Stuck") || text.includes("membership is stuck");
-      const lagMs =
-        (isFirstHand ? 1 : LAG_MS[kind]) + (isStuck ? SETTLES_MS : 0);
-      return during(recording, ms - lagMs, ms).every(
-        (moment) => factsOf(moment, nodeId).corosync === "works",
-      );
+      const isStuck = id.endsWith("Stuck") || text.includes("membership is stuck");
+      const lagMs = (isFirstHand ? 1 : LAG_MS[kind]) + (isStuck ? SETTLES_MS : 0);
+      return during(recording, ms - lagMs, ms).every((moment) => factsOf(moment, nodeId).corosync === "works");
     })
     .map(({ id, ms, text }) => `${id} ${at(ms)}: ${text}`);
 }
 
 /** Counts what one exporter says again and again while nothing changes on the nodes. */
-function floods(
-  recording: Recording,
-  { name, words }: Told,
-): readonly string[] {
+function floods(recording: Recording, { name, words }: Told): readonly string[] {
   const copies = new Map<string, number>();
   const lastMs = new Map<string, number>();
   return words.flatMap((word) => {
@@ -354,15 +280,10 @@ function floods(
     const key = [id, isOpen, sender, unchangedSinceMs(recording, ms)].join();
     const previousMs = lastMs.get(key) ?? ms;
     lastMs.set(key, ms);
-    const wasUnconfirmed = during(recording, previousMs, previousMs).some(
-      ({ failing }) => failing.includes(name),
-    );
-    if (isPage(word) && wasUnconfirmed && ms - previousMs >= PAGE_REPEATS_MS)
-      return [];
+    const wasUnconfirmed = during(recording, previousMs, previousMs).some(({ failing }) => failing.includes(name));
+    if (isPage(word) && wasUnconfirmed && ms - previousMs >= PAGE_REPEATS_MS) return [];
     copies.set(key, (copies.get(key) ?? 0) + 1);
-    return copies.get(key) === MAX_COPIES + 1
-      ? `node${sender} has sent ${id} ${MAX_COPIES + 1} times ${at(ms)}`
-      : [];
+    return copies.get(key) === MAX_COPIES + 1 ? `node${sender} has sent ${id} ${MAX_COPIES + 1} times ${at(ms)}` : [];
   });
 }
 
@@ -375,16 +296,9 @@ function isBroken({ corosync }: NodeFacts): boolean {
 }
 
 /** Both ends, and each change in between. */
-function timesToCheck(
-  { moments }: Recording,
-  { words }: Told,
-  fromMs: number,
-  untilMs: number,
-): readonly number[] {
+function timesToCheck({ moments }: Recording, { words }: Told, fromMs: number, untilMs: number): readonly number[] {
   const changes = [...moments, ...words].flatMap(({ ms }) => [ms - 1, ms]);
-  return [fromMs, ...changes, untilMs - 1].filter(
-    (ms) => ms >= fromMs && ms < untilMs,
-  );
+  return [fromMs, ...changes, untilMs - 1].filter((ms) => ms >= fromMs && ms < untilMs);
 }
 
 function openAt({ words }: Told, ms: number): readonly Word[] {

@@ -1,14 +1,7 @@
 // Questions about the moments of a recording.
 import assert from "node:assert/strict";
 import { isDeepStrictEqual } from "node:util";
-import type {
-  ModelFacts,
-  Moment,
-  NodeFacts,
-  Recording,
-  Told,
-  Word,
-} from "./recording.ts";
+import type { ModelFacts, Moment, NodeFacts, Recording, Told, Word } from "./recording.ts";
 
 export interface Period {
   readonly fromMs: number;
@@ -30,29 +23,13 @@ export function momentAt({ moments }: Recording, ms: number): Moment {
   return moments.findLast((each) => each.ms <= ms) ?? assert.fail(`${ms} ms`);
 }
 
-export function canTell(
-  { failing }: Moment,
-  node: NodeFacts,
-  { name }: Told,
-): boolean {
-  return (
-    node.exporter !== undefined &&
-    node.hasReceivers &&
-    !node.isUnplugged &&
-    !failing.includes(name)
-  );
+export function canTell({ failing }: Moment, node: NodeFacts, { name }: Told): boolean {
+  return node.exporter !== undefined && node.hasReceivers && !node.isUnplugged && !failing.includes(name);
 }
 
 /** The moments that held at any time in between. */
-export function during(
-  { moments }: Recording,
-  fromMs: number,
-  untilMs: number,
-): readonly Moment[] {
-  return moments.filter(
-    ({ ms }, index) =>
-      ms <= untilMs && (moments[index + 1]?.ms ?? Infinity) > fromMs,
-  );
+export function during({ moments }: Recording, fromMs: number, untilMs: number): readonly Moment[] {
+  return moments.filter(({ ms }, index) => ms <= untilMs && (moments[index + 1]?.ms ?? Infinity) > fromMs);
 }
 
 /** When something held, with interruptions of at most `gapMs`. */
@@ -69,8 +46,7 @@ export function periods(
     const mayContinue = gapMs > 0 || held[index - 1] === true;
     const untilMs = moments[index + 1]?.ms ?? endMs;
     const last = found.at(-1);
-    if (last !== undefined && mayContinue && moment.ms - last.untilMs <= gapMs)
-      last.untilMs = untilMs;
+    if (last !== undefined && mayContinue && moment.ms - last.untilMs <= gapMs) last.untilMs = untilMs;
     else found.push({ fromMs: moment.ms, untilMs });
   }
   return found;
@@ -97,10 +73,7 @@ export function isHealthy({ nodes, failing, hasFailure }: Moment): boolean {
     failing.length === 0 &&
     nodes.every(
       ({ corosync, exporter, hasReceivers, isClockWrong }) =>
-        corosync === "works" &&
-        hasReceivers &&
-        exporter !== undefined &&
-        !isClockWrong,
+        corosync === "works" && hasReceivers && exporter !== undefined && !isClockWrong,
     )
   );
 }
@@ -113,12 +86,8 @@ export interface Loss {
 }
 
 /** Those that one exporter has watched from the beginning. */
-export function lossesOf(
-  recording: Recording,
-  nodeId: number,
-): readonly Loss[] {
-  const works = (moment: Moment) =>
-    factsOf(moment, nodeId).corosync === "works";
+export function lossesOf(recording: Recording, nodeId: number): readonly Loss[] {
+  const works = (moment: Moment) => factsOf(moment, nodeId).corosync === "works";
   return periods(recording, works).flatMap(({ untilMs: workedMs }) => {
     const [before, ...after] = during(recording, workedMs - 1, Infinity);
     const exporter = before && factsOf(before, nodeId).exporter;
@@ -129,9 +98,7 @@ export function lossesOf(
     });
     if (outcome === undefined) return [];
     const node = factsOf(outcome, nodeId);
-    return node.corosync === "no quorum" && node.exporter === exporter
-      ? { workedMs, lostMs: outcome.ms }
-      : [];
+    return node.corosync === "no quorum" && node.exporter === exporter ? { workedMs, lostMs: outcome.ms } : [];
   });
 }
 
@@ -142,13 +109,8 @@ export function incidentStartMs(recording: Recording, ms: number): number {
 }
 
 /** When the latest outage of a node began. Failures with less than 2 minutes between them are one outage. */
-export function outageStartMs(
-  recording: Recording,
-  nodeId: number,
-  ms: number,
-): number {
-  const isDown = (moment: Moment) =>
-    factsOf(moment, nodeId).corosync !== "works";
+export function outageStartMs(recording: Recording, nodeId: number, ms: number): number {
+  const isDown = (moment: Moment) => factsOf(moment, nodeId).corosync !== "works";
   const outages = periods(recording, isDown, 120_000);
   return outages.findLast(({ fromMs }) => fromMs <= ms)?.fromMs ?? Infinity;
 }
@@ -161,7 +123,5 @@ export function covers(
   { fromMs, untilMs }: Period,
 ): boolean {
   if (peers.length > 0) return peers.includes(nodeId);
-  return during(recording, fromMs, untilMs).some((moment) =>
-    factsOf(moment, nodeId).members.includes(sender),
-  );
+  return during(recording, fromMs, untilMs).some((moment) => factsOf(moment, nodeId).members.includes(sender));
 }

@@ -4,12 +4,7 @@ import { alertmanagerFromUrl } from "../../src/config/receivers/receivers-file.t
 import { webhookUrlFormat } from "../../src/config/receivers/webhook-config.ts";
 import { startClock } from "./clock.ts";
 import type { History } from "./history.ts";
-import {
-  ENDS_WITHIN_MS,
-  PAGES_WITHIN_MS,
-  RESET_ENDS_WITHIN_MS,
-  TOLD_WITHIN_MS,
-} from "./judge.ts";
+import { ENDS_WITHIN_MS, PAGES_WITHIN_MS, RESET_ENDS_WITHIN_MS, TOLD_WITHIN_MS } from "./judge.ts";
 import { simulateAlertmanager, simulateWebhook } from "./receivers.ts";
 import type { Recording } from "./recording.ts";
 import { type Injection, schedule } from "./schedule.ts";
@@ -44,9 +39,7 @@ export async function play(
   const world = createWorld(history, clock, setup);
   const faults = schedule(history.faults);
   const all = [...faults, lastCut(history, faults)];
-  const times = new Set(
-    all.flatMap(({ fromMs, untilMs }) => [fromMs, untilMs]),
-  );
+  const times = new Set(all.flatMap(({ fromMs, untilMs }) => [fromMs, untilMs]));
   for (const nextMs of [...times].sort((a, b) => a - b)) {
     const ms = clock.nowMs();
     world.inject(all.filter((each) => each.fromMs <= ms && ms < each.untilMs));
@@ -60,16 +53,10 @@ export async function play(
   return world.recording();
 }
 
-function pollsBetween(
-  fromMs: number,
-  untilMs: number,
-  afterSeconds: readonly number[],
-): readonly number[] {
+function pollsBetween(fromMs: number, untilMs: number, afterSeconds: readonly number[]): readonly number[] {
   const isLong = untilMs - fromMs > TOLD_WITHIN_MS;
   return [
-    ...afterSeconds
-      .map((seconds) => fromMs + seconds * 1_000)
-      .filter((ms) => ms < untilMs),
+    ...afterSeconds.map((seconds) => fromMs + seconds * 1_000).filter((ms) => ms < untilMs),
     ...(isLong ? POLLS_BEFORE_MS.map((ms) => untilMs - ms) : []),
   ].sort((a, b) => a - b);
 }
@@ -77,9 +64,7 @@ function pollsBetween(
 function lastCut({ nodes }: History, faults: readonly Injection[]): Injection {
   const hasReset = faults.some(({ kind }) => kind === "reset");
   const fromMs =
-    Math.max(...faults.map(({ untilMs }) => untilMs)) +
-    REFORM_MS +
-    (hasReset ? RESET_ENDS_WITHIN_MS : ENDS_WITHIN_MS);
+    Math.max(...faults.map(({ untilMs }) => untilMs)) + REFORM_MS + (hasReset ? RESET_ENDS_WITHIN_MS : ENDS_WITHIN_MS);
   const untilMs = fromMs + PAGES_WITHIN_MS;
   return { kind: "cut", targets: [nodes - 1], fromMs, untilMs };
 }

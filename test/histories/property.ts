@@ -8,15 +8,11 @@ import { describeRecording } from "./recording.ts";
 export async function assertRules(history: History): Promise<void> {
   const recording = await play(history);
   const lines = judge(recording).map(({ rule, text }) => `${rule}: ${text}`);
-  if (lines.length > 0)
-    throw new Error([...lines, describeRecording(recording)].join("\n"));
+  if (lines.length > 0) throw new Error([...lines, describeRecording(recording)].join("\n"));
 }
 
 /** The variables HISTORIES and SEED make it a longer or another run. */
-export async function assertHistories(
-  check: (history: History) => Promise<void>,
-  count: number,
-): Promise<void> {
+export async function assertHistories(check: (history: History) => Promise<void>, count: number): Promise<void> {
   const { HISTORIES = count, SEED = 1 } = process.env;
   await fc.assert(fc.asyncProperty(histories, check), {
     numRuns: Number(HISTORIES),

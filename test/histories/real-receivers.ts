@@ -20,16 +20,8 @@ interface RealReceivers extends Disposable {
 
 const names = ["webhook", "alertmanager"] as const;
 
-export async function startReceivers(
-  cluster: Cluster,
-  nowMs: () => number,
-): Promise<RealReceivers> {
-  const told = names.map((name) => ({
-    name,
-    kind: name,
-    words: [] as Word[],
-    lost: [] as Word[],
-  }));
+export async function startReceivers(cluster: Cluster, nowMs: () => number): Promise<RealReceivers> {
+  const told = names.map((name) => ({ name, kind: name, words: [] as Word[], lost: [] as Word[] }));
   let failure: Failure | undefined;
   const server = createServer((request, response) => {
     const failsBy = request.url === "/webhook" ? failure : undefined;
@@ -39,9 +31,7 @@ export async function startReceivers(
     }
     json(request).then(
       (body) => {
-        const words = (body as Notification).alerts.map((alert) =>
-          wordOf(alert, nowMs()),
-        );
+        const words = (body as Notification).alerts.map((alert) => wordOf(alert, nowMs()));
         const receiver = told.find(({ name }) => request.url === `/${name}`);
         receiver?.[failsBy === "hangs" ? "lost" : "words"].push(...words);
         if (failsBy === undefined) response.end();
@@ -54,15 +44,8 @@ export async function startReceivers(
   const { port } = server.address() as AddressInfo;
   const origin = `http://${cluster.hostAddress}:${port}`;
   const config = JSON.stringify({
-    route: {
-      receiver: "all",
-      group_by: ["..."],
-      group_wait: "1s",
-      group_interval: "2s",
-    },
-    receivers: [
-      { name: "all", webhook_configs: [{ url: `${origin}/alertmanager` }] },
-    ],
+    route: { receiver: "all", group_by: ["..."], group_wait: "1s", group_interval: "2s" },
+    receivers: [{ name: "all", webhook_configs: [{ url: `${origin}/alertmanager` }] }],
   });
   const { service, url } = await startAlertmanager(cluster, config);
   return {

@@ -9,10 +9,7 @@ export interface SimulatedReceiver {
   /** Its host name. */
   readonly name: string;
   /** Called for each request that gets through. */
-  readonly answer: (
-    request: HttpRequest,
-    sender: number,
-  ) => Partial<HttpResponse>;
+  readonly answer: (request: HttpRequest, sender: number) => Partial<HttpResponse>;
   /** Called for each request that it reads, but neither acts on nor answers. */
   readonly lose?: (request: HttpRequest, sender: number) => void;
   readonly restart?: () => void;
@@ -32,9 +29,7 @@ export interface Posted {
   readonly generatorURL: string;
 }
 
-export function respond(
-  fields: Partial<HttpResponse> = {},
-): Promise<HttpResponse> {
+export function respond(fields: Partial<HttpResponse> = {}): Promise<HttpResponse> {
   return Promise.resolve({
     status: 200,
     text: "",
@@ -50,9 +45,7 @@ export function simulateWebhook({ nowMs }: Clock): SimulatedReceiver {
   const words: Word[] = [];
   const lost: Word[] = [];
   const wordsOf = ({ body = "" }: HttpRequest) =>
-    (JSON.parse(body) as Notification).alerts.map((alert) =>
-      wordOf(alert, nowMs()),
-    );
+    (JSON.parse(body) as Notification).alerts.map((alert) => wordOf(alert, nowMs()));
   return {
     name,
     told: { name, kind: name, words, lost },
@@ -93,19 +86,14 @@ export function simulateAlertmanager({ nowMs }: Clock): SimulatedReceiver {
     alerts.set(id, alert);
     setTimeout(flush, GROUP_INTERVAL_MS, id);
     clearTimeout(expiries.get(id));
-    if (remainingMs(alert) > 0)
-      expiries.set(id, setTimeout(flush, remainingMs(alert), id));
+    if (remainingMs(alert) > 0) expiries.set(id, setTimeout(flush, remainingMs(alert), id));
   }
 
   function hasFiring(url: string): boolean {
     const firing = [...alerts.values()].filter((each) => remainingMs(each) > 0);
     if (firing.length === 0) return false;
-    const filters = new URL(url).searchParams
-      .getAll("filter")
-      .map((filter) => filter.slice(0, -1).split('="'));
-    return firing.some(({ labels }) =>
-      filters.every(([label = "", value]) => labels[label] === value),
-    );
+    const filters = new URL(url).searchParams.getAll("filter").map((filter) => filter.slice(0, -1).split('="'));
+    return firing.some(({ labels }) => filters.every(([label = "", value]) => labels[label] === value));
   }
 
   return {
@@ -116,8 +104,7 @@ export function simulateAlertmanager({ nowMs }: Clock): SimulatedReceiver {
         for (const alert of JSON.parse(body) as Posted[]) put(alert);
         return {};
       }
-      if (!url.endsWith("/status"))
-        return { text: hasFiring(url) ? "[{}]" : "[]" };
+      if (!url.endsWith("/status")) return { text: hasFiring(url) ? "[{}]" : "[]" };
       const cluster = { name: String(restarts).padStart(26, "0") };
       return { text: JSON.stringify({ cluster }) };
     },
@@ -134,8 +121,7 @@ export function exchange(
   receiver: SimulatedReceiver,
   outage: Outage | undefined,
 ): Promise<HttpResponse> {
-  if (outage === "refuses" || outage === "restarts")
-    return Promise.reject(new Error("connection refused"));
+  if (outage === "refuses" || outage === "restarts") return Promise.reject(new Error("connection refused"));
   request.onSent?.();
   switch (outage) {
     case undefined:
@@ -144,9 +130,7 @@ export function exchange(
     case "hangs":
       if (outage === "swallows") receiver.answer(request, sender);
       else receiver.lose?.(request, sender);
-      return new Promise((_, reject) =>
-        setTimeout(reject, TIMEOUT_MS, new Error("no answer")),
-      );
+      return new Promise((_, reject) => setTimeout(reject, TIMEOUT_MS, new Error("no answer")));
     case "answers 429":
       return respond({ status: 429, retryAfterMs: 86_400_000 });
     case "answers 401":

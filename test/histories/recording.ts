@@ -94,10 +94,7 @@ export interface Recording {
 
 type NotifiedAlert = Omit<Notification["alerts"][number], "generatorURL">;
 
-export function wordOf(
-  { status, labels, annotations }: NotifiedAlert,
-  ms: number,
-): Word {
+export function wordOf({ status, labels, annotations }: NotifiedAlert, ms: number): Word {
   const { alertname, severity, node_name = "", peer_name = "" } = labels;
   return {
     ms,
@@ -119,10 +116,7 @@ export function describeRecording({ moments, receivers }: Recording): string {
       .map((line) => ({ ms: moment.ms, line }));
   });
   const told = receivers.flatMap(({ name, words }) =>
-    words.map(({ ms, isOpen, id }) => ({
-      ms,
-      line: `    ${name}: ${isOpen ? "firing" : "resolved"} ${id}`,
-    })),
+    words.map(({ ms, isOpen, id }) => ({ ms, line: `    ${name}: ${isOpen ? "firing" : "resolved"} ${id}` })),
   );
   return [...changes, ...told]
     .sort((a, b) => a.ms - b.ms)

@@ -32,17 +32,10 @@ export type News = "process" | "token" | "membership";
 
 export interface Ring {
   readonly nodes: readonly Corosync[];
-  readonly set: (
-    circumstancesOf: (nodeId: number) => Circumstances,
-    isQnetdUp: boolean,
-  ) => void;
+  readonly set: (circumstancesOf: (nodeId: number) => Circumstances, isQnetdUp: boolean) => void;
 }
 
-export function simulateRing(
-  layout: Layout,
-  { nowMs }: Clock,
-  tell: (node: Corosync, news: News) => void,
-): Ring {
+export function simulateRing(layout: Layout, { nowMs }: Clock, tell: (node: Corosync, news: News) => void): Ring {
   const all = Array.from({ length: layout.nodes }, (_, index) => index + 1);
   const nodes = all.map((nodeId): Corosync => ({
     nodeId,
@@ -58,20 +51,11 @@ export function simulateRing(
     const partition = { members, quorateBefore: 0, hasQdeviceVote };
     const votes = countVotes(layout, partition);
     const { isQuorate } = votes;
-    return {
-      members,
-      votes,
-      isQuorate,
-      isSyncing: false,
-      tokenAwaySinceMs: undefined,
-    };
+    return { members, votes, isQuorate, isSyncing: false, tokenAwaySinceMs: undefined };
   }
 
   function reachableFrom({ circumstances }: Corosync): readonly Corosync[] {
-    return nodes.filter(
-      (each) =>
-        isRunning(each) && each.circumstances.segment === circumstances.segment,
-    );
+    return nodes.filter((each) => isRunning(each) && each.circumstances.segment === circumstances.segment);
   }
 
   function formIn(ms: number): void {
@@ -85,23 +69,13 @@ export function simulateRing(
       .filter((node) => reachableFrom(node)[0] === node)
       .map(reachableFrom)
       .sort((a, b) => b.length - a.length);
-    for (const [index, partition] of partitions.entries())
-      install(partition, hasQnetd && index === 0);
+    for (const [index, partition] of partitions.entries()) install(partition, hasQnetd && index === 0);
   }
 
-  function install(
-    partition: readonly Corosync[],
-    hasQdeviceVote: boolean,
-  ): void {
+  function install(partition: readonly Corosync[], hasQdeviceVote: boolean): void {
     const members = partition.map(({ nodeId }) => nodeId);
-    const quorateBefore = Math.max(
-      ...partition.map((each) => (each.isQuorate ? each.members.length : 0)),
-    );
-    const votes = countVotes(layout, {
-      members,
-      quorateBefore,
-      hasQdeviceVote,
-    });
+    const quorateBefore = Math.max(...partition.map((each) => (each.isQuorate ? each.members.length : 0)));
+    const votes = countVotes(layout, { members, quorateBefore, hasQdeviceVote });
     const isSyncing = partition.some((each) => each.circumstances.hangsInSync);
     for (const node of partition) {
       const isSame =
@@ -128,9 +102,7 @@ export function simulateRing(
     const reachable = reachableFrom(node);
     return nodes.some(
       (each) =>
-        node.members.includes(each.nodeId) &&
-        !reachable.includes(each) &&
-        each.circumstances.process !== "stopped",
+        node.members.includes(each.nodeId) && !reachable.includes(each) && each.circumstances.process !== "stopped",
     );
   }
 
@@ -152,8 +124,7 @@ export function simulateRing(
     set(circumstancesOf, isQnetdUp) {
       hasQnetd = isQnetdUp;
       for (const node of nodes) change(node, circumstancesOf(node.nodeId));
-      for (const node of nodes.filter(isRunning).filter(hasLostMember))
-        loseToken(node);
+      for (const node of nodes.filter(isRunning).filter(hasLostMember)) loseToken(node);
       formIn(JOIN_MS);
     },
   };

@@ -2,12 +2,7 @@
 import type { FaultKind, History } from "./history.ts";
 
 /** Nodes are counted from 1, and times are in seconds. */
-export type Row = readonly [
-  kind: FaultKind,
-  targets: readonly number[],
-  from: number,
-  until: number,
-];
+export type Row = readonly [kind: FaultKind, targets: readonly number[], from: number, until: number];
 
 export const RECEIVERS = [1, 2];
 

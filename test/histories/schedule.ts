@@ -24,14 +24,8 @@ export function schedule(faults: readonly Fault[]): readonly Injection[] {
 }
 
 /** The faults of one of `count` nodes or receivers. */
-export function kindsOf(
-  active: readonly ActiveFault[],
-  index: number,
-  count: number,
-): readonly FaultKind[] {
-  return active
-    .filter(({ targets }) => targets.some((each) => each % count === index))
-    .map(({ kind }) => kind);
+export function kindsOf(active: readonly ActiveFault[], index: number, count: number): readonly FaultKind[] {
+  return active.filter(({ targets }) => targets.some((each) => each % count === index)).map(({ kind }) => kind);
 }
 
 /** In these tables the first row that applies wins. */
@@ -59,17 +53,11 @@ const clockOffsets: Effects<number> = [
   ["clock behind", -CLOCK_STEP_MS],
 ];
 
-function effectOf<Effect>(
-  kinds: readonly FaultKind[],
-  effects: Effects<Effect>,
-): Effect | undefined {
+function effectOf<Effect>(kinds: readonly FaultKind[], effects: Effects<Effect>): Effect | undefined {
   return effects.find(([kind]) => kinds.includes(kind))?.[1];
 }
 
-export function onCorosync(
-  kinds: readonly FaultKind[],
-  nodeId: number,
-): Circumstances {
+export function onCorosync(kinds: readonly FaultKind[], nodeId: number): Circumstances {
   const segments: Effects<string> = [
     ["cut", `only ${nodeId}`],
     ["unplug", `only ${nodeId}`],

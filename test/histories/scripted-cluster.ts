@@ -5,10 +5,7 @@ import type { Pager } from "../../src/alerting/delivery/pager.ts";
 import { alertmanagerFromUrl } from "../../src/config/receivers/receivers-file.ts";
 import { webhookUrlFormat } from "../../src/config/receivers/webhook-config.ts";
 import type { HttpRequest, HttpResponse } from "../../src/net/client.ts";
-import {
-  lineOf,
-  type WebhookIncident,
-} from "../incidents/webhook-incidents.ts";
+import { lineOf, type WebhookIncident } from "../incidents/webhook-incidents.ts";
 import { cmap } from "../state/quorum/events.ts";
 import { startClock } from "./clock.ts";
 import type { FaultKind, Mode } from "./history.ts";
@@ -82,9 +79,7 @@ const MAX_POLLS = 1_000;
 const config = {
   alertmanagers: [alertmanagerFromUrl("http://alertmanager") ?? assert.fail()],
   webhooks: [webhookUrlFormat.parse("http://webhook/secret") ?? assert.fail()],
-  heartbeats: [
-    webhookUrlFormat.parse("http://heartbeat/secret") ?? assert.fail(),
-  ],
+  heartbeats: [webhookUrlFormat.parse("http://heartbeat/secret") ?? assert.fail()],
   notifiers: [],
   externalLabels: {},
 };
@@ -110,19 +105,14 @@ export async function startScriptedCluster({
   const world = createWorld({ nodes, mode: modes[mode] }, clock, (around) => {
     ({ exporterOf } = around);
     return {
-      receivers: [
-        { name: "webhook", answer },
-        { name: "heartbeat", answer: () => ({}) },
-        simulateAlertmanager(clock),
-      ],
+      receivers: [{ name: "webhook", answer }, { name: "heartbeat", answer: () => ({}) }, simulateAlertmanager(clock)],
       config,
       depsOf: (nodeId, deps) => {
         const process = Symbol();
         latestProcesses.set(nodeId, process);
         return {
           createClient: (source) => (request) => {
-            if (exporterOf(nodeId) && latestProcesses.get(nodeId) === process)
-              note(request);
+            if (exporterOf(nodeId) && latestProcesses.get(nodeId) === process) note(request);
             return deps.createClient(source, deps.network)(request);
           },
         };
@@ -147,18 +137,12 @@ export async function startScriptedCluster({
 
   function apply({ begins, ends }: Step, indexes: readonly number[]): void {
     if (begins !== undefined) {
-      const begun = indexes.map((each) => ({
-        kind: begins,
-        targets: [each] as const,
-      }));
+      const begun = indexes.map((each) => ({ kind: begins, targets: [each] as const }));
       faults = [...faults, ...begun];
       world.inject(faults);
     }
     if (ends !== undefined) {
-      faults = faults.filter(
-        ({ kind, targets: [index] }) =>
-          !ends.includes(kind) || !indexes.includes(index),
-      );
+      faults = faults.filter(({ kind, targets: [index] }) => !ends.includes(kind) || !indexes.includes(index));
       world.inject(faults);
     }
   }
@@ -174,10 +158,7 @@ export async function startScriptedCluster({
 
   async function wait(seconds: number): Promise<void> {
     const untilMs = clock.nowMs() + seconds * 1_000;
-    const intervalMs = Math.max(
-      POLL_INTERVAL_MS,
-      (seconds * 1_000) / MAX_POLLS,
-    );
+    const intervalMs = Math.max(POLL_INTERVAL_MS, (seconds * 1_000) / MAX_POLLS);
     while (clock.nowMs() < untilMs) {
       await clock.runUntil(Math.min(untilMs, clock.nowMs() + intervalMs));
       world.poll();

@@ -1,9 +1,5 @@
 // votequorum's rules, from votequorum(5) and corosync-qdevice(8).
-import {
-  DEAD,
-  MEMBER,
-  type NodeInfo,
-} from "../../src/state/quorum/corosync-event.ts";
+import { DEAD, MEMBER, type NodeInfo } from "../../src/state/quorum/corosync-event.ts";
 import { flagBits } from "../../src/state/quorum/flags.ts";
 import type { History, Mode } from "./history.ts";
 
@@ -37,24 +33,15 @@ export function qdeviceVotesOf({ nodes, mode }: Layout): number {
   return mode === "qdevice ffsplit" ? 1 : 0;
 }
 
-export function countVotes(
-  layout: Layout,
-  { members, quorateBefore, hasQdeviceVote }: Partition,
-): Votes {
+export function countVotes(layout: Layout, { members, quorateBefore, hasQdeviceVote }: Partition): Votes {
   const { nodes, mode } = layout;
   const qdeviceVotes = qdeviceVotesOf(layout);
   const expectedVotes =
-    mode === "last_man_standing" && quorateBefore > 0
-      ? Math.max(quorateBefore, members.length)
-      : nodes + qdeviceVotes;
+    mode === "last_man_standing" && quorateBefore > 0 ? Math.max(quorateBefore, members.length) : nodes + qdeviceVotes;
   const totalVotes = members.length + (hasQdeviceVote ? qdeviceVotes : 0);
   const quorum = mode === "two_node" ? 1 : Math.floor(expectedVotes / 2) + 1;
-  const winsTie =
-    mode === "auto_tie_breaker" && totalVotes === nodes / 2 && members[0] === 1;
-  const isWaiting =
-    (modeFlags[mode] & flagBits.wait_for_all) !== 0 &&
-    quorateBefore === 0 &&
-    members.length < nodes;
+  const winsTie = mode === "auto_tie_breaker" && totalVotes === nodes / 2 && members[0] === 1;
+  const isWaiting = (modeFlags[mode] & flagBits.wait_for_all) !== 0 && quorateBefore === 0 && members.length < nodes;
   const isQuorate = (totalVotes >= quorum || winsTie) && !isWaiting;
   const flags =
     modeFlags[mode] |

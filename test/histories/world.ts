@@ -1,10 +1,7 @@
 // Connects the simulated ring, hosts and receivers, and records what holds at each moment.
 import assert from "node:assert/strict";
 import type { HttpRequest, HttpResponse } from "../../src/net/client.ts";
-import {
-  createPager,
-  type PagerDeps,
-} from "../../src/alerting/delivery/pager.ts";
+import { createPager, type PagerDeps } from "../../src/alerting/delivery/pager.ts";
 import type { PeerStatus } from "../../src/alerting/delivery/peer-watch.ts";
 import type { ReceiversConfig } from "../../src/config/receivers/receivers-file.ts";
 import { simulateClient } from "./client.ts";
@@ -12,13 +9,7 @@ import type { Clock } from "./clock.ts";
 import { type FaultKind, isFailure, type Outage, outages } from "./history.ts";
 import { type Exporter, simulateHost } from "./host.ts";
 import { exchange, type SimulatedReceiver } from "./receivers.ts";
-import type {
-  Holdup,
-  ModelFacts,
-  Moment,
-  NodeFacts,
-  Recording,
-} from "./recording.ts";
+import type { Holdup, ModelFacts, Moment, NodeFacts, Recording } from "./recording.ts";
 import { conditionOf, type Corosync, isRunning, simulateRing } from "./ring.ts";
 import { type ActiveFault, kindsOf, onCorosync, onHost } from "./schedule.ts";
 import type { Layout } from "./votes.ts";
@@ -65,9 +56,7 @@ export function createWorld(layout: Layout, clock: Clock, setup: Setup): World {
     clock,
     exporterOf,
     isUnplugged,
-    canReach: (from, to) =>
-      ring.nodes[from - 1]?.circumstances.segment ===
-      ring.nodes[to - 1]?.circumstances.segment,
+    canReach: (from, to) => ring.nodes[from - 1]?.circumstances.segment === ring.nodes[to - 1]?.circumstances.segment,
   });
   const hosts = ring.nodes.map((node) =>
     simulateHost({
@@ -76,14 +65,8 @@ export function createWorld(layout: Layout, clock: Clock, setup: Setup): World {
       send: (request) => send(request, node.nodeId),
       config,
       createPager(inForce, ofHost) {
-        const deps: PagerDeps = {
-          ...ofHost,
-          askStatus: (peerId) => askStatus(node.nodeId, peerId),
-        };
-        return createPager(inForce, {
-          ...deps,
-          ...depsOf?.(node.nodeId, deps),
-        });
+        const deps: PagerDeps = { ...ofHost, askStatus: (peerId) => askStatus(node.nodeId, peerId) };
+        return createPager(inForce, { ...deps, ...depsOf?.(node.nodeId, deps) });
       },
     }),
   );
@@ -114,27 +97,15 @@ export function createWorld(layout: Layout, clock: Clock, setup: Setup): World {
   }
 
   function outageOf(receiver: SimulatedReceiver): Outage | undefined {
-    const kinds = kindsOf(
-      active,
-      receivers.indexOf(receiver),
-      receivers.length,
-    );
+    const kinds = kindsOf(active, receivers.indexOf(receiver), receivers.length);
     return outages.find((outage) => kinds.includes(outage));
   }
 
   function send(request: HttpRequest, nodeId: number): Promise<HttpResponse> {
-    const receiver =
-      receivers.find(({ name }) => request.url.includes(`//${name}`)) ??
-      assert.fail(request.url);
+    const receiver = receivers.find(({ name }) => request.url.includes(`//${name}`)) ?? assert.fail(request.url);
     const outage = isUnplugged(nodeId) ? "refuses" : outageOf(receiver);
     const kind = outage && holdupKinds[outage];
-    if (kind !== undefined)
-      holdups.push({
-        ms: clock.nowMs(),
-        sender: nodeId,
-        receiver: receiver.name,
-        kind,
-      });
+    if (kind !== undefined) holdups.push({ ms: clock.nowMs(), sender: nodeId, receiver: receiver.name, kind });
     return exchange(request, nodeId, receiver, outage);
   }
 
@@ -173,10 +144,8 @@ export function createWorld(layout: Layout, clock: Clock, setup: Setup): World {
   return {
     inject(faults) {
       active = faults;
-      for (const receiver of receivers)
-        if (outageOf(receiver) === "restarts") receiver.restart?.();
-      for (const [index, host] of hosts.entries())
-        host.set(onHost(faultsOf(index + 1)));
+      for (const receiver of receivers) if (outageOf(receiver) === "restarts") receiver.restart?.();
+      for (const [index, host] of hosts.entries()) host.set(onHost(faultsOf(index + 1)));
       ring.set(
         (nodeId) => onCorosync(faultsOf(nodeId), nodeId),
         active.every(({ kind }) => kind !== "stop qnetd"),
@@ -196,8 +165,7 @@ export function createWorld(layout: Layout, clock: Clock, setup: Setup): World {
 }
 
 function modelFacts(node: Corosync, kinds: readonly FaultKind[]): ModelFacts {
-  const { totalVotes, expectedVotes, quorum } =
-    node.votes.infos[0] ?? assert.fail();
+  const { totalVotes, expectedVotes, quorum } = node.votes.infos[0] ?? assert.fail();
   const unlessReset = kinds.includes("reboot") ? "shut down" : "on";
   return {
     host: kinds.includes("reset") ? "reset" : unlessReset,

@@ -82,15 +82,7 @@ export const incidents: readonly Incident[] = [
   {
     name: "fenced",
     what: "one node isolated, powered off by its watchdog 2 s later, back after 4 min",
-    steps: [
-      "cut 1",
-      "lost 1",
-      "wait 2",
-      "off 1",
-      "wait 240",
-      "boot 1",
-      untilTicket,
-    ],
+    steps: ["cut 1", "lost 1", "wait 2", "off 1", "wait 240", "boot 1", untilTicket],
     pages: 1,
     within: [10],
     resolved: 1,
@@ -99,15 +91,7 @@ export const incidents: readonly Incident[] = [
   {
     name: "fenced-for-long",
     what: "the same, back after 13 min",
-    steps: [
-      "cut 1",
-      "lost 1",
-      "wait 2",
-      "off 1",
-      "wait 780",
-      "boot 1",
-      untilTicket,
-    ],
+    steps: ["cut 1", "lost 1", "wait 2", "off 1", "wait 780", "boot 1", untilTicket],
     pages: 1,
     within: [10],
     resolved: 1,
@@ -116,25 +100,11 @@ export const incidents: readonly Incident[] = [
   {
     name: "fenced-unreachable",
     what: "the same, and it cannot reach Alertmanager",
-    steps: [
-      "unplug 1",
-      "lost 1",
-      "wait 2",
-      "off 1",
-      "wait 780",
-      "boot 1",
-      untilTicket,
-    ],
+    steps: ["unplug 1", "lost 1", "wait 2", "off 1", "wait 780", "boot 1", untilTicket],
     pages: 0,
     tickets: 2,
   },
-  {
-    name: "one-off",
-    what: "one node loses power",
-    steps: ["off 1", "wait 780"],
-    pages: 0,
-    tickets: 1,
-  },
+  { name: "one-off", what: "one node loses power", steps: ["off 1", "wait 780"], pages: 0, tickets: 1 },
   {
     name: "one-reset",
     what: "one node loses power, back after 2 min",
@@ -180,11 +150,7 @@ export const incidents: readonly Incident[] = [
     name: "stopped",
     what: "corosync stopped on each of 3 running hosts for 4 min, then on one for 15 min",
     cluster: defaultTimers,
-    steps: [
-      ...[1, 2, 3].flatMap((node) => stop(node, 240)),
-      ...stop(1, 900),
-      "wait 120",
-    ],
+    steps: [...[1, 2, 3].flatMap((node) => stop(node, 240)), ...stop(1, 900), "wait 120"],
     pages: 0,
     tickets: 1,
     firstTicket: ["CorosyncNodeLost node1"],
@@ -226,13 +192,7 @@ export const incidents: readonly Incident[] = [
   {
     name: "switch",
     what: "the whole switch dead for 5 min",
-    steps: [
-      "cut 1 2 3 4 5",
-      "lost 1",
-      "wait 300",
-      "heal 1 2 3 4 5",
-      "wait 180",
-    ],
+    steps: ["cut 1 2 3 4 5", "lost 1", "wait 300", "heal 1 2 3 4 5", "wait 180"],
     pages: 2,
     within: [10, 180],
     tickets: 0,
@@ -263,12 +223,7 @@ export const incidents: readonly Incident[] = [
   {
     name: "slow-cold-start",
     what: "the whole cluster loses power, and its nodes boot 45 s apart",
-    steps: [
-      "off 1 2 3 4 5",
-      "wait 180",
-      ...fiveNodes.flatMap((node) => [`boot ${node}`, "wait 45"]),
-      "wait 180",
-    ],
+    steps: ["off 1 2 3 4 5", "wait 180", ...fiveNodes.flatMap((node) => [`boot ${node}`, "wait 45"]), "wait 180"],
     pages: 1,
     within: [180],
     resolved: 1,
@@ -277,14 +232,7 @@ export const incidents: readonly Incident[] = [
   {
     name: "prometheus-down",
     what: "Prometheus down while a node is isolated",
-    steps: [
-      "kill prometheus",
-      "cut 1",
-      "lost 1",
-      "wait 60",
-      "heal 1",
-      untilResolved,
-    ],
+    steps: ["kill prometheus", "cut 1", "lost 1", "wait 60", "heal 1", untilResolved],
     pages: 1,
     within: [10],
     resolved: 1,
@@ -294,12 +242,7 @@ export const incidents: readonly Incident[] = [
     name: "prometheus-restart",
     what: "Prometheus is restarted, and later down for 6 min, while all is well",
     cluster: { nodes: 3 },
-    steps: [2, 360].flatMap((seconds) => [
-      "stop prometheus",
-      `wait ${seconds}`,
-      "start prometheus",
-      "wait 210",
-    ]),
+    steps: [2, 360].flatMap((seconds) => ["stop prometheus", `wait ${seconds}`, "start prometheus", "wait 210"]),
     pages: 0,
     tickets: 0,
   },
@@ -322,18 +265,7 @@ export const incidents: readonly Incident[] = [
   {
     name: "again",
     what: "the same node loses quorum again 80 s after the first loss ended, for 2 min",
-    steps: [
-      "cut 1",
-      "lost 1",
-      "wait 30",
-      "heal 1",
-      "wait 80",
-      "cut 1",
-      "lost 1",
-      "wait 120",
-      "heal 1",
-      untilResolved,
-    ],
+    steps: ["cut 1", "lost 1", "wait 30", "heal 1", "wait 80", "cut 1", "lost 1", "wait 120", "heal 1", untilResolved],
     pages: 2,
     within: [10, 20],
     tickets: 0,
@@ -359,36 +291,11 @@ export const incidents: readonly Incident[] = [
     resolved: 1,
     tickets: 1,
   },
-  killed("before-page", "before the page", [
-    "wait 2",
-    ...restart,
-    "wait 90",
-    "heal 1",
-  ]),
-  killed("while-open", "while the page is open", [
-    "wait 45",
-    ...restart,
-    "wait 45",
-    "heal 1",
-  ]),
-  killed("before-end", "just before the end", [
-    "wait 60",
-    "heal 1",
-    "wait 28",
-    ...restart,
-  ]),
-  killed("after-end", "just after the end", [
-    "wait 60",
-    "heal 1",
-    "wait 35",
-    ...restart,
-  ]),
-  killed("minute-later", "a minute after the end", [
-    "wait 60",
-    "heal 1",
-    "wait 95",
-    ...restart,
-  ]),
+  killed("before-page", "before the page", ["wait 2", ...restart, "wait 90", "heal 1"]),
+  killed("while-open", "while the page is open", ["wait 45", ...restart, "wait 45", "heal 1"]),
+  killed("before-end", "just before the end", ["wait 60", "heal 1", "wait 28", ...restart]),
+  killed("after-end", "just after the end", ["wait 60", "heal 1", "wait 35", ...restart]),
+  killed("minute-later", "a minute after the end", ["wait 60", "heal 1", "wait 95", ...restart]),
   {
     name: "three-alertmanagers",
     what: "eight incidents with three Alertmanagers",
@@ -469,11 +376,7 @@ export const incidents: readonly Incident[] = [
     name: "token-late",
     what: "the network stalls three times for more than half the token timeout",
     cluster: { ...defaultTimers, totem: { token: 10_000, transport: "udpu" } },
-    steps: [
-      "traffic 1",
-      ...[1, 2, 3].flatMap(() => ["split 2", "wait 6", "heal 2", "wait 30"]),
-      untilTokenTicket,
-    ],
+    steps: ["traffic 1", ...[1, 2, 3].flatMap(() => ["split 2", "wait 6", "heal 2", "wait 30"]), untilTokenTicket],
     pages: 0,
     tickets: 1,
     firstTicket: ["CorosyncTokenLate"],
@@ -501,10 +404,7 @@ export const incidents: readonly Incident[] = [
     what: "a node's link loses 3% of its packets without going down",
     cluster: defaultTimers,
     // By default, a single lost ping can take a link down, which is the next incident.
-    setup: [1, 2, 3].map(
-      (node) =>
-        `on ${node} sed -i '/^totem {/a ${PATIENT_LINK}' /etc/corosync/corosync.conf`,
-    ),
+    setup: [1, 2, 3].map((node) => `on ${node} sed -i '/^totem {/a ${PATIENT_LINK}' /etc/corosync/corosync.conf`),
     steps: ["traffic 1", "loss 3% 3", untilEarlyWarning],
     pages: 0,
     tickets: 1,
@@ -561,10 +461,7 @@ export const incidents: readonly Incident[] = [
       "traffic 1 2 3",
       "wait 900",
       ...[75, 20, 150, 45].flatMap((seconds) => [
-        ...[1, 2, 3].flatMap((node) => [
-          ...reboot(node, seconds),
-          `traffic ${node}`,
-        ]),
+        ...[1, 2, 3].flatMap((node) => [...reboot(node, seconds), `traffic ${node}`]),
         "wait 240",
       ]),
       "wait 540",
@@ -589,11 +486,7 @@ function stop(node: number, seconds: number): readonly string[] {
 }
 
 /** One node loses quorum, and the only Alertmanager is killed and started again. */
-function killed(
-  name: string,
-  when: string,
-  steps: readonly string[],
-): Incident {
+function killed(name: string, when: string, steps: readonly string[]): Incident {
   return {
     name: `killed-${name}`,
     what: `Alertmanager killed and started again ${when}`,
@@ -620,10 +513,5 @@ export function flappingLink(
 }
 
 function flapping(nodes: string): readonly string[] {
-  return Array.from({ length: 6 }, () => [
-    `cut ${nodes}`,
-    "wait 10",
-    `heal ${nodes}`,
-    "wait 10",
-  ]).flat();
+  return Array.from({ length: 6 }, () => [`cut ${nodes}`, "wait 10", `heal ${nodes}`, "wait 10"]).flat();
 }

@@ -26,24 +26,16 @@ interface Check {
 export function judge(incident: Incident, recording: Recording): Outcome {
   const { notifications } = recording;
   const sentTo = (receiver: string, status: Notification["status"]) =>
-    notifications.filter(
-      (one) => one.receiver === receiver && one.status === status,
-    );
+    notifications.filter((one) => one.receiver === receiver && one.status === status);
   const pages = sentTo("pager", "firing");
   const tickets = sentTo("tickets", "firing");
-  const pagedNodes = pages[0]?.alerts.map(
-    ({ labels }) => labels["node_name"] ?? "",
-  );
+  const pagedNodes = pages[0]?.alerts.map(({ labels }) => labels["node_name"] ?? "");
   const ticketAlerts = tickets[0]?.alerts.map(({ labels }) =>
     [labels["alertname"], labels["node_name"]].join(" ").trim(),
   );
   const checks = [
     checkCount("pages", pages.length, incident.pages),
-    checkCount(
-      "resolved",
-      sentTo("pager", "resolved").length,
-      incident.resolved,
-    ),
+    checkCount("resolved", sentTo("pager", "resolved").length, incident.resolved),
     checkCount("tickets", tickets.length, incident.tickets),
     ...checkDelays(pages, incident.within ?? [], recording),
     ...checkNames("the page names", pagedNodes, incident.names),
@@ -66,21 +58,15 @@ export function judgeInSetup(
   );
   const isAboutName = ({ alerts }: Notification) =>
     hasNamesake && alerts[0]?.labels["alertname"] === "CorosyncConfigMismatch";
-  const notifications = recording.notifications.filter(
-    (one) => !isAboutName(one),
-  );
+  const notifications = recording.notifications.filter((one) => !isAboutName(one));
   return judge({ ...incident, within }, { ...recording, notifications });
 }
 
-export function judgeMessages(
-  { expected }: WebhookIncident,
-  recording: Recording,
-): Outcome {
+export function judgeMessages({ expected }: WebhookIncident, recording: Recording): Outcome {
   const received = recording.notifications.map(lineOf);
   const differences = [...new Set([...expected, ...received])]
     .map((line) => {
-      const countIn = (lines: readonly string[]) =>
-        lines.filter((each) => each === line).length;
+      const countIn = (lines: readonly string[]) => lines.filter((each) => each === line).length;
       return checkCount(`"${line}"`, countIn(received), countIn(expected));
     })
     .filter(({ isRight }) => !isRight);
@@ -94,27 +80,16 @@ export function combine(
   setups: readonly { readonly name: string; readonly outcome: Outcome }[],
 ): Outcome {
   return {
-    wrong: [
-      ...plain.wrong,
-      ...setups.flatMap(({ name, outcome }) =>
-        outcome.wrong.map((text) => `${name}: ${text}`),
-      ),
-    ],
+    wrong: [...plain.wrong, ...setups.flatMap(({ name, outcome }) => outcome.wrong.map((text) => `${name}: ${text}`))],
     summary: plain.summary,
     notifications: [
       ...plain.notifications,
-      ...setups.flatMap(({ name, outcome }) => [
-        `  ${name}: ${outcome.summary}`,
-        ...outcome.notifications,
-      ]),
+      ...setups.flatMap(({ name, outcome }) => [`  ${name}: ${outcome.summary}`, ...outcome.notifications]),
     ],
   };
 }
 
-function outcomeOf(
-  checks: readonly Check[],
-  { notifications, startMs }: Recording,
-): Outcome {
+function outcomeOf(checks: readonly Check[], { notifications, startMs }: Recording): Outcome {
   return {
     wrong: checks.filter(({ isRight }) => !isRight).map(({ text }) => text),
     summary: checks.map(({ text }) => text).join(", "),
@@ -122,20 +97,11 @@ function outcomeOf(
   };
 }
 
-function checkCount(
-  what: string,
-  count: number,
-  expected: Count | undefined,
-): Check {
-  if (expected === undefined)
-    return { isRight: true, text: `${what} ${count}` };
-  const { min, max } =
-    typeof expected === "number" ? { min: expected, max: expected } : expected;
+function checkCount(what: string, count: number, expected: Count | undefined): Check {
+  if (expected === undefined) return { isRight: true, text: `${what} ${count}` };
+  const { min, max } = typeof expected === "number" ? { min: expected, max: expected } : expected;
   const range = min === max ? `${min}` : `${min} to ${max}`;
-  return {
-    isRight: count >= min && count <= max,
-    text: `${what} ${count} (expected ${range})`,
-  };
+  return { isRight: count >= min && count <= max, text: `${what} ${count} (expected ${range})` };
 }
 
 function checkDelays(
@@ -146,13 +112,9 @@ function checkDelays(
   return pages.flatMap(({ receivedMs }, index) => {
     const limit = limits[index];
     if (limit === undefined) return [];
-    const sinceMs =
-      lossesMs.filter((lossMs) => lossMs <= receivedMs).at(-1) ?? startMs;
+    const sinceMs = lossesMs.filter((lossMs) => lossMs <= receivedMs).at(-1) ?? startMs;
     const seconds = (receivedMs - sinceMs) / 1000;
-    return {
-      isRight: seconds <= limit,
-      text: `after ${seconds.toFixed(1)} s (at most ${limit})`,
-    };
+    return { isRight: seconds <= limit, text: `after ${seconds.toFixed(1)} s (at most ${limit})` };
   });
 }
 
@@ -163,9 +125,7 @@ function checkNames(
 ): readonly Check[] {
   if (names === undefined || expected === undefined) return [];
   const list = [...new Set(names)].sort().join(" and ");
-  return [
-    { isRight: list === expected.join(" and "), text: `${what} ${list}` },
-  ];
+  return [{ isRight: list === expected.join(" and "), text: `${what} ${list}` }];
 }
 
 function describe(notification: Notification, startMs: number): string {

@@ -7,11 +7,7 @@ import { play } from "./play.ts";
 import { type ChosenSetup, SETUPS } from "./setups.ts";
 import { webhookIncidents } from "./webhook-incidents.ts";
 
-const incidents = [
-  ...alertmanagerIncidents,
-  ...webhookIncidents,
-  ...messageIncidents,
-];
+const incidents = [...alertmanagerIncidents, ...webhookIncidents, ...messageIncidents];
 type Incident = (typeof incidents)[number];
 
 const HELP = `Plays incidents on real corosync clusters, with Prometheus, two Alertmanagers and the shipped rules and routes,
@@ -47,10 +43,7 @@ async function main(argv: readonly string[]): Promise<number> {
   const unknown = names.find((name) => !incidents.some(isCalled(name)));
   const parallel = Number(values.parallel);
   const setups = values.setup.flatMap(setupCalled);
-  const isValid =
-    unknown === undefined &&
-    parallel >= 1 &&
-    setups.length === values.setup.length;
+  const isValid = unknown === undefined && parallel >= 1 && setups.length === values.setup.length;
   if (values.help || !isValid) {
     process.stdout.write(HELP);
     return values.help ? 0 : 2;
@@ -93,17 +86,12 @@ function setupCalled(name: string): readonly ChosenSetup[] {
   return setup === undefined ? [] : [{ ...setup, name, programs }];
 }
 
-async function playAndPrint(
-  incident: Incident,
-  setups: readonly ChosenSetup[],
-): Promise<Result> {
+async function playAndPrint(incident: Incident, setups: readonly ChosenSetup[]): Promise<Result> {
   const { name, what } = incident;
   let result: Result;
   let notifications: readonly string[] = [];
   try {
-    const played = await ("story" in incident
-      ? playWithNtfy(incident)
-      : play(incident, 1, setups));
+    const played = await ("story" in incident ? playWithNtfy(incident) : play(incident, 1, setups));
     const { wrong, summary } = played;
     const isRight = wrong.length === 0;
     const verdict = isRight ? "ok" : `WRONG: ${wrong.join(", ")}`;

@@ -28,9 +28,7 @@ async function scrapeNamesake(): Promise<readonly string[]> {
 }
 
 /** Resolves with its targets, which the hub of `cluster` can reach. */
-export async function serveNamesake({
-  hostAddress,
-}: Cluster): Promise<readonly string[]> {
+export async function serveNamesake({ hostAddress }: Cluster): Promise<readonly string[]> {
   scrapes ??= scrapeNamesake();
   const targets = (await scrapes).map(async (text) => {
     const server = createServer((_, response) => {

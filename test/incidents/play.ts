@@ -1,22 +1,12 @@
 // Simulates one incident on a separate cluster, and checks the notifications.
 import { setTimeout as sleep } from "node:timers/promises";
-import {
-  type Cluster,
-  type ClusterOptions,
-  startCluster,
-} from "../../lab/cluster.ts";
+import { type Cluster, type ClusterOptions, startCluster } from "../../lab/cluster.ts";
 import { startExporters } from "../../lab/exporter.ts";
 import { startMonitoring, type Webhook } from "../../lab/monitoring.ts";
 import { until } from "../../lab/until.ts";
 import { startRecorder } from "../alerting/delivery/recorder.ts";
 import type { Incident } from "./incidents.ts";
-import {
-  combine,
-  judge,
-  judgeInSetup,
-  judgeMessages,
-  type Outcome,
-} from "./judge.ts";
+import { combine, judge, judgeInSetup, judgeMessages, type Outcome } from "./judge.ts";
 import { SHARED_NAME } from "./namesake.ts";
 import { type ChosenSetup, type RunningSetup, startSetup } from "./setups.ts";
 import { playSteps } from "./steps.ts";
@@ -46,9 +36,7 @@ export async function play(
   // One by one: on a busy host, corosync can crash if nodes with a quorum device all start at once.
   for (const node of cluster.nodes) await node.boot();
   await cluster.untilComplete();
-  return await (isForWebhook
-    ? withWebhook(incident, cluster)
-    : withPrometheus(incident, cluster, speed, setups));
+  return await (isForWebhook ? withWebhook(incident, cluster) : withPrometheus(incident, cluster, speed, setups));
 }
 
 /** With the shipped rules and routes. */
@@ -60,13 +48,8 @@ async function withPrometheus(
 ): Promise<Outcome> {
   const { alertmanagers, steps } = incident;
   const monitoring = await startMonitoring(cluster, speed, alertmanagers);
-  const setups = await Promise.all(
-    chosen.map((setup, index) => startSetup(cluster, setup, index)),
-  );
-  const exporters = await startExporters(cluster, [
-    ...monitoring.flags,
-    ...(await configureNodes(cluster, setups)),
-  ]);
+  const setups = await Promise.all(chosen.map((setup, index) => startSetup(cluster, setup, index)));
+  const exporters = await startExporters(cluster, [...monitoring.flags, ...(await configureNodes(cluster, setups))]);
   for (const { startAgent } of setups) cluster.nodes.forEach(startAgent);
   await until("Prometheus has scraped all nodes", async () => {
     const up = await monitoring.prometheus.query("votequorum_up == 1");
@@ -74,14 +57,8 @@ async function withPrometheus(
   });
   for (const { untilAllReport } of setups) await untilAllReport();
   await sleep(setups.length > 0 ? SETTLE_SETUPS_MS : 30_000 / speed);
-  const times = await playSteps(
-    { cluster, exporters, monitoring, setups },
-    steps,
-  );
-  const recordingOf = ({ notifications }: Webhook) => ({
-    notifications,
-    ...times,
-  });
+  const times = await playSteps({ cluster, exporters, monitoring, setups }, steps);
+  const recordingOf = ({ notifications }: Webhook) => ({ notifications, ...times });
   return combine(
     judge(incident, recordingOf(monitoring.webhook)),
     setups.map(({ setup, webhook }) => ({
@@ -92,37 +69,21 @@ async function withPrometheus(
 }
 
 /** Resolves with the flags that make the exporters send their alerts to the setups as well. */
-async function configureNodes(
-  { nodes }: Cluster,
-  setups: readonly RunningSetup[],
-): Promise<readonly string[]> {
+async function configureNodes({ nodes }: Cluster, setups: readonly RunningSetup[]): Promise<readonly string[]> {
   if (setups.length === 0) return [];
   const file = "/etc/corosync/alertmanagers.yml";
   const alertmanagers = setups.map(({ entryForNodes }) => entryForNodes);
-  for (const node of nodes)
-    await node.writeFile(file, JSON.stringify({ alertmanagers }));
+  for (const node of nodes) await node.writeFile(file, JSON.stringify({ alertmanagers }));
   return [`--alertmanager.config.file=${file}`];
 }
 
-async function withWebhook(
-  incident: WebhookIncident,
-  cluster: Cluster,
-): Promise<Outcome> {
+async function withWebhook(incident: WebhookIncident, cluster: Cluster): Promise<Outcome> {
   using receiver = await startRecorder(cluster.hostAddress);
-  const exporters = await startExporters(cluster, [
-    `--webhook.url=${receiver.url}`,
-    `--heartbeat.url=${receiver.url}`,
-  ]);
-  await until(
-    "a heartbeat of each node",
-    () => receiver.requests.length >= incident.nodes,
-  );
+  const exporters = await startExporters(cluster, [`--webhook.url=${receiver.url}`, `--heartbeat.url=${receiver.url}`]);
+  await until("a heartbeat of each node", () => receiver.requests.length >= incident.nodes);
   const stage = { cluster, exporters, monitoring: undefined, receiver };
   const times = await playSteps(stage, incident.steps);
-  return judgeMessages(incident, {
-    notifications: receiver.messages(),
-    ...times,
-  });
+  return judgeMessages(incident, { notifications: receiver.messages(), ...times });
 }
 
 function clusterOf({ nodes, mode }: WebhookIncident): ClusterOptions {
@@ -130,9 +91,7 @@ function clusterOf({ nodes, mode }: WebhookIncident): ClusterOptions {
     nodes,
     timers: "default",
     ...(mode === "two_node" && { quorum: { two_node: 1 } }),
-    ...(mode === "udpu" && {
-      totem: { transport: "udpu", fail_recv_const: 100_000_000 },
-    }),
+    ...(mode === "udpu" && { totem: { transport: "udpu", fail_recv_const: 100_000_000 } }),
     ...(mode === "qdevice" && { qdevice: "ffsplit" }),
   };
 }

@@ -38,22 +38,12 @@ export const SETUPS: Readonly<Record<string, Setup>> = {
     job: { scrape_interval: "60s" },
     lagSeconds: 45,
   },
-  push: {
-    what: "Prometheus as agent on each node pushes, as instance localhost",
-    server: "prometheus",
-    agent: {},
-  },
+  push: { what: "Prometheus as agent on each node pushes, as instance localhost", server: "prometheus", agent: {} },
   bursts: {
     what: "the same, only once a minute",
     lagSeconds: 60,
     server: "prometheus",
-    agent: {
-      queue_config: {
-        batch_send_deadline: "1m",
-        capacity: 10_000,
-        max_samples_per_send: 5_000,
-      },
-    },
+    agent: { queue_config: { batch_send_deadline: "1m", capacity: 10_000, max_samples_per_send: 5_000 } },
   },
   late: {
     what: "the same, all the time, but the samples take a minute to arrive",
@@ -67,12 +57,7 @@ export const SETUPS: Readonly<Record<string, Setup>> = {
     lagSeconds: 30,
     server: "victoria-metrics",
   },
-  "vm-push": {
-    what: "the same, with vmagent on each node",
-    lagSeconds: 120,
-    server: "victoria-metrics",
-    agent: {},
-  },
+  "vm-push": { what: "the same, with vmagent on each node", lagSeconds: 120, server: "victoria-metrics", agent: {} },
   "instance-before": {
     what: "one instance for the cluster, by relabel_configs",
     server: "prometheus",
@@ -118,9 +103,7 @@ export interface RunningSetup {
 interface Site {
   readonly cluster: Cluster;
   readonly setup: ChosenSetup;
-  readonly ports: Readonly<
-    Record<"server" | "alertmanager" | "vmalert" | "agent", number>
-  >;
+  readonly ports: Readonly<Record<"server" | "alertmanager" | "vmalert" | "agent", number>>;
 }
 
 /** Also where the push rules are not needed, because they have to be harmless there. */
@@ -128,33 +111,19 @@ const RULE_FILES = resolve("alerts/*.rules.yml");
 const GLOBAL = { scrape_interval: "15s" };
 
 /** @param index tells its ports and files from those of other setups on the same cluster */
-export async function startSetup(
-  cluster: Cluster,
-  setup: ChosenSetup,
-  index: number,
-): Promise<RunningSetup> {
+export async function startSetup(cluster: Cluster, setup: ChosenSetup, index: number): Promise<RunningSetup> {
   const first = 20_000 + 10 * index;
-  const ports = {
-    server: first,
-    alertmanager: first + 1,
-    vmalert: first + 2,
-    agent: first + 3,
-  };
+  const ports = { server: first, alertmanager: first + 1, vmalert: first + 2, agent: first + 3 };
   const site = { cluster, setup, ports };
   const webhook = await startWebhook(cluster.hostAddress);
   const alertmanager = await startAlertmanager(site, webhook);
-  const servers = await (setup.server === "prometheus"
-    ? startPrometheus(site)
-    : startVictoriaMetrics(site));
+  const servers = await (setup.server === "prometheus" ? startPrometheus(site) : startVictoriaMetrics(site));
   return {
     setup,
     webhook,
     alertmanager,
     servers,
-    entryForNodes: {
-      url: `http://${addressOf(site, "alertmanager")}`,
-      ...relabellingOf(setup),
-    },
+    entryForNodes: { url: `http://${addressOf(site, "alertmanager")}`, ...relabellingOf(setup) },
     startAgent: await prepareAgents(site),
     untilAllReport: () => untilAllReport(site),
   };
@@ -181,9 +150,7 @@ async function startPrometheus(site: Site): Promise<readonly Service[]> {
     rule_files: [RULE_FILES],
     scrape_configs: await jobsOfServer(site),
     alerting: {
-      alertmanagers: [
-        { static_configs: [{ targets: [addressOf(site, "alertmanager")] }] },
-      ],
+      alertmanagers: [{ static_configs: [{ targets: [addressOf(site, "alertmanager")] }] }],
       ...relabellingOf(site.setup),
     },
   });
@@ -200,10 +167,7 @@ async function startPrometheus(site: Site): Promise<readonly Service[]> {
 
 async function startVictoriaMetrics(site: Site): Promise<readonly Service[]> {
   const { server, vmalert } = site.ports;
-  const config = JSON.stringify({
-    global: GLOBAL,
-    scrape_configs: await jobsOfServer(site),
-  });
+  const config = JSON.stringify({ global: GLOBAL, scrape_configs: await jobsOfServer(site) });
   const url = `http://${addressOf(site, "server")}`;
   return [
     await startOnHub(site, server, config, "victoria-metrics", (file) => [
@@ -221,29 +185,21 @@ async function startVictoriaMetrics(site: Site): Promise<readonly Service[]> {
   ];
 }
 
-async function jobsOfServer({
-  cluster,
-  setup,
-}: Site): Promise<readonly object[]> {
+async function jobsOfServer({ cluster, setup }: Site): Promise<readonly object[]> {
   if (setup.agent !== undefined) return [];
   const targets = [
     ...cluster.nodes.map(({ address }) => `${address}:10064`),
     ...(setup.hasNamesake === true ? await serveNamesake(cluster) : []),
   ];
-  return [
-    { job_name: "corosync", static_configs: [{ targets }], ...setup.job },
-  ];
+  return [{ job_name: "corosync", static_configs: [{ targets }], ...setup.job }];
 }
 
 /** The block of the manual, so that the manual is what is played. */
 function relabellingOf({ hasOwnSeverities = false }: Setup): object {
   if (!hasOwnSeverities) return {};
   const manual = readFileSync("docs/alerting/alertmanager.md", "utf8");
-  const [, block = ""] =
-    /## Your own severities.*?```yaml\n(.*?)```/s.exec(manual) ?? [];
-  const schema = v.object({
-    alerting: v.object({ alert_relabel_configs: v.array(v.unknown()) }),
-  });
+  const [, block = ""] = /## Your own severities.*?```yaml\n(.*?)```/s.exec(manual) ?? [];
+  const schema = v.object({ alerting: v.object({ alert_relabel_configs: v.array(v.unknown()) }) });
   return v.parse(schema, parse(block)).alerting;
 }
 
@@ -251,10 +207,7 @@ async function prepareAgents(site: Site): Promise<RunningSetup["startAgent"]> {
   const { cluster, setup, ports } = site;
   if (setup.agent === undefined) return () => undefined;
   const server = `http://${addressOf(site, "server")}/api/v1/write`;
-  const url =
-    setup.delayMs === undefined
-      ? server
-      : await startRelay(cluster.hostAddress, server, setup.delayMs);
+  const url = setup.delayMs === undefined ? server : await startRelay(cluster.hostAddress, server, setup.delayMs);
   // Both are on the disk of the node, which survives a power failure.
   const file = `/etc/corosync/agent-${ports.agent}.yml`;
   const folder = `/var/lib/corosync/agent-${ports.agent}`;
@@ -262,12 +215,7 @@ async function prepareAgents(site: Site): Promise<RunningSetup["startAgent"]> {
   for (const node of cluster.nodes) {
     const config = {
       global: { ...GLOBAL, external_labels: { host: node.name } },
-      scrape_configs: [
-        {
-          job_name: "corosync",
-          static_configs: [{ targets: ["127.0.0.1:10064"] }],
-        },
-      ],
+      scrape_configs: [{ job_name: "corosync", static_configs: [{ targets: ["127.0.0.1:10064"] }] }],
       ...(isPrometheus && { remote_write: [{ url, ...setup.agent }] }),
     };
     await node.writeFile(file, JSON.stringify(config));
@@ -292,9 +240,7 @@ async function prepareAgents(site: Site): Promise<RunningSetup["startAgent"]> {
 }
 
 async function agentFlag({ cluster, setup }: Site): Promise<string> {
-  const version = await cluster.hub.run(
-    `${join(setup.programs, "prometheus")} --version 2>&1`,
-  );
+  const version = await cluster.hub.run(`${join(setup.programs, "prometheus")} --version 2>&1`);
   return version.includes("version 2.") ? "--enable-feature=agent" : "--agent";
 }
 
@@ -308,16 +254,12 @@ async function untilAllReport(site: Site): Promise<void> {
   const schema = v.object({ data: v.object({ result: v.array(v.unknown()) }) });
   await until(
     `all nodes report in the setup ${setup.name}`,
-    async () =>
-      v.parse(schema, await (await fetch(url)).json()).data.result.length > 0,
+    async () => v.parse(schema, await (await fetch(url)).json()).data.result.length > 0,
     300_000,
   );
 }
 
-function addressOf(
-  { cluster, ports }: Site,
-  program: "server" | "alertmanager",
-): string {
+function addressOf({ cluster, ports }: Site, program: "server" | "alertmanager"): string {
   return `${cluster.hubAddress}:${ports[program]}`;
 }
 

@@ -24,10 +24,7 @@ export interface Times {
   readonly lossesMs: readonly number[];
 }
 
-export async function playSteps(
-  stage: Stage,
-  steps: readonly string[],
-): Promise<Times> {
+export async function playSteps(stage: Stage, steps: readonly string[]): Promise<Times> {
   const startMs = Date.now();
   const lossesMs: number[] = [];
   for (const step of steps) {
@@ -40,16 +37,12 @@ export async function playSteps(
 async function playStep(stage: Stage, step: string): Promise<unknown> {
   const { cluster, exporters, monitoring, receiver } = stage;
   const [command = "", argument = ""] = step.split(" ");
-  const exporter = () =>
-    exporters[Number(argument) - 1]?.service ?? assert.fail(step);
+  const exporter = () => exporters[Number(argument) - 1]?.service ?? assert.fail(step);
   switch (command) {
     case "wait":
       return sleep(Number(argument) * 1_000);
     case "lost":
-      return until(
-        `node ${argument} has no quorum`,
-        async () => !(await cluster.node(argument).quorumtool()).quorate,
-      );
+      return until(`node ${argument} has no quorum`, async () => !(await cluster.node(argument).quorumtool()).quorate);
     case "ended":
       assert.ok(monitoring, step);
       return until(`the rule ${argument} has ended`, async () => {
@@ -75,13 +68,9 @@ async function playStep(stage: Stage, step: string): Promise<unknown> {
   }
 }
 
-function playInSetups(
-  { setups = [] }: Stage,
-  step: string,
-): readonly Promise<unknown>[] {
+function playInSetups({ setups = [] }: Stage, step: string): readonly Promise<unknown>[] {
   const [command, target] = step.split(" ");
-  if (command !== "kill" && command !== "stop" && command !== "start")
-    return [];
+  if (command !== "kill" && command !== "stop" && command !== "start") return [];
   const services = setups.flatMap(({ servers, alertmanager }) => {
     if (target === "prometheus") return servers;
     return target === "alertmanagers" ? [alertmanager] : [];
@@ -99,10 +88,7 @@ function startAgents({ cluster, setups = [] }: Stage, step: string): void {
 async function block({ node, nodes }: Cluster): Promise<void> {
   const joining = node(nodes.length);
   await joining.corosync.stop();
-  await until(
-    "it has left",
-    async () => (await node(1).quorumtool()).totalVotes < nodes.length,
-  );
+  await until("it has left", async () => (await node(1).quorumtool()).totalVotes < nodes.length);
   await node(1).run(`nft add table ip block
     nft 'add chain ip block input { type filter hook input priority 0; }'
     nft add rule ip block input udp dport 5405 @th,88,8 1 drop`);

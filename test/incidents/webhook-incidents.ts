@@ -12,10 +12,7 @@ export interface WebhookIncident {
   readonly expected: readonly string[];
 }
 
-export function lineOf({
-  status,
-  alerts,
-}: Pick<Notification, "status" | "alerts">): string {
+export function lineOf({ status, alerts }: Pick<Notification, "status" | "alerts">): string {
   const { alertname, node_name, peer_name } = alerts[0]?.labels ?? {};
   return `${node_name}: ${status} ${alertname} ${peer_name ?? ""}`.trim();
 }
@@ -24,14 +21,8 @@ function from(senders: readonly number[], message: string): readonly string[] {
   return senders.map((nodeId) => `node${nodeId}: ${message}`);
 }
 
-function firedAndResolved(
-  senders: readonly number[],
-  alert: string,
-): readonly string[] {
-  return [
-    ...from(senders, `firing ${alert}`),
-    ...from(senders, `resolved ${alert}`),
-  ];
+function firedAndResolved(senders: readonly number[], alert: string): readonly string[] {
+  return [...from(senders, `firing ${alert}`), ...from(senders, `resolved ${alert}`)];
 }
 
 const LOST = "CorosyncQuorumLost";
@@ -46,59 +37,35 @@ export const webhookIncidents: readonly WebhookIncident[] = [
     what: "a node loses quorum",
     nodes: 5,
     steps: ["cut 5", "wait 15", "heal 5", UNTIL_RESOLVED],
-    expected: [
-      ...firedAndResolved([5], LOST),
-      ...firedAndResolved([1, 2], `${VANISHED} node5`),
-    ],
+    expected: [...firedAndResolved([5], LOST), ...firedAndResolved([1, 2], `${VANISHED} node5`)],
   },
   {
     name: "webhook-partition",
     what: "three of seven nodes lose quorum",
     nodes: 7,
     steps: ["split 5 6 7", "wait 20", "heal 5 6 7", UNTIL_RESOLVED],
-    expected: [
-      ...firedAndResolved([5, 6], LOST),
-      ...firedAndResolved([1, 2], `${VANISHED} node5, node6, node7`),
-    ],
+    expected: [...firedAndResolved([5, 6], LOST), ...firedAndResolved([1, 2], `${VANISHED} node5, node6, node7`)],
   },
   {
     name: "webhook-reset",
     what: "a node loses power and comes back, while one exporter is dead and another one restarts",
     nodes: 5,
-    steps: [
-      "crash 1",
-      "off 5",
-      "wait 15",
-      "restart 2",
-      "wait 5",
-      "boot 5",
-      UNTIL_RESOLVED,
-    ],
-    expected: [
-      ...firedAndResolved([2], `${VANISHED} node5`),
-      ...from([5], RESET),
-    ],
+    steps: ["crash 1", "off 5", "wait 15", "restart 2", "wait 5", "boot 5", UNTIL_RESOLVED],
+    expected: [...firedAndResolved([2], `${VANISHED} node5`), ...from([5], RESET)],
   },
   {
     name: "webhook-fenced",
     what: "a node is cut off, then fenced",
     nodes: 3,
     steps: ["cut 1", "wait 15", "off 1", "wait 5", "boot 1", UNTIL_RESOLVED],
-    expected: [
-      ...firedAndResolved([1], LOST),
-      ...firedAndResolved([2, 3], `${VANISHED} node1`),
-      ...from([1], RESET),
-    ],
+    expected: [...firedAndResolved([1], LOST), ...firedAndResolved([2, 3], `${VANISHED} node1`), ...from([1], RESET)],
   },
   {
     name: "webhook-unplugged",
     what: "a node loses all its networks, then is fenced",
     nodes: 3,
     steps: ["unplug 1", "wait 15", "off 1", "wait 5", "boot 1", UNTIL_RESOLVED],
-    expected: [
-      ...firedAndResolved([2, 3], `${VANISHED} node1`),
-      ...from([1], RESET),
-    ],
+    expected: [...firedAndResolved([2, 3], `${VANISHED} node1`), ...from([1], RESET)],
   },
   {
     name: "webhook-two-node",
@@ -106,10 +73,7 @@ export const webhookIncidents: readonly WebhookIncident[] = [
     nodes: 2,
     mode: "two_node",
     steps: ["cut 2", "wait 15", "heal 2", UNTIL_RESOLVED],
-    expected: [
-      ...firedAndResolved([1], `${VANISHED} node2`),
-      ...firedAndResolved([2], `${VANISHED} node1`),
-    ],
+    expected: [...firedAndResolved([1], `${VANISHED} node2`), ...firedAndResolved([2], `${VANISHED} node1`)],
   },
   {
     name: "webhook-stuck",
@@ -123,14 +87,7 @@ export const webhookIncidents: readonly WebhookIncident[] = [
     name: "webhook-shutdown",
     what: "a node is shut down for 10 minutes",
     nodes: 4,
-    steps: [
-      "shutdown 4",
-      "wait 300",
-      "restart 1",
-      "wait 315",
-      "boot 4",
-      UNTIL_RESOLVED,
-    ],
+    steps: ["shutdown 4", "wait 300", "restart 1", "wait 315", "boot 4", UNTIL_RESOLVED],
     expected: firedAndResolved([1, 2], "CorosyncNodeLost node4"),
   },
   {
@@ -168,18 +125,8 @@ export const webhookIncidents: readonly WebhookIncident[] = [
     what: "nodes are rebooted, then upgraded, in turn",
     nodes: 3,
     steps: [
-      ...[1, 2, 3].flatMap((id) => [
-        `shutdown ${id}`,
-        "wait 10",
-        `boot ${id}`,
-        "wait 10",
-      ]),
-      ...[1, 2, 3].flatMap((id) => [
-        `stop ${id}`,
-        `start ${id}`,
-        `restart ${id}`,
-        "wait 10",
-      ]),
+      ...[1, 2, 3].flatMap((id) => [`shutdown ${id}`, "wait 10", `boot ${id}`, "wait 10"]),
+      ...[1, 2, 3].flatMap((id) => [`stop ${id}`, `start ${id}`, `restart ${id}`, "wait 10"]),
       UNTIL_RESOLVED,
     ],
     expected: [],
@@ -188,34 +135,14 @@ export const webhookIncidents: readonly WebhookIncident[] = [
     name: "webhook-flapping",
     what: "a node flaps for 2 minutes",
     nodes: 3,
-    steps: [
-      ...Array.from({ length: 6 }, () => [
-        "cut 3",
-        "wait 10",
-        "heal 3",
-        "wait 10",
-      ]).flat(),
-      UNTIL_RESOLVED,
-    ],
-    expected: [
-      ...firedAndResolved([3], LOST),
-      ...firedAndResolved([1, 2], `${VANISHED} node3`),
-    ],
+    steps: [...Array.from({ length: 6 }, () => ["cut 3", "wait 10", "heal 3", "wait 10"]).flat(), UNTIL_RESOLVED],
+    expected: [...firedAndResolved([3], LOST), ...firedAndResolved([1, 2], `${VANISHED} node3`)],
   },
   {
     name: "webhook-down",
     what: "the receiver is down during the whole incident",
     nodes: 3,
-    steps: [
-      "receiver down",
-      "cut 3",
-      "wait 15",
-      "heal 3",
-      UNTIL_RESOLVED,
-      "restart 1",
-      "receiver up",
-      UNTIL_RETRIED,
-    ],
+    steps: ["receiver down", "cut 3", "wait 15", "heal 3", UNTIL_RESOLVED, "restart 1", "receiver up", UNTIL_RETRIED],
     expected: from([1, 2], `resolved ${VANISHED} node3`),
   },
   {
@@ -236,14 +163,7 @@ export const webhookIncidents: readonly WebhookIncident[] = [
     name: "webhook-boots-alone",
     what: "the whole cluster loses power, and one node is back long before the others",
     nodes: 3,
-    steps: [
-      "off 1 2 3",
-      "wait 5",
-      "boot 1",
-      "wait 150",
-      "boot 2 3",
-      UNTIL_RESOLVED,
-    ],
+    steps: ["off 1 2 3", "wait 5", "boot 1", "wait 150", "boot 2 3", UNTIL_RESOLVED],
     expected: [...from([1, 2, 3], RESET), ...firedAndResolved([1], LOST)],
   },
   {

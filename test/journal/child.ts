@@ -11,12 +11,8 @@ import { connected, FRESH_MS, membership } from "../state/quorum/events.ts";
 const [path = ""] = process.argv.slice(2);
 const log = { debug: fail, info: fail, warn: fail, error: fail };
 const journal = openJournal({ path }, { log, now, lock: () => true });
-const store = createStore(
-  initialState(now(), { freshForMs: FRESH_MS, bootId: "boot" }),
-);
-store.subscribe((changes, state) =>
-  journal.write(changes, toSavedState(state, now())),
-);
+const store = createStore(initialState(now(), { freshForMs: FRESH_MS, bootId: "boot" }));
+store.subscribe((changes, state) => journal.write(changes, toSavedState(state, now())));
 const restored = journal.restored.then((saved) =>
   store.restore(parseSavedState(saved, { isStale: journal.wasStale() })),
 );
@@ -29,9 +25,7 @@ createInterface(process.stdin).on("line", (line) => {
 });
 
 function scrape(): void {
-  const events = journal
-    .knownEvents()
-    .filter(({ kind }) => kind === "quorum-lost");
+  const events = journal.knownEvents().filter(({ kind }) => kind === "quorum-lost");
   const { quorumLost } = store.state().counters;
   process.stdout.write(`${quorumLost} ${events.length}\n`);
 }

@@ -2,10 +2,7 @@
 import { open } from "node:fs/promises";
 import { readJournalFile, replaceJournal } from "../../src/journal/file.ts";
 
-type Operations = Record<
-  "appendFile" | "sync",
-  (...args: unknown[]) => unknown
->;
+type Operations = Record<"appendFile" | "sync", (...args: unknown[]) => unknown>;
 
 const [path = "", fatalStep = ""] = process.argv.slice(2);
 const { events } = await readJournalFile(path, () => true);

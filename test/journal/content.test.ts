@@ -12,9 +12,7 @@ function parse(lines: readonly string[]) {
 
 function linesOf(count: number, fields: object = {}): readonly string[] {
   return Array.from({ length: count }, (_, index) =>
-    JSON.stringify({
-      events: [{ id: index + 1, time, kind: "quorum-lost", ...fields }],
-    }),
+    JSON.stringify({ events: [{ id: index + 1, time, kind: "quorum-lost", ...fields }] }),
   );
 }
 
@@ -25,9 +23,7 @@ test("of more than 10,000 events, the newest are kept", async () => {
 });
 
 test("fewer events are kept if each takes much memory", async () => {
-  const { events } = await parse(
-    linesOf(1_000, { extra: Array<number>(1_500).fill(0) }),
-  );
+  const { events } = await parse(linesOf(1_000, { extra: Array<number>(1_500).fill(0) }));
   assert.ok(events.length > 10 && events.length < 1_000);
   assert.equal(events.at(-1)?.id, 1_000);
 });

@@ -38,19 +38,10 @@ function folder(context: TestContext): string {
 }
 
 /** A journal with a number or text as state, and its log. */
-function openAt(
-  path: string,
-  lock: FileLocker = () => true,
-): Journal & { readonly logged: readonly string[] } {
+function openAt(path: string, lock: FileLocker = () => true): Journal & { readonly logged: readonly string[] } {
   const logged: string[] = [];
-  const logAs = (level: string) => (_: unknown, message?: string) =>
-    logged.push(`${level}: ${message ?? ""}`);
-  const log = {
-    debug: logAs("debug"),
-    info: logAs("info"),
-    warn: logAs("warn"),
-    error: logAs("error"),
-  };
+  const logAs = (level: string) => (_: unknown, message?: string) => logged.push(`${level}: ${message ?? ""}`);
+  const log = { debug: logAs("debug"), info: logAs("info"), warn: logAs("warn"), error: logAs("error") };
   return { ...openJournal({ path }, { log, now, lock }), logged };
 }
 
@@ -144,9 +135,7 @@ test("a damaged event is skipped and logged, and its neighbours are kept", async
   const journal = openAt(path);
   assert.equal(await journal.restored, 1);
   assert.deepEqual(journal.events(), [good, good]);
-  assert.deepEqual(journal.logged, [
-    "warn: Skipped damaged entries of the journal",
-  ]);
+  assert.deepEqual(journal.logged, ["warn: Skipped damaged entries of the journal"]);
   await journal.close();
 });
 
@@ -174,10 +163,7 @@ test("if the last line is truncated at any byte, the previous state is restored 
   const path = join(folder(context), "journal");
   const last = '{"saved":{"a":{},"b":{}}}';
   for (let length = 0; length < last.length; length += 1) {
-    writeFileSync(
-      path,
-      [HEADER, '{"saved":1}', last.slice(0, length)].join("\n"),
-    );
+    writeFileSync(path, [HEADER, '{"saved":1}', last.slice(0, length)].join("\n"));
     const journal = openAt(path);
     assert.equal(await journal.restored, 1);
     assert.equal(journal.wasStale(), false, last.slice(0, length));
@@ -204,14 +190,9 @@ test("a journal whose first sector is zeroes is kept as .damaged, and its remain
     writeFileSync(path, damaged);
     const journal = openAt(path);
     assert.equal(await journal.restored, saved);
-    assert.equal(
-      journal.logged[0],
-      "warn: The start of the journal is damaged",
-    );
+    assert.equal(journal.logged[0], "warn: The start of the journal is damaged");
     journal.write([], 8);
-    await until("it is replaced", () =>
-      readFileSync(path, "utf8").startsWith(HEADER),
-    );
+    await until("it is replaced", () => readFileSync(path, "utf8").startsWith(HEADER));
     await journal.close();
     assert.equal(readFileSync(`${path}.damaged`, "utf8"), damaged);
   }
@@ -282,9 +263,7 @@ test("after 30,000 events, 10,000 are kept, and the file is less than 1 MiB larg
   for (let index = 1; index <= 100; index += 1) {
     journal.write(Array.from({ length: 300 }, lost), `${index}`.padEnd(50_000));
     await journal.flushed();
-    assert.ok(
-      statSync(path).size < JSON.stringify(journal.events()).length + MIB,
-    );
+    assert.ok(statSync(path).size < JSON.stringify(journal.events()).length + MIB);
   }
   assert.equal(journal.knownEvents().length, 10_000);
   await journal.close();
@@ -310,10 +289,7 @@ test("a full disk is logged once and counted, and nothing is lost once there is 
   assert.match(String(journal.problems()), /^Cannot write the journal: ENOSPC/);
   journal.write([lost()], "room");
   await until("both lines are logged", () => journal.logged.length === 2);
-  assert.deepEqual(journal.logged, [
-    "error: Cannot write the journal",
-    "info: Writing the journal works again",
-  ]);
+  assert.deepEqual(journal.logged, ["error: Cannot write the journal", "info: Writing the journal works again"]);
   assert.deepEqual(journal.problems(), []);
   await journal.close();
   const next = openAt(path);
@@ -381,9 +357,7 @@ test("a periodic refresh appends only a short patch, and a restart restores the 
   await journal.close();
   assert.ok(statSync(path).size < size + 100);
   const next = openAt(path);
-  assert.deepEqual(await next.restored, {
-    state: { config, savedAtMs: 20_000 },
-  });
+  assert.deepEqual(await next.restored, { state: { config, savedAtMs: 20_000 } });
   assert.equal(next.wasStale(), false);
   await next.close();
 });
@@ -410,21 +384,12 @@ test("a refresh saves any state, also one that gains keys, loses them or changes
   const { size } = statSync(path);
   journal.refresh([1]);
   await journal.close();
-  assert.equal(
-    statSync(path).size,
-    size,
-    "the same state is not written again",
-  );
+  assert.equal(statSync(path).size, size, "the same state is not written again");
 });
 
 test("a patch after a damaged line is not applied to an older state, which is restored as stale", async (context) => {
   const path = join(folder(context), "journal");
-  writeFileSync(
-    path,
-    [HEADER, '{"saved":{"at":1}}', '{"saved":{"at', '{"patch":{"at":3}}'].join(
-      "\n",
-    ),
-  );
+  writeFileSync(path, [HEADER, '{"saved":{"at":1}}', '{"saved":{"at', '{"patch":{"at":3}}'].join("\n"));
   const journal = openAt(path);
   assert.deepEqual(await journal.restored, { at: 1 });
   assert.equal(journal.wasStale(), true);
@@ -433,10 +398,7 @@ test("a patch after a damaged line is not applied to an older state, which is re
 
 test("a journal full of repeated states, as earlier versions wrote it, is compacted when it is opened", async (context) => {
   const path = join(folder(context), "journal");
-  writeFileSync(
-    path,
-    HEADER + `\n{"saved":"${"s".repeat(2_000)}"}`.repeat(1_000),
-  );
+  writeFileSync(path, HEADER + `\n{"saved":"${"s".repeat(2_000)}"}`.repeat(1_000));
   const journal = openAt(path);
   await journal.flushed();
   await journal.close();

@@ -38,9 +38,7 @@ test("every quorum loss is written without waiting for a timer, and counted once
   };
 
   for (const { written, racing, changesWhileDown } of rounds) {
-    const exporter = spawn(process.execPath, ["--import", "tsx", child, path], {
-      stdio: ["pipe", "pipe", "inherit"],
-    });
+    const exporter = spawn(process.execPath, ["--import", "tsx", child, path], { stdio: ["pipe", "pipe", "inherit"] });
     context.after(() => exporter.kill("SIGKILL"));
     const lines = createInterface(exporter.stdout);
     const scrape = async (): Promise<number> => {
@@ -65,10 +63,7 @@ test("every quorum loss is written without waiting for a timer, and counted once
     await change(written);
     await until("the file has the last change", () => {
       const last = readFileSync(path, "utf8").split("\n").at(-1) ?? "";
-      return (
-        last.includes(`"quorumLost":${losses},`) &&
-        last.includes(`"quorate":${isQuorate}`)
-      );
+      return last.includes(`"quorumLost":${losses},`) && last.includes(`"quorate":${isQuorate}`);
     });
     certainLosses = losses;
     await change(racing);
@@ -83,9 +78,7 @@ test("a kill at any step of a compaction leaves the old or the new journal", asy
   const directory = mkdtempSync(join(tmpdir(), "journal-"));
   context.after(() => rmSync(directory, { recursive: true, force: true }));
   const path = join(directory, "journal");
-  const compacting = fileURLToPath(
-    new URL("compacting-child.ts", import.meta.url),
-  );
+  const compacting = fileURLToPath(new URL("compacting-child.ts", import.meta.url));
   const events = Array.from({ length: 600 }, (_, id) => ({
     id,
     time: "2030-01-01T00:00:00.000Z",
@@ -93,23 +86,11 @@ test("a kill at any step of a compaction leaves the old or the new journal", asy
   }));
   const afterKills = new Set<unknown>();
   for (let step = 1; ; step += 1) {
-    writeFileSync(
-      path,
-      `{"journal":"votequorum-exporter"}\n${JSON.stringify({ events, saved: "old" })}`,
-    );
-    const { signal } = spawnSync(process.execPath, [
-      "--import",
-      "tsx",
-      compacting,
-      path,
-      String(step),
-    ]);
+    writeFileSync(path, `{"journal":"votequorum-exporter"}\n${JSON.stringify({ events, saved: "old" })}`);
+    const { signal } = spawnSync(process.execPath, ["--import", "tsx", compacting, path, String(step)]);
     const found = await readJournalFile(path, () => true);
     await found.file?.close();
-    assert.deepEqual(
-      [found.events, found.damaged, found.isStale],
-      [events, 0, false],
-    );
+    assert.deepEqual([found.events, found.damaged, found.isStale], [events, 0, false]);
     if (signal === null) break;
     afterKills.add(found.saved);
   }

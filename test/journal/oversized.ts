@@ -5,32 +5,24 @@ type Grow = (body: string, bytes: number) => string;
 
 const event = { id: 1, time: "2026-01-01T00:00:00Z", kind: "node-repainted" };
 
-export function times<Item>(
-  count: number,
-  create: (index: number) => Item,
-): Item[] {
+export function times<Item>(count: number, create: (index: number) => Item): Item[] {
   return Array.from({ length: count }, (_, index) => create(index));
 }
 
 /** Several times, so that a line is read while earlier ones are kept. */
 function linesBefore(entryOf: (bytes: number) => unknown): Grow {
-  return (body, bytes) =>
-    `\n${JSON.stringify(entryOf(bytes))}`.repeat(4) + body;
+  return (body, bytes) => `\n${JSON.stringify(entryOf(bytes))}`.repeat(4) + body;
 }
 
 function events(count: number, colourOf: (bytes: number) => unknown): Grow {
-  return linesBefore((bytes) => ({
-    events: times(count, () => ({ ...event, colour: colourOf(bytes / count) })),
-  }));
+  return linesBefore((bytes) => ({ events: times(count, () => ({ ...event, colour: colourOf(bytes / count) })) }));
 }
 
 /** Replaces each field of this name in the last state. */
 function inState(name: string, valueOf: (bytes: number) => unknown): Grow {
   return (body, bytes) => {
     const last = body.slice(body.lastIndexOf("\n") + 1);
-    const grown = JSON.stringify(JSON.parse(last), (key, value: unknown) =>
-      key === name ? valueOf(bytes) : value,
-    );
+    const grown = JSON.stringify(JSON.parse(last), (key, value: unknown) => (key === name ? valueOf(bytes) : value));
     if (grown === last) throw new Error(`The state has no field ${name}`);
     return body + `\n${grown}`.repeat(2);
   };
@@ -41,8 +33,7 @@ const text = (bytes: number) => "x".repeat(bytes);
 const wideText = (bytes: number) => `€${text(bytes)}`;
 const numbers = (bytes: number) => times(bytes / 2, () => 0);
 const objects = (bytes: number) => times(bytes / 3, () => ({}));
-const keys = (bytes: number) =>
-  Object.fromEntries(times(bytes / 12, (index) => [`k${index}`, 0]));
+const keys = (bytes: number) => Object.fromEntries(times(bytes / 12, (index) => [`k${index}`, 0]));
 
 const earlierStates = linesBefore((bytes) => ({ saved: wideText(bytes) }));
 
@@ -56,19 +47,13 @@ export const oversizedJournals: Readonly<Record<string, Grow>> = {
   "many events with wide text": events(1000, wideText),
   "many events with objects": events(1000, objects),
   "earlier states": earlierStates,
-  "events and earlier states": (body, bytes) =>
-    events(1000, wideText)(earlierStates(body, bytes), bytes),
+  "events and earlier states": (body, bytes) => events(1000, wideText)(earlierStates(body, bytes), bytes),
   "the cluster's name": inState("clusterName", wideText),
   "the members": inState("members", (bytes) => times(bytes / 7, (id) => id)),
   "the node list": inState("config", (bytes) => ({
     clusterName: "lab",
     hasQdevice: false,
-    nodes: times(bytes / 60, (nodeId) => ({
-      nodeId,
-      name: `node${nodeId}`,
-      votes: 1,
-      addresses: [],
-    })),
+    nodes: times(bytes / 60, (nodeId) => ({ nodeId, name: `node${nodeId}`, votes: 1, addresses: [] })),
   })),
   "the alerts": inState("alerts", keys),
   "the webhooks": inState("webhooks", keys),

@@ -19,10 +19,7 @@ function emptyFile(t: TestContext): string {
 }
 
 async function opened(t: TestContext, path: string, nowMs = () => 0) {
-  const journal = openJournal(
-    { path },
-    { log, now: () => at(nowMs()), lock: () => true },
-  );
+  const journal = openJournal({ path }, { log, now: () => at(nowMs()), lock: () => true });
   t.after(journal.close);
   await journal.flushed();
   return journal;
@@ -31,10 +28,7 @@ async function opened(t: TestContext, path: string, nowMs = () => 0) {
 test("an empty file becomes a journal, and is not taken for a damaged one", async (t) => {
   const path = emptyFile(t);
   const journal = await opened(t, path);
-  assert.deepEqual(
-    [journal.wasStale(), journal.isUnreadable()],
-    [false, false],
-  );
+  assert.deepEqual([journal.wasStale(), journal.isUnreadable()], [false, false]);
   assert.deepEqual(readdirSync(dirname(path)), ["journal"]);
 });
 
@@ -94,9 +88,7 @@ test("after a failed sync, the next start knows that the saved state is stale", 
   const journal = await opened(t, path);
   const handle = await open(path);
   await handle.close();
-  t.mock.method(Object.getPrototypeOf(handle) as FileHandle, "datasync", () =>
-    Promise.reject(new Error("I/O error")),
-  );
+  t.mock.method(Object.getPrototypeOf(handle) as FileHandle, "datasync", () => Promise.reject(new Error("I/O error")));
   journal.write([lost], 1);
   await journal.flushed();
   assert.match(journal.problems().join(), /I\/O error/);

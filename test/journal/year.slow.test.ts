@@ -8,31 +8,15 @@ import { test } from "node:test";
 import { setFlagsFromString } from "node:v8";
 import { runInNewContext } from "node:vm";
 import { type Journal, openJournal } from "../../src/journal/journal.ts";
-import {
-  type Persistence,
-  startPersistence,
-} from "../../src/service/persistence.ts";
+import { type Persistence, startPersistence } from "../../src/service/persistence.ts";
 import { wereOldestEventsEvicted } from "../../src/state/history/eviction.ts";
-import {
-  type CorosyncEvent,
-  DEAD,
-  MEMBER,
-  type NodeInfo,
-} from "../../src/state/quorum/corosync-event.ts";
+import { type CorosyncEvent, DEAD, MEMBER, type NodeInfo } from "../../src/state/quorum/corosync-event.ts";
 import { flagBits } from "../../src/state/quorum/flags.ts";
 import { initialState } from "../../src/state/quorum/state.ts";
 import { createStore, type Store } from "../../src/state/store.ts";
 import { findPageIncidents } from "../../src/service/pages/incidents.ts";
 import { findIncidents } from "../../src/why/incidents/incidents.ts";
-import {
-  at,
-  cmap,
-  config,
-  connected,
-  disconnected,
-  nodelist,
-  quorum,
-} from "../state/quorum/events.ts";
+import { at, cmap, config, connected, disconnected, nodelist, quorum } from "../state/quorum/events.ts";
 import { faultLines } from "../why/journals.ts";
 
 const MIB = 1024 * 1024;
@@ -64,13 +48,7 @@ for (const { nodes, flapEveryMs } of [
     const folder = mkdtempSync(join(tmpdir(), "journal-"));
     t.after(() => rmSync(folder, { recursive: true }));
     const nodeIds = Array.from({ length: nodes }, (_, index) => index + 1);
-    const world: World = {
-      nodeIds,
-      folder,
-      nowMs: 0,
-      linksDown: [],
-      isApart: false,
-    };
+    const world: World = { nodeIds, folder, nowMs: 0, linksDown: [], isApart: false };
     const heapBefore = usedHeap();
     // The other nodes would record the same as these two.
     const witnesses = [await boot(world, 2), await boot(world, 3)];
@@ -87,19 +65,14 @@ for (const { nodes, flapEveryMs } of [
     function setApart(isApart: boolean, seenBy = all()): void {
       world.nowMs += 1_000;
       world.isApart = isApart;
-      for (const each of seenBy)
-        each.store.apply(newMembership(world, each.nodeId));
+      for (const each of seenBy) each.store.apply(newMembership(world, each.nodeId));
     }
     function rejoin(): void {
       setLinks([]);
       setApart(false);
     }
     async function flapUntil(endMs: number): Promise<void> {
-      for (
-        world.nowMs += HOUR_MS;
-        world.nowMs < endMs - HOUR_MS;
-        world.nowMs += flapEveryMs
-      ) {
+      for (world.nowMs += HOUR_MS; world.nowMs < endMs - HOUR_MS; world.nowMs += flapEveryMs) {
         setLinks([1]);
         setLinks([]);
       }
@@ -110,10 +83,7 @@ for (const { nodes, flapEveryMs } of [
         await journal.flushed();
         const events = journal.events();
         assert.ok(events.length <= 10_000);
-        assert.ok(
-          statSync(join(folder, `${nodeId}`)).size <
-            JSON.stringify(events).length + MIB,
-        );
+        assert.ok(statSync(join(folder, `${nodeId}`)).size < JSON.stringify(events).length + MIB);
       }
     }
 
@@ -146,14 +116,10 @@ for (const { nodes, flapEveryMs } of [
     assert.equal(counters.lastResetMs, Number(lostAtMs.at(-1)) + 60_000);
     for (const { store } of witnesses) {
       assert.equal(store.state().counters.quorumLost, 0);
-      assert.deepEqual(store.state().counters.nodes, {
-        1: { leaves: 24, joins: 24 },
-      });
+      assert.deepEqual(store.state().counters.nodes, { 1: { leaves: 24, joins: 24 } });
     }
     const heapBytes = (usedHeap() - heapBefore) / all().length;
-    t.diagnostic(
-      `heap ${Math.round(heapBytes)} bytes, file ${statSync(join(folder, "1")).size} bytes`,
-    );
+    t.diagnostic(`heap ${Math.round(heapBytes)} bytes, file ${statSync(join(folder, "1")).size} bytes`);
     assert.ok(heapBytes < 8 * MIB);
 
     const incidents = findIncidents({
@@ -180,51 +146,29 @@ for (const { nodes, flapEveryMs } of [
     );
     assert.deepEqual(
       faultLines(incidents).filter((line) => !line.startsWith("link: n1")),
-      lostAtMs.flatMap((_, month) => [
-        month % 2 === 1 ? "isolated: n1, reset: n1" : "isolated: n1",
-        "shut-down: n1",
-      ]),
+      lostAtMs.flatMap((_, month) => [month % 2 === 1 ? "isolated: n1, reset: n1" : "isolated: n1", "shut-down: n1"]),
     );
-    const onPage = await findPageIncidents(
-      node1.store.state(),
-      node1.journal.knownEvents(),
-    );
+    const onPage = await findPageIncidents(node1.store.state(), node1.journal.knownEvents());
     assert.ok(onPage.some(({ startMs }) => startMs === lostAtMs.at(-1)));
     for (const each of all()) await each.end("stop");
   });
 }
 
 /** With a slow disk it resolves before the journal has been read. */
-async function boot(
-  world: World,
-  nodeId: number,
-  disk?: "slow",
-): Promise<Exporter> {
+async function boot(world: World, nodeId: number, disk?: "slow"): Promise<Exporter> {
   const now = () => at(world.nowMs);
   const bootId = String(world.nowMs);
   const ignore = () => undefined;
   const log = { debug: ignore, info: ignore, warn: ignore, error: ignore };
-  const journal = openJournal(
-    { path: join(world.folder, `${nodeId}`) },
-    { log, now, lock: () => true },
-  );
+  const journal = openJournal({ path: join(world.folder, `${nodeId}`) }, { log, now, lock: () => true });
   // Polls are left out while nothing happens.
-  const store = createStore(
-    initialState(now(), { freshForMs: MONTH_MS, bootId }),
-  );
+  const store = createStore(initialState(now(), { freshForMs: MONTH_MS, bootId }));
   let isStopping = false;
   const persistence = startPersistence({
     journal,
     store,
     pager: {
-      saved: () => ({
-        alerts: {},
-        missed: 0,
-        webhooks: {},
-        alertmanagers: {},
-        messages: {},
-        answeringPeerIds: [],
-      }),
+      saved: () => ({ alerts: {}, missed: 0, webhooks: {}, alertmanagers: {}, messages: {}, answeringPeerIds: [] }),
       restore: ignore,
     },
     names: { saved: () => ({ addresses: [] }), restore: ignore },
@@ -233,10 +177,7 @@ async function boot(
   });
   if (disk === "slow") store.stopWaiting();
   else await journal.restored;
-  store.apply([
-    { ...connected(world.nowMs, bootId), hasPidFile: true },
-    ...newMembership(world, nodeId),
-  ]);
+  store.apply([{ ...connected(world.nowMs, bootId), hasPidFile: true }, ...newMembership(world, nodeId)]);
   return {
     nodeId,
     journal,
@@ -244,8 +185,7 @@ async function boot(
     persistence,
     async end(how) {
       isStopping = how === "stop";
-      if (isStopping)
-        store.apply([{ ...disconnected(world.nowMs), hasPidFile: false }]);
+      if (isStopping) store.apply([{ ...disconnected(world.nowMs), hasPidFile: false }]);
       persistence.refresh();
       await journal.flushed();
       await journal.close();
@@ -253,20 +193,13 @@ async function boot(
   };
 }
 
-function membersSeenBy(
-  { nodeIds, isApart }: World,
-  ownId: number,
-): readonly number[] {
+function membersSeenBy({ nodeIds, isApart }: World, ownId: number): readonly number[] {
   return nodeIds.filter((id) => !isApart || (id === 1) === (ownId === 1));
 }
 
 function newMembership(world: World, ownId: number): readonly CorosyncEvent[] {
   const members = membersSeenBy(world, ownId);
-  return [
-    nodelist(world.nowMs, members),
-    quorum(world.nowMs, members.length > 1),
-    ...reading(world, ownId),
-  ];
+  return [nodelist(world.nowMs, members), quorum(world.nowMs, members.length > 1), ...reading(world, ownId)];
 }
 
 /** A poll and a read of cmap. */
@@ -289,29 +222,14 @@ function reading(world: World, ownId: number): readonly CorosyncEvent[] {
   const template = stats?.links[0];
   assert.ok(stats && template);
   const links = (ownId === 1 ? peers : [1]).flatMap((nodeId) =>
-    [0, 1].map((link) => ({
-      ...template,
-      nodeId,
-      link,
-      connected: !linksDown.includes(link),
-    })),
+    [0, 1].map((link) => ({ ...template, nodeId, link, connected: !linksDown.includes(link) })),
   );
   return [
-    {
-      kind: "poll",
-      at: at(nowMs),
-      askedAt: at(nowMs),
-      nodes: [info(ownId), ...peers.map(info)],
-    },
+    { kind: "poll", at: at(nowMs), askedAt: at(nowMs), nodes: [info(ownId), ...peers.map(info)] },
     {
       kind: "cmap",
       at: at(nowMs),
-      config: {
-        ...config(nodeIds),
-        ownNodeId: ownId,
-        transport: "knet",
-        links: [0, 1],
-      },
+      config: { ...config(nodeIds), ownNodeId: ownId, transport: "knet", links: [0, 1] },
       stats: { ...stats, links },
     },
   ];

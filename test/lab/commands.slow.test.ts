@@ -8,14 +8,11 @@ import { startExporters } from "../../lab/exporter.ts";
 const cluster = await startCluster({ nodes: 2, resolveNames: true });
 after(cluster.end);
 const exporters = await startExporters(cluster);
-const type = (line: string) =>
-  perform({ cluster, exporters, monitoring: undefined }, line);
+const type = (line: string) => perform({ cluster, exporters, monitoring: undefined }, line);
 
 test("the demo prompt lists its commands for an unknown one, and says what is expected for invalid arguments", async () => {
   for (const command of ["stauts", "constructor"]) {
-    await assert.rejects(type(`${command} 1`), {
-      message: `Unknown command "${command}".\n\n${COMMANDS}`,
-    });
+    await assert.rejects(type(`${command} 1`), { message: `Unknown command "${command}".\n\n${COMMANDS}` });
   }
   await assert.rejects(type("cut node9"), /expected node1 to node2/);
   await assert.rejects(type("cut"), /for example: cut node1/);
@@ -24,10 +21,7 @@ test("the demo prompt lists its commands for an unknown one, and says what is ex
 
 test("the demo prompt runs exporter commands on the named node, or else on the first node that is up", async () => {
   assert.match(await type("sudo votequorum-exporter status"), /^VOTEQUORUM /);
-  assert.match(
-    await type("on node2 status ; hostname"),
-    /^VOTEQUORUM .*\nnode2\n$/s,
-  );
+  assert.match(await type("on node2 status ; hostname"), /^VOTEQUORUM .*\nnode2\n$/s);
   await type("off node1");
   assert.match(await type("status ; hostname"), /^VOTEQUORUM .*\nnode2\n$/s);
 });

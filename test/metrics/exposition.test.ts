@@ -2,31 +2,19 @@ import assert from "node:assert/strict";
 import { test } from "node:test";
 import fc from "fast-check";
 import { createMetricsRenderer } from "../../src/metrics/exposition.ts";
-import type {
-  MetricDefinition,
-  MetricSample,
-  ScrapeSnapshot,
-} from "../../src/metrics/section.ts";
+import type { MetricDefinition, MetricSample, ScrapeSnapshot } from "../../src/metrics/section.ts";
 
 const word = fc.constantFrom("a", "b");
 const moment = fc.record({
   origin: fc.record({ cluster_name: word, node_name: word }),
-  samples: fc.array(
-    fc.record({
-      labels: fc.record({ link: word }),
-      value: fc.constantFrom(0, 1, undefined),
-    }),
-    { maxLength: 2 },
-  ),
+  samples: fc.array(fc.record({ labels: fc.record({ link: word }), value: fc.constantFrom(0, 1, undefined) }), {
+    maxLength: 2,
+  }),
 });
 
 test("cached formatting gives the same text as a fresh renderer, even for concurrent scrapes", async () => {
   let current: readonly MetricSample[] = [];
-  const metric: MetricDefinition = {
-    help: "Help.",
-    labelNames: ["link"],
-    read: () => current,
-  };
+  const metric: MetricDefinition = { help: "Help.", labelNames: ["link"], read: () => current };
   const create = () =>
     createMetricsRenderer(
       new Map([
@@ -36,12 +24,9 @@ test("cached formatting gives the same text as a fresh renderer, even for concur
     );
   const used = create();
   const scrape = {} as ScrapeSnapshot;
-  const pairs = fc
-    .sample(moment, { seed: 1, numRuns: 2000 })
-    .map(({ origin, samples }) => {
-      current = samples;
-      return Promise.all([used(scrape, origin), create()(scrape, origin)]);
-    });
-  for (const [shown, fresh] of await Promise.all(pairs))
-    assert.equal(shown, fresh);
+  const pairs = fc.sample(moment, { seed: 1, numRuns: 2000 }).map(({ origin, samples }) => {
+    current = samples;
+    return Promise.all([used(scrape, origin), create()(scrape, origin)]);
+  });
+  for (const [shown, fresh] of await Promise.all(pairs)) assert.equal(shown, fresh);
 });

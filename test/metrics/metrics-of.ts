@@ -4,11 +4,7 @@ import type { State } from "../../src/state/quorum/state.ts";
 import { at } from "../state/quorum/events.ts";
 
 /** The metrics of an exporter with this state at `ms`. */
-export function metricsOf(
-  state: () => State,
-  ms: number,
-  sources: Partial<MetricsSources> = {},
-) {
+export function metricsOf(state: () => State, ms: number, sources: Partial<MetricsSources> = {}) {
   return createMetrics({
     state,
     isRestored: () => true,

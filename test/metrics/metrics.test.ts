@@ -24,11 +24,7 @@ import { metricsOf } from "./metrics-of.ts";
 /** Three nodes with quorum and names. */
 const named = run([cmap(1000)], healthy).state;
 
-function scrape(
-  state: State,
-  ms: number,
-  sources?: Partial<MetricsSources>,
-): Promise<string> {
+function scrape(state: State, ms: number, sources?: Partial<MetricsSources>): Promise<string> {
   return metricsOf(() => state, ms, sources).render();
 }
 
@@ -36,10 +32,7 @@ test("a scrape shows quorum, with the names of the cluster and the node", async 
   const text = await scrape(named, 1500);
   const node = 'cluster_name="prod",node_name="node1"';
   assert.match(text, new RegExp(`^votequorum_quorate\\{${node}\\} 1$`, "m"));
-  assert.match(
-    text,
-    /^votequorum_node_state\{peer_name="node3",peer_id="3",state="member",.*\} 1$/m,
-  );
+  assert.match(text, /^votequorum_node_state\{peer_name="node3",peer_id="3",state="member",.*\} 1$/m);
 });
 
 test("a scrape never shows quorum, votes or members while corosync is frozen or gone", async () => {
@@ -69,10 +62,7 @@ test("a scrape contains no values of the previous one", async () => {
   assert.match(first, member);
   assert.match(await metrics.render(), member);
   state = run([disconnected(1500)], state).state;
-  assert.doesNotMatch(
-    await metrics.render(),
-    /^votequorum_(quorate|node_state)/m,
-  );
+  assert.doesNotMatch(await metrics.render(), /^votequorum_(quorate|node_state)/m);
   const events = [connected(1900, "boot/2"), ...membership(1900, [1, 2, 3])];
   state = run(events, state).state;
   assert.match(await metrics.render(), member);
@@ -120,9 +110,7 @@ test("a configured node without a vote is no missing voter, even if it never joi
   const missing = async (votes: number) => {
     const read = cmap(1400);
     const known = config([1, 2, 3, 4]);
-    const nodes = known.nodes.map((node) =>
-      node.nodeId === 4 ? { ...node, votes } : node,
-    );
+    const nodes = known.nodes.map((node) => (node.nodeId === 4 ? { ...node, votes } : node));
     const event = { ...read, config: { ...known, nodes } };
     const text = await scrape(run([event], named).state, 1500);
     return /^votequorum_missing_voters\{.*\} (\d)$/m.exec(text)?.[1];
@@ -150,53 +138,33 @@ test("corosync_config_hash stays the same when last_man_standing lowers expected
 test("a NaN drops its own series, not the scrape", async () => {
   const state = run([poll(1400, [1, 2, 3], { totalVotes: NaN })], named).state;
   const text = await scrape(state, 1500, { journalErrors: () => NaN });
-  assert.doesNotMatch(
-    text,
-    /^votequorum_(total_votes|journal_errors_total)\{/m,
-  );
+  assert.doesNotMatch(text, /^votequorum_(total_votes|journal_errors_total)\{/m);
   assert.match(text, /^votequorum_quorate\{.*\} 1$/m);
 });
 
-test(
-  "the scrape is valid for any name of cluster and nodes",
-  needs("prometheus"),
-  async () => {
-    const name = fc.oneof(
-      fc.string({ unit: "binary", maxLength: 50 }),
-      fc.constantFrom(
-        'a"b',
-        "a\\",
-        "a\nb",
-        "a\\nb",
-        '",x="',
-        "x".repeat(10_000),
-      ),
-    );
-    await fc.assert(
-      fc.asyncProperty(name, name, async (clusterName, twoNodes) => {
-        const known = config([1, 2, 3], clusterName);
-        const nodes = known.nodes.map((node) => ({ ...node, name: twoNodes }));
-        const event = { ...cmap(1400), config: { ...known, nodes } };
-        const text = await scrape(run([event], named).state, 1500);
-        const { status, stderr } = spawnSync("promtool", ["check", "metrics"], {
-          input: text,
-          encoding: "utf8",
-        });
-        assert.equal(status, 0, stderr);
-        const series = text.match(/^\w.*(?= )/gm) ?? [];
-        assert.equal(new Set(series).size, series.length);
-        // Parsed like Prometheus does.
-        const [, value = ""] =
-          /^votequorum_up\{cluster_name="((?:[^"\\]|\\.)*)"/m.exec(text) ?? [];
-        const unescaped = value.replace(/\\(.)/g, (_, character: string) =>
-          character === "n" ? "\n" : character,
-        );
-        assert.equal(unescaped, clusterName);
-      }),
-      { seed: 1, numRuns: 25 },
-    );
-  },
-);
+test("the scrape is valid for any name of cluster and nodes", needs("prometheus"), async () => {
+  const name = fc.oneof(
+    fc.string({ unit: "binary", maxLength: 50 }),
+    fc.constantFrom('a"b', "a\\", "a\nb", "a\\nb", '",x="', "x".repeat(10_000)),
+  );
+  await fc.assert(
+    fc.asyncProperty(name, name, async (clusterName, twoNodes) => {
+      const known = config([1, 2, 3], clusterName);
+      const nodes = known.nodes.map((node) => ({ ...node, name: twoNodes }));
+      const event = { ...cmap(1400), config: { ...known, nodes } };
+      const text = await scrape(run([event], named).state, 1500);
+      const { status, stderr } = spawnSync("promtool", ["check", "metrics"], { input: text, encoding: "utf8" });
+      assert.equal(status, 0, stderr);
+      const series = text.match(/^\w.*(?= )/gm) ?? [];
+      assert.equal(new Set(series).size, series.length);
+      // Parsed like Prometheus does.
+      const [, value = ""] = /^votequorum_up\{cluster_name="((?:[^"\\]|\\.)*)"/m.exec(text) ?? [];
+      const unescaped = value.replace(/\\(.)/g, (_, character: string) => (character === "n" ? "\n" : character));
+      assert.equal(unescaped, clusterName);
+    }),
+    { seed: 1, numRuns: 25 },
+  );
+});
 
 test("after connecting, votequorum_sync_in_progress is absent until cmap answers or 3 s have passed", async () => {
   const series = /^votequorum_sync_in_progress.* 0$/m;

@@ -22,29 +22,17 @@ import {
 import { metricsOf } from "./metrics-of.ts";
 
 /** Scrapes a cluster that has been healthy since 1000, at the time of the last of these events. */
-async function scrapeAfter(
-  events: readonly CorosyncEvent[],
-  sources?: Partial<MetricsSources>,
-): Promise<Scrape> {
+async function scrapeAfter(events: readonly CorosyncEvent[], sources?: Partial<MetricsSources>): Promise<Scrape> {
   const { state } = run(events, healthy);
   const ms = events.at(-1)?.at.monotonicMs ?? 1000;
   return parseSamples(await metricsOf(() => state, ms, sources).render());
 }
 
 /** @param expected by the name of a metric and its labels, as in "metric label=value"; undefined for an absent series */
-function assertValues(
-  scrape: Scrape,
-  expected: Readonly<Record<string, number | undefined>>,
-): void {
+function assertValues(scrape: Scrape, expected: Readonly<Record<string, number | undefined>>): void {
   const actual = Object.keys(expected).map((series) => {
     const [name = "", ...labels] = series.split(" ");
-    return [
-      series,
-      scrape.value(
-        name,
-        Object.fromEntries(new URLSearchParams(labels.join("&"))),
-      ),
-    ] as const;
+    return [series, scrape.value(name, Object.fromEntries(new URLSearchParams(labels.join("&"))))] as const;
   });
   assert.deepEqual(Object.fromEntries(actual), expected);
 }
@@ -52,15 +40,7 @@ function assertValues(
 test("the metrics for votes, flags and the quorum device have the values of the last votequorum poll", async () => {
   const { quorate, wait_for_all, qdevice_registered, qdevice_alive } = flagBits;
   const flags = quorate | wait_for_all | qdevice_registered | qdevice_alive;
-  const own = {
-    flags,
-    votes: 4,
-    totalVotes: 6,
-    quorum: 5,
-    expectedVotes: 8,
-    highestExpected: 9,
-    qdeviceVotes: 2,
-  };
+  const own = { flags, votes: 4, totalVotes: 6, quorum: 5, expectedVotes: 8, highestExpected: 9, qdeviceVotes: 2 };
   assertValues(await scrapeAfter([cmap(1100), poll(1200, [1, 2, 3], own)]), {
     votequorum_total_votes: 6,
     votequorum_quorum_votes: 5,
@@ -81,19 +61,10 @@ test("the metrics for votes, flags and the quorum device have the values of the 
 });
 
 test("a configured quorum device is a missing voter while it does not vote", async () => {
-  const read = {
-    ...cmap(1100),
-    config: { ...config([1, 2, 3]), hasQdevice: true },
-  };
-  const flags =
-    flagBits.quorate | flagBits.qdevice_registered | flagBits.qdevice_cast_vote;
-  assertValues(await scrapeAfter([read]), {
-    corosync_qdevice_configured: 1,
-    votequorum_missing_voters: 1,
-  });
-  assertValues(await scrapeAfter([read, poll(1200, [1, 2, 3], { flags })]), {
-    votequorum_missing_voters: 0,
-  });
+  const read = { ...cmap(1100), config: { ...config([1, 2, 3]), hasQdevice: true } };
+  const flags = flagBits.quorate | flagBits.qdevice_registered | flagBits.qdevice_cast_vote;
+  assertValues(await scrapeAfter([read]), { corosync_qdevice_configured: 1, votequorum_missing_voters: 1 });
+  assertValues(await scrapeAfter([read, poll(1200, [1, 2, 3], { flags })]), { votequorum_missing_voters: 0 });
 });
 
 test("a quorum loss that is over still shows in the counters, with its times in seconds", async () => {
@@ -122,10 +93,8 @@ test("a quorum loss that is over still shows in the counters, with its times in 
 });
 
 test("while corosync is gone, unobserved seconds rise, and the connection error is counted under its code", async () => {
-  const scrapeAt = (ms: number) =>
-    scrapeAfter([disconnected(1000)], { now: () => at(ms) });
-  const before =
-    (await scrapeAt(2000)).value("votequorum_unobserved_seconds_total") ?? NaN;
+  const scrapeAt = (ms: number) => scrapeAfter([disconnected(1000)], { now: () => at(ms) });
+  const before = (await scrapeAt(2000)).value("votequorum_unobserved_seconds_total") ?? NaN;
   assertValues(await scrapeAt(9000), {
     votequorum_unobserved_seconds_total: before + 7,
     "votequorum_connection_errors_total code=CS_ERR_LIBRARY": 1,
@@ -137,14 +106,9 @@ test("votequorum_sync_blocked_seconds is 0 during a short sync, and counts a lon
     scrapeAfter([
       cmap(1100),
       nodelist(2000, [1, 2]),
-      ...Array.from({ length: seconds }, (_, second) =>
-        poll(3000 + 1000 * second, [1, 2]),
-      ),
+      ...Array.from({ length: seconds }, (_, second) => poll(3000 + 1000 * second, [1, 2])),
     ]);
-  assertValues(await syncFor(1), {
-    votequorum_sync_in_progress: 1,
-    votequorum_sync_blocked_seconds: 0,
-  });
+  assertValues(await syncFor(1), { votequorum_sync_in_progress: 1, votequorum_sync_blocked_seconds: 0 });
   assertValues(await syncFor(60), { votequorum_sync_blocked_seconds: 60 });
 });
 
@@ -168,12 +132,7 @@ test("the metrics for links, rings, token and configuration have the values of t
     firewallEnabledOrNicFailure: true,
   };
   const stats = { ...read.stats, totem, rings: [{ ring: 1, isFaulty: true }] };
-  const settings = {
-    ...read.config,
-    configVersion: 12,
-    tokenTimeoutSeconds: 3,
-    isReloadFailed: true,
-  };
+  const settings = { ...read.config, configVersion: 12, tokenTimeoutSeconds: 3, isReloadFailed: true };
   assertValues(await scrapeAfter([{ ...read, stats, config: settings }]), {
     "corosync_knet_link_connected peer_name=node2 peer_id=2 link=1": 1,
     corosync_knet_link_latency_seconds: 0.004,
@@ -199,10 +158,7 @@ test("the metrics for links, rings, token and configuration have the values of t
 
 test("a link has a recent latency only while it is connected and knet counts its pings", async () => {
   const reads = [0, 1, 2].map((index) =>
-    cmap(1100 + 100 * index, {
-      latencySeconds: 0.004,
-      pings: { sent: 10 * index, answered: 9 * index },
-    }),
+    cmap(1100 + 100 * index, { latencySeconds: 0.004, pings: { sent: 10 * index, answered: 9 * index } }),
   );
   // The pings of a read count once the next one shows that no outage began.
   assertValues(await scrapeAfter(reads), {
@@ -210,10 +166,7 @@ test("a link has a recent latency only while it is connected and knet counts its
     corosync_knet_link_pings_sent_total: 10,
     corosync_knet_link_pings_answered_total: 9,
   });
-  for (const link of [
-    { connected: false, pings: { sent: 20, answered: 18 } },
-    { pings: undefined },
-  ])
+  for (const link of [{ connected: false, pings: { sent: 20, answered: 18 } }, { pings: undefined }])
     assertValues(await scrapeAfter([...reads, cmap(1400, link)]), {
       corosync_knet_link_recent_latency_seconds: undefined,
     });
@@ -237,29 +190,14 @@ test("a token gap is counted under the share of the timeout that it exceeds, and
 });
 
 test("votequorum_receiver_healthy is 1 after a successful request, 0 after a failed one, and absent before the first", async () => {
-  const unused = {
-    kind: "webhook",
-    pending: 0,
-    sent: 0,
-    failed: 0,
-    error: null,
-  } as const;
+  const unused = { kind: "webhook", pending: 0, sent: 0, failed: 0, error: null } as const;
   const scrape = await scrapeAfter([], {
     receivers: () => [
       { ...unused, name: "unused" },
       { ...unused, name: "works", sent: 3 },
       { ...unused, name: "fails", pending: 2, failed: 4, error: "refused" },
     ],
-    alertmanagers: () => [
-      {
-        url: "am",
-        pending: 1,
-        sent: 5,
-        failed: 6,
-        error: "refused",
-        clockSkewSeconds: null,
-      },
-    ],
+    alertmanagers: () => [{ url: "am", pending: 1, sent: 5, failed: 6, error: "refused", clockSkewSeconds: null }],
     missed: () => 7,
   });
   assertValues(scrape, {
@@ -277,17 +215,12 @@ test("votequorum_receiver_healthy is 1 after a successful request, 0 after a fai
 });
 
 test("the exporter's own metrics show its errors, version and certificates, its CPU time in seconds and its memory in bytes", async (t) => {
-  t.mock.method(process, "cpuUsage", () => ({
-    user: 2_000_000,
-    system: 500_000,
-  }));
+  t.mock.method(process, "cpuUsage", () => ({ user: 2_000_000, system: 500_000 }));
   const scrape = await scrapeAfter([], {
     journalErrors: () => 2,
     isConfigLoaded: () => false,
     isWebConfigLoaded: () => true,
-    certificates: () => [
-      { name: "server", notBeforeMs: 3_000, notAfterMs: 4_000 },
-    ],
+    certificates: () => [{ name: "server", notBeforeMs: 3_000, notAfterMs: 4_000 }],
   });
   assertValues(scrape, {
     votequorum_journal_errors_total: 2,
@@ -299,35 +232,20 @@ test("the exporter's own metrics show its errors, version and certificates, its 
     process_cpu_seconds_total: 2.5,
   });
   const valueOf = (name: string) => scrape.value(name) ?? NaN;
-  assert.ok(
-    Math.abs(Date.now() / 1000 - valueOf("process_start_time_seconds")) <
-      86_400,
-  );
+  assert.ok(Math.abs(Date.now() / 1000 - valueOf("process_start_time_seconds")) < 86_400);
   assert.ok(valueOf("process_open_fds") >= 3);
-  for (const name of [
-    "process_resident_memory_bytes",
-    "nodejs_heap_size_total_bytes",
-    "nodejs_heap_size_used_bytes",
-  ])
+  for (const name of ["process_resident_memory_bytes", "nodejs_heap_size_total_bytes", "nodejs_heap_size_used_bytes"])
     assert.ok(valueOf(name) > 2 ** 20, name);
 });
 
 test("without a node list, the votes of nodes that were never seen count as missing voters", async () => {
-  const events = [
-    { ...cmap(1100), config: config([]) },
-    poll(1200, [1, 2], { expectedVotes: 5 }),
-  ];
+  const events = [{ ...cmap(1100), config: config([]) }, poll(1200, [1, 2], { expectedVotes: 5 })];
   assertValues(await scrapeAfter(events), { votequorum_missing_voters: 3 });
 });
 
 test("counters have the type counter, and the time of a reset is in seconds", async () => {
-  const state = {
-    ...healthy,
-    counters: { ...healthy.counters, lastResetMs: 5_000 },
-  };
+  const state = { ...healthy, counters: { ...healthy.counters, lastResetMs: 5_000 } };
   const text = await metricsOf(() => state, 1000).render();
   assert.match(text, /^# TYPE votequorum_quorum_changes_total counter$/m);
-  assertValues(parseSamples(text), {
-    votequorum_last_reset_timestamp_seconds: 5,
-  });
+  assertValues(parseSamples(text), { votequorum_last_reset_timestamp_seconds: 5 });
 });

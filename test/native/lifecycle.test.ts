@@ -16,9 +16,7 @@ interface Ending {
 
 /** Several rounds, to find races. */
 const ROUNDS = Number(process.env["TEST_ROUNDS"] ?? 5);
-const addons = resolve(
-  process.env["ADDON_DIRECTORY"] ?? "native/build/Release",
-);
+const addons = resolve(process.env["ADDON_DIRECTORY"] ?? "native/build/Release");
 
 // Plain JavaScript, so that sanitizers and valgrind only see Node.js and the addon.
 const watch = `
@@ -41,14 +39,8 @@ const endings: readonly Ending[] = [
     title: "after stop() while connected",
     code: `${stay} watch({ poll(thread) { thread.stop(); clearInterval(timer); } });`,
   },
-  {
-    title: "when connected",
-    code: `${stay} watch({ connected: () => process.exit() });`,
-  },
-  {
-    title: "at a poll",
-    code: `${stay} watch({ poll: () => process.exit() });`,
-  },
+  { title: "when connected", code: `${stay} watch({ connected: () => process.exit() });` },
+  { title: "at a poll", code: `${stay} watch({ poll: () => process.exit() });` },
   {
     title: "while votequorum_initialize hangs",
     code: `${stay} watch();`,
@@ -84,32 +76,25 @@ const endings: readonly Ending[] = [
   },
 ];
 
-describe(
-  "a process that uses the votequorum addon exits without crashing or hanging",
-  { concurrency: 2 },
-  () => {
-    for (const ending of endings) {
-      const { title, exitAfter, exitCode = 0 } = ending;
-      test(title, async () => {
-        for (let round = 0; round < ROUNDS; round++) {
-          await using standin = await startStandin();
-          Object.assign(standin.answers, ending.answers);
-          const onSignal = `process.on("SIGTERM", () => process.exit());`;
-          const child = standin.start([
-            "--input-type=module",
-            `--eval=${onSignal} ${watch} ${ending.code}`,
-          ]);
-          if (exitAfter !== undefined) {
-            // Valgrind needs minutes.
-            const timeoutMs = 600_000;
-            const isCalled = () => standin.calls.includes(exitAfter);
-            await until(exitAfter, isCalled, timeoutMs);
-            child.kill("SIGTERM");
-          }
-          const { code, signal, stderr } = await child.exited;
-          assert.deepEqual([code, signal], [exitCode, null], stderr);
+describe("a process that uses the votequorum addon exits without crashing or hanging", { concurrency: 2 }, () => {
+  for (const ending of endings) {
+    const { title, exitAfter, exitCode = 0 } = ending;
+    test(title, async () => {
+      for (let round = 0; round < ROUNDS; round++) {
+        await using standin = await startStandin();
+        Object.assign(standin.answers, ending.answers);
+        const onSignal = `process.on("SIGTERM", () => process.exit());`;
+        const child = standin.start(["--input-type=module", `--eval=${onSignal} ${watch} ${ending.code}`]);
+        if (exitAfter !== undefined) {
+          // Valgrind needs minutes.
+          const timeoutMs = 600_000;
+          const isCalled = () => standin.calls.includes(exitAfter);
+          await until(exitAfter, isCalled, timeoutMs);
+          child.kill("SIGTERM");
         }
-      });
-    }
-  },
-);
+        const { code, signal, stderr } = await child.exited;
+        assert.deepEqual([code, signal], [exitCode, null], stderr);
+      }
+    });
+  }
+});

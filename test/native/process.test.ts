@@ -13,9 +13,7 @@ after(() => {
 
 /** Runs JavaScript with `addon` and `argument` in a new process. */
 function run(code: string, argument: string) {
-  const directory = resolve(
-    process.env["ADDON_DIRECTORY"] ?? "native/build/Release",
-  );
+  const directory = resolve(process.env["ADDON_DIRECTORY"] ?? "native/build/Release");
   const load = `const addon = require("${directory}/process.node"), argument = process.argv[1];`;
   return spawnSync(process.execPath, ["--eval", load + code, argument], {
     encoding: "utf8",

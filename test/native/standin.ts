@@ -1,15 +1,7 @@
 // Starts processes for which the test plays corosync: it answers each call of libvotequorum and libcmap.
 import { type ChildProcess, execFileSync, spawn } from "node:child_process";
 import { once } from "node:events";
-import {
-  mkdirSync,
-  mkdtempSync,
-  readdirSync,
-  readFileSync,
-  renameSync,
-  rmSync,
-  statSync,
-} from "node:fs";
+import { mkdirSync, mkdtempSync, readdirSync, readFileSync, renameSync, rmSync, statSync } from "node:fs";
 import { createServer, type Socket } from "node:net";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
@@ -141,21 +133,12 @@ function nodeInfo(nodeId: string): string {
   return [CS_OK, ...Object.values(info)].join(" ");
 }
 
-function startChild(
-  args: readonly string[],
-  env: Readonly<Record<string, string>>,
-): Child {
+function startChild(args: readonly string[], env: Readonly<Record<string, string>>): Child {
   // Set by the scripts for sanitizers and valgrind.
   const runner = (process.env["TEST_RUNNER"] ?? "").split(" ").filter(Boolean);
   const [command = "", ...rest] = [...runner, process.execPath, ...args];
   return follow(
-    spawn(command, rest, {
-      env: {
-        ...process.env,
-        NODE_OPTIONS: process.env["TEST_NODE_OPTIONS"] ?? "",
-        ...env,
-      },
-    }),
+    spawn(command, rest, { env: { ...process.env, NODE_OPTIONS: process.env["TEST_NODE_OPTIONS"] ?? "", ...env } }),
   );
 }
 
@@ -189,9 +172,7 @@ export function follow(child: ChildProcess): Child {
 
 function isAsleep({ pid }: ChildProcess): boolean {
   const threads = `/proc/${String(pid)}/task`;
-  return readdirSync(threads).every((id) =>
-    /^State:\s+S/m.test(readFileSync(`${threads}/${id}/status`, "utf8")),
-  );
+  return readdirSync(threads).every((id) => /^State:\s+S/m.test(readFileSync(`${threads}/${id}/status`, "utf8")));
 }
 
 /** Builds standin.cc if it has changed. */
@@ -199,8 +180,7 @@ function buildLibrary(): string {
   const source = fileURLToPath(new URL("standin.cc", import.meta.url));
   const build = fileURLToPath(new URL("../../build/", import.meta.url));
   const library = join(build, "standin.so");
-  const changedMs = (path: string) =>
-    statSync(path, { throwIfNoEntry: false })?.mtimeMs ?? 0;
+  const changedMs = (path: string) => statSync(path, { throwIfNoEntry: false })?.mtimeMs ?? 0;
   if (changedMs(library) > changedMs(source)) return library;
   mkdirSync(build, { recursive: true });
   // Test files run side by side.

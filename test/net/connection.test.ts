@@ -23,8 +23,7 @@ async function connect(
     hosts.set(this, host);
     const path = paths[host];
     if (path === "refused") this.destroy(new Error(`${host} refuses`));
-    if (typeof path === "number")
-      setTimeout(() => this.destroyed || this.emit("connect"), path);
+    if (typeof path === "number") setTimeout(() => this.destroyed || this.emit("connect"), path);
     return this;
   }
   t.mock.method(Socket.prototype, "connect", simulate);
@@ -39,66 +38,31 @@ async function connect(
 }
 
 test("a dead IPv6 route delays the IPv4 connection by only 250 ms, even with several IPv6 addresses", async (t) => {
-  const paths = {
-    "2001:db8::1": "black hole",
-    "2001:db8::2": "black hole",
-    "192.0.2.1": 10,
-  } as const;
-  assert.deepEqual(await connect(t, paths), {
-    result: "192.0.2.1",
-    ms: 260,
-    open: 1,
-  });
+  const paths = { "2001:db8::1": "black hole", "2001:db8::2": "black hole", "192.0.2.1": 10 } as const;
+  assert.deepEqual(await connect(t, paths), { result: "192.0.2.1", ms: 260, open: 1 });
 });
 
 test("a slow connection attempt keeps running, and can win, while the next addresses are tried", async (t) => {
-  const paths = {
-    "192.0.2.1": 1_500,
-    "2001:db8::1": "refused",
-    "192.0.2.2": 1_500,
-  } as const;
-  assert.deepEqual(await connect(t, paths), {
-    result: "192.0.2.1",
-    ms: 1_500,
-    open: 1,
-  });
+  const paths = { "192.0.2.1": 1_500, "2001:db8::1": "refused", "192.0.2.2": 1_500 } as const;
+  assert.deepEqual(await connect(t, paths), { result: "192.0.2.1", ms: 1_500, open: 1 });
 });
 
 test("after a refusal the next address is tried at once, and none after a success", async (t) => {
-  const paths = {
-    "192.0.2.1": "refused",
-    "192.0.2.2": 10,
-    "192.0.2.3": 1,
-  } as const;
-  assert.deepEqual(await connect(t, paths), {
-    result: "192.0.2.2",
-    ms: 10,
-    open: 1,
-  });
+  const paths = { "192.0.2.1": "refused", "192.0.2.2": 10, "192.0.2.3": 1 } as const;
+  assert.deepEqual(await connect(t, paths), { result: "192.0.2.2", ms: 10, open: 1 });
 });
 
 test("if all addresses refuse, the first error is reported", async (t) => {
   const paths = { "192.0.2.1": "refused", "192.0.2.2": "refused" } as const;
-  assert.deepEqual(await connect(t, paths), {
-    result: "192.0.2.1 refuses",
-    ms: 0,
-    open: 0,
-  });
+  assert.deepEqual(await connect(t, paths), { result: "192.0.2.1 refuses", ms: 0, open: 0 });
 });
 
 test("a timeout closes the sockets of all connection attempts", async (t) => {
   const paths = { "192.0.2.1": "black hole", "192.0.2.2": 10_000 } as const;
-  assert.deepEqual(await connect(t, paths), {
-    result: "no answer within 9 s",
-    ms: 9_000,
-    open: 0,
-  });
+  assert.deepEqual(await connect(t, paths), { result: "no answer within 9 s", ms: 9_000, open: 0 });
 });
 
 test("a timeout during the DNS lookup is reported as no answer from the name servers", async (t) => {
   const { result } = await connect(t, {}, () => new Promise(() => undefined));
-  assert.equal(
-    result,
-    "cannot resolve phone.test (no answer from the name servers)",
-  );
+  assert.equal(result, "cannot resolve phone.test (no answer from the name servers)");
 });

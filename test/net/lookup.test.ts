@@ -10,19 +10,13 @@ import { isNonexistentHostname } from "../../src/net/lookup.ts";
 test("while DNS is down, retries share one lookup, and at most four lookups run for peers", async (t) => {
   const asked: string[] = [];
   const hanging: ((error: Error) => void)[] = [];
-  t.mock.method(
-    dns,
-    "lookup",
-    (name: string, _: object, fail: (error: Error) => void) => {
-      asked.push(name);
-      hanging.push(fail);
-    },
-  );
+  t.mock.method(dns, "lookup", (name: string, _: object, fail: (error: Error) => void) => {
+    asked.push(name);
+    hanging.push(fail);
+  });
   const send = createHttpClient({ client: { ...defaultClient, timeoutMs: 1 } });
   const giveUp = (name: string, isLowPriority: boolean) =>
-    assert.rejects(
-      send({ method: "GET", url: `http://${name}`, isLowPriority }),
-    );
+    assert.rejects(send({ method: "GET", url: `http://${name}`, isLowPriority }));
   for (const name of ["a", "b", "c", "d", "e"]) await giveUp(name, true);
   for (const name of ["ping", "ping", "ping", "am"]) await giveUp(name, false);
   assert.deepEqual(asked.splice(0), ["a", "b", "c", "d", "ping", "am"]);
@@ -47,9 +41,6 @@ for (const { system, nameServer, isBelieved } of [
     const fail = () => Promise.reject(errorOf(nameServer));
     t.mock.method(dns.promises.Resolver.prototype, "resolve4", fail);
     t.mock.method(dns.promises.Resolver.prototype, "resolve6", fail);
-    assert.equal(
-      await isNonexistentHostname("phone.test", errorOf(system)),
-      isBelieved,
-    );
+    assert.equal(await isNonexistentHostname("phone.test", errorOf(system)), isBelieved);
   });
 }

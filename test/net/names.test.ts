@@ -29,12 +29,7 @@ function start(t: TestContext) {
     lookup: (hostname) => nameServer(hostname),
     isNoSuchName: (_, error) => Promise.resolve(error === noSuchName),
     now: () => at(clock.nowMs()),
-    log: {
-      debug: logs("debug"),
-      info: logs("info"),
-      warn: logs("warn"),
-      error: logs("error"),
-    },
+    log: { debug: logs("debug"), info: logs("info"), warn: logs("warn"), error: logs("error") },
   });
   const wait = (ms: number) => clock.runUntil(clock.nowMs() + ms);
 
@@ -118,16 +113,14 @@ test("a journal without addresses, or with damaged ones, is ignored", async (t) 
 
 test("a failing name server is logged once, and so is its return", async (t) => {
   const { lookUp, levels } = start(t);
-  for (const server of [answers(OLD), fails, fails, answers(OLD), answers(OLD)])
-    await lookUp(server);
+  for (const server of [answers(OLD), fails, fails, answers(OLD), answers(OLD)]) await lookUp(server);
   assert.deepEqual(levels, ["warn", "info"]);
 });
 
 test("at most 64 names are kept, each with 8 addresses that include both families", async (t) => {
   const { names, lookUp } = start(t);
   const ipv6 = Array.from({ length: 20 }, (_, index) => `2001:db8::${index}`);
-  for (let index = 0; index < 70; index += 1)
-    await lookUp(answers([...ipv6, ...OLD]), 1, `${index}.test`);
+  for (let index = 0; index < 70; index += 1) await lookUp(answers([...ipv6, ...OLD]), 1, `${index}.test`);
   const kept = names.saved().addresses;
   assert.equal(kept.length, 64);
   assert.equal(kept[0]?.hostname, "6.test");

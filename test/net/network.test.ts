@@ -32,10 +32,7 @@ function networkOf(t: TestContext, firstRead: Read) {
     secureContexts: createSecureContextCache(read),
   };
   const get = (url: string, options: Partial<HttpRequest> = {}) =>
-    createHttpClient(
-      { client: defaultClient },
-      network,
-    )({ method: "GET", url, ...options });
+    createHttpClient({ client: defaultClient }, network)({ method: "GET", url, ...options });
   return { network, read, resolved, get };
 }
 
@@ -52,11 +49,7 @@ async function startReceiver(t: TestContext) {
 test("the system's CA certificates are read once, and clients with equal TLS settings share one context", async (t) => {
   const { network, read } = networkOf(t, finds());
   const { get } = network.secureContexts;
-  const [first, second, other] = await Promise.all([
-    get({}),
-    get({}),
-    get({ minVersion: "TLSv1.3" }),
-  ]);
+  const [first, second, other] = await Promise.all([get({}), get({}), get({ minVersion: "TLSv1.3" })]);
   assert.equal(first, second);
   assert.notEqual(first, other);
   assert.equal(read.mock.callCount(), 1);
@@ -78,19 +71,15 @@ test(
   },
 );
 
-test(
-  "a CA that is installed later is trusted from the second attempt on",
-  needs("openssl"),
-  async (t) => {
-    const { ca, url } = await startReceiver(t);
-    const { network, read, get } = networkOf(t, finds());
-    await prepareConnection(network, new URL(url), defaultClient);
-    read.mock.mockImplementation(finds(ca));
-    await assert.rejects(get(url), { code: "unknown-ca" });
-    await settled();
-    assert.equal((await get(url)).status, 200);
-  },
-);
+test("a CA that is installed later is trusted from the second attempt on", needs("openssl"), async (t) => {
+  const { ca, url } = await startReceiver(t);
+  const { network, read, get } = networkOf(t, finds());
+  await prepareConnection(network, new URL(url), defaultClient);
+  read.mock.mockImplementation(finds(ca));
+  await assert.rejects(get(url), { code: "unknown-ca" });
+  await settled();
+  assert.equal((await get(url)).status, 200);
+});
 
 test(
   "a certificate for the address but not the name is refused, before anything is sent",
@@ -99,28 +88,20 @@ test(
     const { ca, url } = await startReceiver(t);
     const { get } = networkOf(t, finds(ca));
     const onSent = t.mock.fn();
-    await assert.rejects(get(url.replace("phone", "other"), { onSent }), {
-      code: "wrong-name",
-    });
+    await assert.rejects(get(url.replace("phone", "other"), { onSent }), { code: "wrong-name" });
     assert.equal(onSent.mock.callCount(), 0);
   },
 );
 
 test("if the first read of the CA certificates hangs, the request times out with the advice to check the disk", async (t) => {
   const { get } = networkOf(t, hangs);
-  await assert.rejects(
-    get("https://phone.test", { timeoutMs: 1 }),
-    /check this node's disk/,
-  );
+  await assert.rejects(get("https://phone.test", { timeoutMs: 1 }), /check this node's disk/);
 });
 
 test("preparing a connection resolves the proxy's name instead of the receiver's, and reads CA certificates only for TLS", async (t) => {
   const { network, read, resolved } = networkOf(t, finds());
   const proxy = { origin: "http://proxy.test:3128", headers: {} };
-  await prepareConnection(network, new URL("http://phone.test"), {
-    ...defaultClient,
-    proxy,
-  });
+  await prepareConnection(network, new URL("http://phone.test"), { ...defaultClient, proxy });
   await prepareConnection(network, new URL("http://[::1]"), defaultClient);
   assert.equal(read.mock.callCount(), 0);
   await prepareConnection(network, new URL("smtp://mail.test"), defaultClient);

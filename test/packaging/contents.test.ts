@@ -16,9 +16,7 @@ async function linesOf(script: string): Promise<readonly string[]> {
 }
 
 test("the checksums cover both packages and the SBOM", async () => {
-  const checked = await linesOf(
-    "cd build/packages; LC_ALL=C sha256sum --check --strict sha256sums-*.txt",
-  );
+  const checked = await linesOf("cd build/packages; LC_ALL=C sha256sum --check --strict sha256sums-*.txt");
   const files = await linesOf("cd build/packages; ls *.deb *.rpm *.cdx.json");
   assert.deepEqual(
     checked,
@@ -29,16 +27,14 @@ test("the checksums cover both packages and the SBOM", async () => {
 test("the SBOM lists exactly the packaged npm modules and node-addon-api", async () => {
   const list = "npm ls --all --parseable --long --omit=dev";
   const found = [
-    ...(await linesOf(
-      `cd ${root}/usr/lib/votequorum-exporter; ${list} --omit=optional`,
-    )),
+    ...(await linesOf(`cd ${root}/usr/lib/votequorum-exporter; ${list} --omit=optional`)),
     ...(await linesOf(`${list} node-addon-api`)),
   ]
     .filter((line) => line.includes("/node_modules/"))
     .map((line) => line.split(":")[1]);
-  const { components } = JSON.parse(
-    await run("cat build/packages/*.cdx.json"),
-  ) as { components: readonly { name: string; version: string }[] };
+  const { components } = JSON.parse(await run("cat build/packages/*.cdx.json")) as {
+    components: readonly { name: string; version: string }[];
+  };
   const listed = components.map(({ name, version }) => `${name}@${version}`);
   assert.ok(listed.some((name) => name.startsWith("express@")));
   assert.deepEqual(listed.sort(), found.sort());

@@ -17,17 +17,9 @@ export interface Debian {
  * Resolves when systemd has booted and corosync runs. Ends with the node.
  * @param release for example "trixie"; by default a copy of this host
  */
-export async function bootDebian(
-  node: ClusterNode,
-  release: string | undefined,
-): Promise<Debian> {
-  const root =
-    release === undefined
-      ? "/"
-      : execFileSync("sh", [`${folder}root.sh`, release], { encoding: "utf8" });
-  const boot = node.spawn(["sh", `${folder}boot.sh`, root.trim()], {
-    stdio: ["ignore", "inherit", "inherit"],
-  });
+export async function bootDebian(node: ClusterNode, release: string | undefined): Promise<Debian> {
+  const root = release === undefined ? "/" : execFileSync("sh", [`${folder}root.sh`, release], { encoding: "utf8" });
+  const boot = node.spawn(["sh", `${folder}boot.sh`, root.trim()], { stdio: ["ignore", "inherit", "inherit"] });
 
   async function run(script: string): Promise<string> {
     const pid = String(boot.pid);

@@ -156,17 +156,11 @@ test("an unreadable config.yml makes reload, --config.check and doctor fail with
   await assert.rejects(debian.run("systemctl reload votequorum-exporter"));
   const reason = /config.yml: .* owner root:root and mode 640/;
   await until("the status has the reason", async () => {
-    assert.match(
-      await debian.run(`systemctl status --full votequorum-exporter`),
-      reason,
-    );
+    assert.match(await debian.run(`systemctl status --full votequorum-exporter`), reason);
     return true;
   });
   assert.match(await failing("votequorum-exporter --config.check"), reason);
-  assert.match(
-    await failing("votequorum-exporter doctor"),
-    /FAIL The service cannot load .* mode 640/,
-  );
+  assert.match(await failing("votequorum-exporter doctor"), /FAIL The service cannot load .* mode 640/);
   await debian.run(`
     votequorum-exporter test-alert
     chgrp votequorum-exporter ${CONFIG}
@@ -184,31 +178,19 @@ test("after a restart with an invalid config.yml, the receiver still works, and 
   const said = await debian.run("votequorum-exporter test-alert");
   assert.match(said, typo);
   assert.match(said, /^ok +notify .* accepted/m);
-  assert.match(
-    await debian.run("journalctl -u votequorum-exporter -p warning"),
-    typo,
-  );
+  assert.match(await debian.run("journalctl -u votequorum-exporter -p warning"), typo);
   assert.match(await failing("votequorum-exporter doctor"), typo);
-  assert.match(
-    await failing("votequorum-exporter status --cluster"),
-    /On node1: The configuration is invalid/,
-  );
-  const statusLine = () =>
-    debian.run("systemctl show --property=StatusText votequorum-exporter");
+  assert.match(await failing("votequorum-exporter status --cluster"), /On node1: The configuration is invalid/);
+  const statusLine = () => debian.run("systemctl show --property=StatusText votequorum-exporter");
   assert.match(await statusLine(), /configuration is invalid/);
   await debian.run(`
     if grep /phone /var/lib/votequorum-exporter/journal.jsonl; then exit 1; fi
     cat /run/valid >${CONFIG}`);
-  await until(
-    "it has loaded the file by itself",
-    async () => !(await statusLine()).includes("invalid"),
-  );
+  await until("it has loaded the file by itself", async () => !(await statusLine()).includes("invalid"));
 });
 
 test("doctor warns of an edit that was not reloaded, and reload lists the receivers", async () => {
-  const said = await debian.run(
-    `echo '# edited' >>${CONFIG}; votequorum-exporter doctor`,
-  );
+  const said = await debian.run(`echo '# edited' >>${CONFIG}; votequorum-exporter doctor`);
   assert.match(said, /^WARN +The configuration file was changed/m);
   assert.equal(
     await debian.run("votequorum-exporter reload"),
@@ -226,22 +208,16 @@ test("for a url_file under /home, --config.check, reload and doctor all say that
     assert.match(said, /sandbox of the service hides \/home/);
     assert.doesNotMatch(said, /are valid/);
   }
-  await debian.run(
-    `cat /run/valid >${CONFIG}; systemctl reload votequorum-exporter`,
-  );
+  await debian.run(`cat /run/valid >${CONFIG}; systemctl reload votequorum-exporter`);
 });
 
 /** Without a check of the certificate. */
 function getWithTls(port: number): Promise<string> {
-  return debian.run(
-    `wget --no-check-certificate -qO - https://localhost:${port}/metrics`,
-  );
+  return debian.run(`wget --no-check-certificate -qO - https://localhost:${port}/metrics`);
 }
 
 test("while its TLS certificate is missing, the service opens no port and is restarted until the file exists", async () => {
-  const { cert, key } = await (
-    await createAuthority()
-  ).issue("node1", ["DNS:localhost"]);
+  const { cert, key } = await (await createAuthority()).issue("node1", ["DNS:localhost"]);
   await debian.run(`
     echo 'tls_server_config: { cert_file: /run/late.pem, key_file: node.key }' >${FOLDER}/web.yml
     echo '${key}' >${FOLDER}/node.key
@@ -250,10 +226,7 @@ test("while its TLS certificate is missing, the service opens no port and is res
     cp ${FLAGS} /run/flags
     echo 'ARGS="--web.config.file=${FOLDER}/web.yml"' >${FLAGS}`);
   await failing("systemctl restart votequorum-exporter");
-  assert.match(
-    await failing("bash -c ': </dev/tcp/localhost/10064'"),
-    /refused/,
-  );
+  assert.match(await failing("bash -c ': </dev/tcp/localhost/10064'"), /refused/);
   await debian.run(`echo '${cert}' | install -m 644 /dev/stdin /run/late.pem`);
   assert.match(
     await until("it serves TLS", () => getWithTls(10064)),
@@ -276,10 +249,7 @@ test("the qnetd exporter serves TLS with the same web config, and doctor checks 
     /^ok The exporter of the quorum device answers \S+ \S+ FAIL (?!.*FAIL).*qnetd.* ok The flags and files of the service are valid $/,
   );
   await debian.run(`chmod 600 ${FOLDER}/node.key`);
-  assert.match(
-    await failing("votequorum-exporter qnetd --config.check"),
-    /permission denied for user coroqnetd/,
-  );
+  assert.match(await failing("votequorum-exporter qnetd --config.check"), /permission denied for user coroqnetd/);
   await debian.run(`
     chmod 640 ${FOLDER}/node.key
     rm ${FLAGS}-qnetd
@@ -329,10 +299,7 @@ test("a quorum loss is sent to the Alertmanager and the mailbox that are set in 
   await until("Alertmanager has the alert", () => alerts.length > 0);
   assert.equal(alerts[0]?.labels["alertname"], "CorosyncQuorumLost");
   const { to, headers } = await until("a mail", () => mailbox.mails()[0]);
-  assert.deepEqual(
-    [to, headers["subject"]],
-    [["root@localhost"], "lab: node1 has lost quorum"],
-  );
+  assert.deepEqual([to, headers["subject"]], [["root@localhost"], "lab: node1 has lost quorum"]);
   await cluster.node(1).heal();
   assert.equal(losses(await showsQuorum()), 1);
 });
@@ -344,9 +311,7 @@ test("an upgrade keeps counters and settings, and the build_info metric shows th
   assert.equal(losses(scrape), 1);
   const [info] = scrape.all("votequorum_exporter_build_info");
   const { version = "", revision = "" } = info?.labels ?? {};
-  const installed = await debian.run(
-    "dpkg-query --show --showformat='${Version}' votequorum-exporter",
-  );
+  const installed = await debian.run("dpkg-query --show --showformat='${Version}' votequorum-exporter");
   assert.equal(`${version}-${revision}`, installed);
   const settings = await debian.run("cat /etc/default/votequorum-exporter");
   assert.ok(settings.includes(url));
@@ -390,9 +355,7 @@ test("the restart delay grows while the service keeps failing, and a manual rest
   await injectFault("exit 1");
   await debian.run("systemctl start --no-block votequorum-exporter");
   await until("the delay has grown", async () =>
-    /again in 2 s.*again in 4 s/s.test(
-      await debian.run("journalctl -u votequorum-exporter"),
-    ),
+    /again in 2 s.*again in 4 s/s.test(await debian.run("journalctl -u votequorum-exporter")),
   );
   await removeFault();
   await debian.run("systemctl restart votequorum-exporter");
@@ -405,10 +368,7 @@ test("purging the package removes its files, its user, and that user's access to
   await showsQuorum();
   await debian.run("apt-get purge -y votequorum-exporter");
   // The next system user gets the same numbers.
-  assert.equal(
-    await debian.run(`stat --format=%U:%G ${FOLDER}/node.key`),
-    "root:root\n",
-  );
+  assert.equal(await debian.run(`stat --format=%U:%G ${FOLDER}/node.key`), "root:root\n");
   const left = await debian.run(`
     rm ${FOLDER}/node.key ${FOLDER}/web.yml
     rmdir ${FOLDER}

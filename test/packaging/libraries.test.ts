@@ -16,10 +16,7 @@ describe("on Debian 12", { skip: !isDebian12 && "needs Debian 12" }, () => {
       for (const name of ["votequorum", "cmap", "process"])
         require("./native/build/Release/" + name + ".node");
       fs.readFileSync("/proc/self/maps", "utf8")`;
-    const maps = execFileSync(process.execPath, ["--print", load], {
-      env: { LD_PRELOAD: library },
-      encoding: "utf8",
-    });
+    const maps = execFileSync(process.execPath, ["--print", load], { env: { LD_PRELOAD: library }, encoding: "utf8" });
     const loaded = new Set(maps.match(/\/.*libstdc\+\+.*/g));
     assert.deepEqual([...loaded], [library]);
   });
@@ -32,11 +29,9 @@ describe("on Debian 12", { skip: !isDebian12 && "needs Debian 12" }, () => {
       input: `#include <condition_variable>
         void Wait(std::condition_variable& changed, std::unique_lock<std::mutex>& lock) { changed.wait(lock); }`,
     });
-    const { status, stderr } = spawnSync(
-      process.execPath,
-      ["--import=tsx", "scripts/distributions.ts", addon],
-      { encoding: "utf8" },
-    );
+    const { status, stderr } = spawnSync(process.execPath, ["--import=tsx", "scripts/distributions.ts", addon], {
+      encoding: "utf8",
+    });
     assert.match(stderr, /would not install on RHEL 9\./);
     assert.match(stderr, /GLIBCXX_3\.4\.30 for std::condition_variable::wait/);
     assert.equal(status, 1);

@@ -74,12 +74,7 @@ test("without the headers of corosync, the error names the packages to install",
   const hidden = `mount -t tmpfs tmpfs /usr/include/corosync
     npm install --global --prefix ${prefix} ${source}`;
   await assert.rejects(run(hidden, ["unshare", "--mount"]), (error: Error) => {
-    for (const name of [
-      "libvotequorum-dev",
-      "corosynclib-devel",
-      " corosync-devel",
-      "libcorosync-devel",
-    ]) {
+    for (const name of ["libvotequorum-dev", "corosynclib-devel", " corosync-devel", "libcorosync-devel"]) {
       assert.ok(error.message.includes(name), error.message);
     }
     return true;

@@ -14,22 +14,10 @@ import { buildRelease } from "./release.ts";
 
 const releases = [
   { commit: "003fa38", commands: ["status", "status --cluster"] },
-  {
-    commit: "4376adc",
-    commands: ["status", "status --cluster", "ok-to-stop", "why"],
-  },
-  {
-    commit: "5f84993",
-    commands: ["status", "status --cluster", "ok-to-stop", "why"],
-  },
-  {
-    commit: "1b4f3fc",
-    commands: ["status", "status --cluster", "ok-to-stop", "why"],
-  },
-  {
-    commit: "6c0f976",
-    commands: ["status", "status --cluster", "ok-to-stop", "why"],
-  },
+  { commit: "4376adc", commands: ["status", "status --cluster", "ok-to-stop", "why"] },
+  { commit: "5f84993", commands: ["status", "status --cluster", "ok-to-stop", "why"] },
+  { commit: "1b4f3fc", commands: ["status", "status --cluster", "ok-to-stop", "why"] },
+  { commit: "6c0f976", commands: ["status", "status --cluster", "ok-to-stop", "why"] },
 ];
 
 /** They differ between two processes of the same version as well. Pings, for example, count from the start of the exporter. */
@@ -51,19 +39,14 @@ for (const { commit, commands } of releases) {
       const old = { launcher: await buildRelease(commit) };
       await using cluster = await startCluster({ nodes: 3 });
       const [asked, victim] = [cluster.node(1), cluster.node(3)];
-      const silent = {
-        route: { receiver: "none" },
-        receivers: [{ name: "none" }],
-      };
-      const alertmanager = await startAlertmanager(
-        cluster,
-        JSON.stringify(silent),
-      );
+      const silent = { route: { receiver: "none" }, receivers: [{ name: "none" }] };
+      const alertmanager = await startAlertmanager(cluster, JSON.stringify(silent));
       const flags = [`--alertmanager.url=${alertmanager.url}`];
       const firing = async () =>
-        (await (
-          await fetch(`${alertmanager.url}/api/v2/alerts`)
-        ).json()) as readonly { labels: object; startsAt: string }[];
+        (await (await fetch(`${alertmanager.url}/api/v2/alerts`)).json()) as readonly {
+          labels: object;
+          startsAt: string;
+        }[];
       await startExporter(asked, flags);
       await startExporter(cluster.node(2), flags);
       const before = await startExporter(victim, flags, old);
@@ -72,9 +55,7 @@ for (const { commit, commands } of releases) {
       await victim.cut();
       const alert = await until("a page", async () => (await firing())[0]);
       await before.shows("its links as down", (scrape) =>
-        scrape
-          .all("corosync_knet_link_connected")
-          .every(({ value }) => value === 0),
+        scrape.all("corosync_knet_link_connected").every(({ value }) => value === 0),
       );
       for (const command of commands) await answersAgree(asked, command, old);
       const scrape = await before.scrape();
@@ -94,30 +75,21 @@ for (const { commit, commands } of releases) {
       assertKeepsSeries(upgraded, scrape);
       assertKeepsStatus(await json(after, "/api/v1/status"), status);
       assert.deepEqual((await eventsOf(after)).slice(-events.length), events);
-      assertKeepsFields(await firing(), [
-        { labels: alert.labels, startsAt: alert.startsAt },
-      ]);
+      assertKeepsFields(await firing(), [{ labels: alert.labels, startsAt: alert.startsAt }]);
     },
   );
 }
 
-async function answersAgree(
-  node: ClusterNode,
-  command: string,
-  old: LaunchOptions,
-): Promise<void> {
+async function answersAgree(node: ClusterNode, command: string, old: LaunchOptions): Promise<void> {
   const args = [...command.split(" "), "--json"];
   // Only the release is waited for: if it answers alike before and after, the cluster was at rest in between.
-  const { released, current } = await until(
-    `the release answers "${command}" twice alike`,
-    async () => {
-      const released = await runCommand(node, args, old);
-      assert.notEqual(released.exitCode, 3, released.stdout);
-      const current = await runCommand(node, args);
-      assertKeepsAnswer(await runCommand(node, args, old), released);
-      return { released, current };
-    },
-  );
+  const { released, current } = await until(`the release answers "${command}" twice alike`, async () => {
+    const released = await runCommand(node, args, old);
+    assert.notEqual(released.exitCode, 3, released.stdout);
+    const current = await runCommand(node, args);
+    assertKeepsAnswer(await runCommand(node, args, old), released);
+    return { released, current };
+  });
   assertKeepsAnswer(current, released);
 }
 
@@ -141,11 +113,7 @@ function assertKeepsSeries(current: Scrape, released: Scrape): void {
   }
   for (const { name, labels, value } of released.samples) {
     const [found] = current.all(name, name.endsWith("_info") ? {} : labels);
-    assert.deepEqual(
-      Object.keys(found?.labels ?? {}).sort(),
-      Object.keys(labels).sort(),
-      name,
-    );
+    assert.deepEqual(Object.keys(found?.labels ?? {}).sort(), Object.keys(labels).sort(), name);
     if (!VOLATILE_METRICS.test(name)) assert.equal(found?.value, value, name);
   }
 }
@@ -154,25 +122,14 @@ function assertKeepsSeries(current: Scrape, released: Scrape): void {
 function assertKeepsStatus(current: unknown, released: unknown): void {
   const status = current as Pick<StatusDocument, "findings">;
   const { findings = [] } = released as Partial<StatusDocument>;
-  const kept = findings.map((old) =>
-    status.findings.find(({ code }) => code === old.code),
-  );
+  const kept = findings.map((old) => status.findings.find(({ code }) => code === old.code));
   // 0.3.0 corrected this severity, which was `info` before: see its changelog.
-  const expected = findings.map((old) =>
-    old.code === "node-missing" ? { ...old, severity: "warning" } : old,
-  );
-  assertKeepsFields(
-    { ...status, findings: kept },
-    { ...(released as object), findings: expected },
-  );
+  const expected = findings.map((old) => (old.code === "node-missing" ? { ...old, severity: "warning" } : old));
+  assertKeepsFields({ ...status, findings: kept }, { ...(released as object), findings: expected });
 }
 
 /** Objects may have more fields. */
-function assertKeepsFields(
-  current: unknown,
-  released: unknown,
-  path = "",
-): void {
+function assertKeepsFields(current: unknown, released: unknown, path = ""): void {
   if (MEASURED_FIELDS.test(path)) {
     assert.ok(current === null || typeof current === "number", path);
     return;
@@ -180,22 +137,16 @@ function assertKeepsFields(
   assert.equal(typeof current, typeof released, path);
   if (VOLATILE_FIELDS.test(path)) return;
   if (typeof released !== "object" || released === null) {
-    assert.equal(
-      current,
-      released,
-      `${path} is ${String(current)}, not ${String(released)}`,
-    );
+    assert.equal(current, released, `${path} is ${String(current)}, not ${String(released)}`);
     return;
   }
   if (path === ".eventKinds") {
     // Newer versions add kinds.
-    for (const kind of released as readonly string[])
-      assert.ok((current as readonly string[]).includes(kind), kind);
+    for (const kind of released as readonly string[]) assert.ok((current as readonly string[]).includes(kind), kind);
     return;
   }
   const fields = current as Readonly<Record<string, unknown>>;
-  if (Array.isArray(released))
-    assert.equal(fields["length"], released.length, path);
+  if (Array.isArray(released)) assert.equal(fields["length"], released.length, path);
   for (const [key, value] of Object.entries(released)) {
     assertKeepsFields(fields[key], value, `${path}.${key}`);
   }

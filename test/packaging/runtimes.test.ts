@@ -7,11 +7,7 @@ import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { after, test } from "node:test";
 import { type Authority, createAuthority } from "../../lab/certificates.ts";
-import {
-  type Cluster,
-  type ClusterNode,
-  startCluster,
-} from "../../lab/cluster.ts";
+import { type Cluster, type ClusterNode, startCluster } from "../../lab/cluster.ts";
 import { startExporters } from "../../lab/exporter.ts";
 import { launchCommand } from "../../lab/launcher.ts";
 import type { Machine } from "../../lab/machine.ts";
@@ -32,20 +28,11 @@ const launcher = `${root}/usr/bin/votequorum-exporter`;
 const prints = printsWith({ launcher });
 
 const oldest = (await run("sh scripts/oldest-node.sh")).trim();
-for (const binary of new Set([
-  oldest,
-  process.execPath,
-  OTHER_NODE ?? oldest,
-])) {
+for (const binary of new Set([oldest, process.execPath, OTHER_NODE ?? oldest])) {
   const version = String(execFileSync(binary, ["--version"])).trim();
   test(`under Node.js ${version}, the package serves metrics, counts a quorum loss, sends alerts and runs every command`, async () => {
-    await using cluster = await startCluster({
-      nodes: 3,
-      qdevice: true,
-      resolveNames: true,
-    });
-    for (const machine of [cluster.hub, ...cluster.nodes])
-      await installNode(machine, binary);
+    await using cluster = await startCluster({ nodes: 3, qdevice: true, resolveNames: true });
+    for (const machine of [cluster.hub, ...cluster.nodes]) await installNode(machine, binary);
     await prints(cluster.node(1), "--version", 0, new RegExp(version));
     await tryNodes(cluster);
     await tryQnetd(cluster);
@@ -66,9 +53,7 @@ async function tryNodes(cluster: Cluster): Promise<void> {
   );
   const notified = (name: string) =>
     until(`a notification about ${name}`, () =>
-      pager.notifications
-        .flatMap(({ alerts }) => alerts)
-        .find(({ labels }) => labels["alertname"] === name),
+      pager.notifications.flatMap(({ alerts }) => alerts).find(({ labels }) => labels["alertname"] === name),
     );
   await using askedMailbox = await startMailServer({ port: 25 }, asked);
   await using victimMailbox = await startMailServer({ port: 25 }, victim);
@@ -78,10 +63,7 @@ async function tryNodes(cluster: Cluster): Promise<void> {
     `--alertmanager.url=${alertmanager.url}`,
   ];
   await prints(asked, `--config.check ${flags.join(" ")}`, 0, /is valid/);
-  const exporters = await startExporters(cluster, flags, {
-    launcher,
-    tls: { ca: authority.ca },
-  });
+  const exporters = await startExporters(cluster, flags, { launcher, tls: { ca: authority.ca } });
   const counted = (losses: readonly number[]) =>
     Promise.all(
       exporters.map((exporter, index) =>
@@ -89,21 +71,14 @@ async function tryNodes(cluster: Cluster): Promise<void> {
           `quorum after ${String(losses[index])} losses`,
           (scrape) =>
             scrape.value("votequorum_quorate") === 1 &&
-            scrape.value("votequorum_quorum_changes_total", {
-              to: "inquorate",
-            }) === losses[index],
+            scrape.value("votequorum_quorum_changes_total", { to: "inquorate" }) === losses[index],
         ),
       ),
     );
   await counted([0, 0, 0]);
 
   await prints(asked, "status", 0, /^VOTEQUORUM OK/);
-  await prints(
-    asked,
-    "status --url=https://node2:10064",
-    0,
-    /Seen from +node2/,
-  );
+  await prints(asked, "status --url=https://node2:10064", 0, /Seen from +node2/);
   await prints(asked, "status --cluster", 0, /^VOTEQUORUM OK: 3 nodes/);
   await prints(asked, "ok-to-stop", 0, /^YES:/);
   await prints(asked, "doctor", 0, /^ok /);
@@ -133,23 +108,15 @@ async function tryNodes(cluster: Cluster): Promise<void> {
 }
 
 async function mailed({ mails }: MailServer, subject: string): Promise<void> {
-  await until(`the mail "${subject}"`, () =>
-    mails().some(({ headers }) => headers["subject"] === subject),
-  );
+  await until(`the mail "${subject}"`, () => mails().some(({ headers }) => headers["subject"] === subject));
 }
 
 async function tryQnetd({ hub, hubAddress }: Cluster): Promise<void> {
-  const command = [
-    ...launchCommand({ launcher }),
-    "qnetd",
-    "--journal.path=/run/qnetd.jsonl",
-  ];
+  const command = [...launchCommand({ launcher }), "qnetd", "--journal.path=/run/qnetd.jsonl"];
   hub.spawn(command, { stdio: "ignore" });
   await until("the exporter of qnetd shows three nodes", async () => {
     const response = await fetch(`http://${hubAddress}:10065/metrics`);
-    return /^corosync_qnetd_cluster_connected_nodes.* 3$/m.test(
-      await response.text(),
-    );
+    return /^corosync_qnetd_cluster_connected_nodes.* 3$/m.test(await response.text());
   });
 }
 
@@ -163,10 +130,7 @@ async function installNode(machine: Machine, binary: string): Promise<void> {
 }
 
 async function secure(node: ClusterNode, authority: Authority): Promise<void> {
-  const { cert, key } = await authority.issue(node.name, [
-    `DNS:${node.name}`,
-    `IP:${node.address}`,
-  ]);
+  const { cert, key } = await authority.issue(node.name, [`DNS:${node.name}`, `IP:${node.address}`]);
   const files = {
     "ca.pem": authority.ca,
     "cert.pem": cert,

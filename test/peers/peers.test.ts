@@ -10,10 +10,7 @@ import { test, type TestContext } from "node:test";
 import { findNodesByName } from "../../src/api/node-names.ts";
 import { explainFailures } from "../../src/peers/failure.ts";
 import { findExporter } from "../../src/peers/find-exporter.ts";
-import {
-  fetchAllNodeStatuses,
-  type NodeStatusResult,
-} from "../../src/peers/peers.ts";
+import { fetchAllNodeStatuses, type NodeStatusResult } from "../../src/peers/peers.ts";
 import { readCommandLine } from "../../src/config/flags/command-line.ts";
 import { flagTable } from "../../src/config/flags/flag-table.ts";
 import { folderOf, makeCertificate } from "../service/http/serve.ts";
@@ -29,12 +26,7 @@ const answers =
   (_, response) =>
     response.end(JSON.stringify(json));
 
-async function listen(
-  t: TestContext,
-  server: Server,
-  host = "127.0.0.2",
-  port = 0,
-): Promise<number> {
+async function listen(t: TestContext, server: Server, host = "127.0.0.2", port = 0): Promise<number> {
   await once(server.listen(port, host), "listening");
   t.after(() => server.close());
   return (server.address() as AddressInfo).port;
@@ -44,8 +36,7 @@ async function listen(
 function guarded(received: string[] = []): RequestListener {
   return (request, response) => {
     received.push(...request.rawHeaders);
-    if (request.headers.authorization === LOGIN)
-      answers(second)(request, response);
+    if (request.headers.authorization === LOGIN) answers(second)(request, response);
     else response.writeHead(401).end();
   };
 }
@@ -65,37 +56,22 @@ async function find(t: TestContext, host: Host) {
   const file = join(folder, "client.yml");
   writeFileSync(file, JSON.stringify({ timeout: "9s", ...client }));
   const listeners = [{ scheme, host: null, port: 10064 }];
-  const own = http.createServer(
-    answers({ ...statusOf(1, { size: 2, ...host }), listeners }),
-  );
+  const own = http.createServer(answers({ ...statusOf(1, { size: 2, ...host }), listeners }));
   await once(own.listen(join(folder, "control.sock")), "listening");
   t.after(() => own.close());
   const argv = [`--http.config.file=${file}`, ...(url ? [`--url=${url}`] : [])];
-  return findExporter(readCommandLine(argv, flagTable.status), {
-    RUNTIME_DIRECTORY: folder,
-    HOME: folder,
-  });
+  return findExporter(readCommandLine(argv, flagTable.status), { RUNTIME_DIRECTORY: folder, HOME: folder });
 }
 
-async function askAll(
-  t: TestContext,
-  host: Host,
-): Promise<readonly NodeStatusResult[]> {
+async function askAll(t: TestContext, host: Host): Promise<readonly NodeStatusResult[]> {
   const { exporter } = await find(t, host);
   return fetchAllNodeStatuses(exporter ?? assert.fail("no exporter answers"));
 }
 
 /** The answer of node 2, which is `server`. */
-async function askPeer(
-  t: TestContext,
-  server: Server,
-  host: Host = {},
-): Promise<NodeStatusResult> {
+async function askPeer(t: TestContext, server: Server, host: Host = {}): Promise<NodeStatusResult> {
   const peers = { 2: `127.0.0.2:${await listen(t, server)}` };
-  const [, peer] = await askAll(t, {
-    ...host,
-    client: { peers, ...host.client },
-  });
+  const [, peer] = await askAll(t, { ...host, client: { peers, ...host.client } });
   return peer ?? assert.fail();
 }
 
@@ -113,38 +89,17 @@ test("a damaged, foreign or oversized answer makes that peer unknown, with the r
       response.end(body);
   const nested = `{"new":${"[".repeat(50_000)}${"]".repeat(50_000)},${JSON.stringify(second).slice(1)}`;
   const cases: readonly { peer: RequestListener; reason: RegExp }[] = [
-    {
-      peer: answers({
-        ...second,
-        quorum: { ...second.quorum, nodes: undefined },
-      }),
-      reason: /quorum.nodes is missing/,
-    },
+    { peer: answers({ ...second, quorum: { ...second.quorum, nodes: undefined } }), reason: /quorum.nodes is missing/ },
     { peer: answers({ ...second, time: "soon" }), reason: /time is invalid/ },
     { peer: answers(null), reason: /not from votequorum-exporter/ },
-    {
-      peer: answers({ status: "success" }),
-      reason: /not from votequorum-exporter/,
-    },
+    { peer: answers({ status: "success" }), reason: /not from votequorum-exporter/ },
     { peer: text("<html>"), reason: /not from votequorum-exporter/ },
     { peer: text(nested), reason: /not from votequorum-exporter/ },
-    {
-      peer: text(" ".repeat(4 * 2 ** 20) + JSON.stringify(second)),
-      reason: /larger than 4 MiB/,
-    },
-    {
-      peer: answers({ ...second, clusterName: "mail" }),
-      reason: /another cluster \(mail\)/,
-    },
+    { peer: text(" ".repeat(4 * 2 ** 20) + JSON.stringify(second)), reason: /larger than 4 MiB/ },
+    { peer: answers({ ...second, clusterName: "mail" }), reason: /another cluster \(mail\)/ },
     { peer: answers(statusOf(1)), reason: /is #1, which runs with ID 1/ },
-    {
-      peer: (_, response) => response.writeHead(500).end(),
-      reason: /HTTP status 500/,
-    },
-    {
-      peer: (_, response) => response.writeHead(429).end(),
-      reason: /too many requests/,
-    },
+    { peer: (_, response) => response.writeHead(500).end(), reason: /HTTP status 500/ },
+    { peer: (_, response) => response.writeHead(429).end(), reason: /too many requests/ },
     { peer: ({ socket }) => socket.end("SSH-2.0\r\n"), reason: /not HTTP/ },
     { peer: ({ socket }) => socket.destroy(), reason: /^connection closed/ },
   ];
@@ -156,14 +111,8 @@ test("a damaged, foreign or oversized answer makes that peer unknown, with the r
 });
 
 test("a peer with the same cluster name but other ring addresses is rejected as belonging to another cluster", async (t) => {
-  const nodes = [1, 2].map((nodeId) => ({
-    nodeId,
-    name: `#${nodeId}`,
-    addresses: [`127.0.1.${nodeId}`],
-  }));
-  const { failure } = await askPeer(t, http.createServer(answers(second)), {
-    config: { nodes },
-  });
+  const nodes = [1, 2].map((nodeId) => ({ nodeId, name: `#${nodeId}`, addresses: [`127.0.1.${nodeId}`] }));
+  const { failure } = await askPeer(t, http.createServer(answers(second)), { config: { nodes } });
   assert.equal(failure?.code, "other-cluster");
 });
 
@@ -181,10 +130,7 @@ test("a peer that never answers is reported with its port", async (t) => {
 
 test("a peer's status keeps the unknown fields of a newer version, and its clock offset is measured", async (t) => {
   const server = http.createServer((request, response) => {
-    answers({ ...second, time: new Date(Date.now() + 90_000), colour: "red" })(
-      request,
-      response,
-    );
+    answers({ ...second, time: new Date(Date.now() + 90_000), colour: "red" })(request, response);
   });
   const { json, clock } = (await askPeer(t, server)).exporter ?? assert.fail();
   assert.match(JSON.stringify(json), /"colour":"red"/);
@@ -193,16 +139,12 @@ test("a peer's status keeps the unknown fields of a newer version, and its clock
 });
 
 test("the login comes from the client file, or else from ~/.netrc", async (t) => {
-  const failureWith = async (host: Host) =>
-    (await askPeer(t, http.createServer(guarded()), host)).failure;
+  const failureWith = async (host: Host) => (await askPeer(t, http.createServer(guarded()), host)).failure;
   const wrong = "machine example.com login eve password wrong\n";
   const required = await failureWith({ netrc: wrong });
   assert.equal(required?.reason, "a login is required");
   assert.match(required.fix, /^Set basic_auth in \S+client.yml\.$/);
-  assert.equal(
-    await failureWith({ netrc: `${wrong}default login bob password s3cret` }),
-    null,
-  );
+  assert.equal(await failureWith({ netrc: `${wrong}default login bob password s3cret` }), null);
   const netrc = "machine 127.0.0.2 login bob password old";
   assert.equal((await failureWith({ netrc }))?.code, "login-refused");
   assert.equal(await failureWith({ netrc, client: { basic_auth } }), null);
@@ -217,11 +159,7 @@ test("when the local exporter uses TLS, no password or secret header is sent wit
     { netrc: "default login bob password s3cret" },
   ]) {
     const host = { ...secrets, scheme: "https" } as const;
-    const { failure } = await askPeer(
-      t,
-      http.createServer(guarded(received)),
-      host,
-    );
+    const { failure } = await askPeer(t, http.createServer(guarded(received)), host);
     assert.equal(failure?.code, "login-needs-tls");
     const { failures } = await find(t, { ...host, url });
     assert.equal(failures?.[0]?.code, "login-needs-tls");
@@ -230,34 +168,21 @@ test("when the local exporter uses TLS, no password or secret header is sent wit
 });
 
 test("a peer without TLS is accepted on a cluster with TLS only as long as the client file has no tls_config", async (t) => {
-  const ask = (client: object) =>
-    askPeer(t, http.createServer(answers(second)), { scheme: "https", client });
+  const ask = (client: object) => askPeer(t, http.createServer(answers(second)), { scheme: "https", client });
   assert.equal((await ask({})).failure, null);
-  assert.equal(
-    (await ask({ tls_config: { min_version: "TLS12" } })).failure?.code,
-    "not-tls",
-  );
+  assert.equal((await ask({ tls_config: { min_version: "TLS12" } })).failure?.code, "not-tls");
 });
 
-test(
-  "--url keeps its login and path, and switches to TLS if the port requires it",
-  needs("openssl"),
-  async (t) => {
-    const tls = certify(t, "IP:127.0.0.2");
-    const paths: unknown[] = [];
-    const server = https
-      .createServer(tls, guarded())
-      .on("request", ({ url }) => paths.push(url));
-    const port = await listen(t, server);
-    const url = `http://bob:s3cret@127.0.0.2:${port}/quorum/`;
-    const { exporter } = await find(t, {
-      url,
-      client: { tls_config: { ca: tls.cert } },
-    });
-    assert.equal(exporter?.target.name, `https://127.0.0.2:${port}`);
-    assert.deepEqual(paths, ["/quorum/api/v1/status"]);
-  },
-);
+test("--url keeps its login and path, and switches to TLS if the port requires it", needs("openssl"), async (t) => {
+  const tls = certify(t, "IP:127.0.0.2");
+  const paths: unknown[] = [];
+  const server = https.createServer(tls, guarded()).on("request", ({ url }) => paths.push(url));
+  const port = await listen(t, server);
+  const url = `http://bob:s3cret@127.0.0.2:${port}/quorum/`;
+  const { exporter } = await find(t, { url, client: { tls_config: { ca: tls.cert } } });
+  assert.equal(exporter?.target.name, `https://127.0.0.2:${port}`);
+  assert.deepEqual(paths, ["/quorum/api/v1/status"]);
+});
 
 test(
   "if all addresses of a peer fail, the error of the request that got furthest is reported",
@@ -267,35 +192,19 @@ test(
     const nodes = [
       { nodeId: 1, name: "#1", addresses: [] },
       // Nothing listens at the first, and the certificate is not for the second.
-      {
-        nodeId: 2,
-        name: "#2",
-        addresses: ["127.0.0.4", "127.0.0.2", "127.0.0.3"],
-      },
+      { nodeId: 2, name: "#2", addresses: ["127.0.0.4", "127.0.0.2", "127.0.0.3"] },
     ];
-    const port = await listen(
-      t,
-      http.createServer(answers(statusOf(1, { config: { nodes } }))),
-      "127.0.0.1",
-    );
-    for (const host of ["127.0.0.2", "127.0.0.3"])
-      await listen(t, https.createServer(tls, guarded()), host, port);
+    const port = await listen(t, http.createServer(answers(statusOf(1, { config: { nodes } }))), "127.0.0.1");
+    for (const host of ["127.0.0.2", "127.0.0.3"]) await listen(t, https.createServer(tls, guarded()), host, port);
     const codeWith = async (client: object) =>
-      (await askAll(t, { url: `http://127.0.0.1:${port}`, client }))[1]?.failure
-        ?.code;
+      (await askAll(t, { url: `http://127.0.0.1:${port}`, client }))[1]?.failure?.code;
     assert.equal(await codeWith({}), "unknown-ca");
-    assert.equal(
-      await codeWith({ tls_config: { ca: tls.cert } }),
-      "login-required",
-    );
+    assert.equal(await codeWith({ tls_config: { ca: tls.cert } }), "login-required");
   },
 );
 
 test("the status of an exporter that does not know its node ID is not used for the other nodes", async (t) => {
-  const status = statusOf(1, {
-    size: 2,
-    status: { nodeId: null, nodeName: null, quorum: null },
-  });
+  const status = statusOf(1, { size: 2, status: { nodeId: null, nodeName: null, quorum: null } });
   const port = await listen(t, http.createServer(answers(status)), "127.0.0.1");
   const nodes = await askAll(t, { url: `http://127.0.0.1:${port}` });
   assert.deepEqual(
@@ -305,17 +214,9 @@ test("the status of an exporter that does not know its node ID is not used for t
 });
 
 test("nodes of the same name are told apart by ID", async (t) => {
-  const nodes = [1, 2].map((nodeId) => ({
-    nodeId,
-    name: "pve",
-    addresses: [`127.0.0.${nodeId}`],
-  }));
+  const nodes = [1, 2].map((nodeId) => ({ nodeId, name: "pve", addresses: [`127.0.0.${nodeId}`] }));
   const seen = { config: { nodes }, status: { nodeName: "pve" } };
-  const { name, status } = await askPeer(
-    t,
-    http.createServer(answers(statusOf(2, seen))),
-    seen,
-  );
+  const { name, status } = await askPeer(t, http.createServer(answers(statusOf(2, seen))), seen);
   assert.deepEqual([name, status?.nodeId], ["pve (ID 2)", 2]);
 });
 
@@ -329,14 +230,10 @@ test("a node without a name is shown and can be selected by its host name, while
       { nodeId: 2, name: "2", addresses: [address] },
     ];
     const status = statusOf(2, { config: { nodes }, status: { hostname } });
-    const peer = await askPeer(t, http.createServer(answers(status)), {
-      config: { nodes },
-    });
+    const peer = await askPeer(t, http.createServer(answers(status)), { config: { nodes } });
     assert.deepEqual([peer.name, peer.label], ["lb2.example", "2"]);
     const words = ["2", "lb2.example", "LB2", address];
-    const accepted = [...words, "lb", "127", ""].filter(
-      (word) => findNodesByName([peer], word).length > 0,
-    );
+    const accepted = [...words, "lb", "127", ""].filter((word) => findNodesByName([peer], word).length > 0);
     assert.deepEqual(accepted, words);
   }
 });

@@ -4,35 +4,20 @@ import type { RequestListener, ServerResponse } from "node:http";
 import { test, type TestContext } from "node:test";
 import { setImmediate as settled } from "node:timers/promises";
 import { until } from "../../lab/until.ts";
-import {
-  addressOfUrl,
-  type ClientFile,
-} from "../../src/config/client/client-file.ts";
+import { addressOfUrl, type ClientFile } from "../../src/config/client/client-file.ts";
 import { defaultClient } from "../../src/config/client/http-client.ts";
 import { createPeerClient } from "../../src/peers/reports.ts";
 import { realDeps } from "../alerting/delivery/receivers.ts";
 import { startRecorder } from "../alerting/delivery/recorder.ts";
 import { statusOf } from "../commands/cluster/statuses.ts";
 
-const messages = [
-  {
-    receiver: "phone",
-    sending: ["outage"],
-    problems: [],
-    sent: [],
-    unconfirmed: [],
-  },
-];
+const messages = [{ receiver: "phone", sending: ["outage"], problems: [], sent: [], unconfirmed: [] }];
 
 /** As an older version answers: with its whole status. */
-const answerOf = (nodeId: number) =>
-  JSON.stringify({ ...statusOf(nodeId, { size: 3 }), messages });
+const answerOf = (nodeId: number) => JSON.stringify({ ...statusOf(nodeId, { size: 3 }), messages });
 
 /** Runs on node 1, and finds `answer` at the address of node 2. */
-async function start(
-  t: TestContext,
-  answer: RequestListener = (_, response) => response.end(answerOf(2)),
-) {
+async function start(t: TestContext, answer: RequestListener = (_, response) => response.end(answerOf(2))) {
   const { url, requests, stop } = await startRecorder("127.0.0.1", answer);
   t.after(stop);
   const address = addressOfUrl(url) ?? assert.fail();
@@ -44,11 +29,7 @@ async function start(
   };
   const readFile = t.mock.fn(() => Promise.resolve(file));
   const status = () => statusOf(1, { size: 3 });
-  return {
-    ...createPeerClient({ ...realDeps, status, readFile }),
-    requests,
-    readFile,
-  };
+  return { ...createPeerClient({ ...realDeps, status, readFile }), requests, readFile };
 }
 
 test("three concurrent queries to one peer are sent as one request for ?view=messages", async (t) => {

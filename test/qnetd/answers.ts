@@ -21,11 +21,7 @@ function clusterText([name, nodes]: readonly [string, readonly Node[]]) {
 ${nodes.map(nodeText).join("")}`;
 }
 
-function nodeText({
-  nodeId,
-  configured = "1, 2",
-  vote = "No change (ACK)",
-}: Node): string {
+function nodeText({ nodeId, configured = "1, 2", vote = "No change (ACK)" }: Node): string {
   return `    Node ID ${nodeId}:
         Client address:		::ffff:192.0.2.${nodeId}:59290
         HB interval:		8000ms

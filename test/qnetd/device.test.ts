@@ -26,17 +26,11 @@ test("disconnected clusters and nodes stay in the metrics, even after a restart,
   const exporter = qnetd.startExporter();
   await exporter.device.poll();
   const before = await exporter.scrape();
-  assert.equal(
-    before.value("corosync_qnetd_cluster_connected_nodes", SOUTH),
-    2,
-  );
+  assert.equal(before.value("corosync_qnetd_cluster_connected_nodes", SOUTH), 2);
   assert.deepEqual(votes(before), [1, 1, 1, 0]);
   assert.equal(exporter.device.forget("south"), undefined);
   await exporter.device.poll();
-  assert.equal(
-    (await exporter.scrape()).all("corosync_qnetd_node_vote", SOUTH).length,
-    2,
-  );
+  assert.equal((await exporter.scrape()).all("corosync_qnetd_node_vote", SOUTH).length, 2);
 
   qnetd.clusters = { north: [{ nodeId: 2 }] };
   await exporter.device.poll();
@@ -44,25 +38,13 @@ test("disconnected clusters and nodes stay in the metrics, even after a restart,
   await restarted.device.poll();
   for (const { scrape } of [exporter, restarted]) {
     const after = await scrape();
-    assert.equal(
-      after.value("corosync_qnetd_cluster_connected_nodes", SOUTH),
-      0,
-    );
-    assert.equal(
-      after.value("corosync_qnetd_cluster_configured_nodes", SOUTH),
-      2,
-    );
-    assert.equal(
-      after.value("corosync_qnetd_node_connected", { ...NORTH, peer_id: "1" }),
-      0,
-    );
+    assert.equal(after.value("corosync_qnetd_cluster_connected_nodes", SOUTH), 0);
+    assert.equal(after.value("corosync_qnetd_cluster_configured_nodes", SOUTH), 2);
+    assert.equal(after.value("corosync_qnetd_node_connected", { ...NORTH, peer_id: "1" }), 0);
     assert.deepEqual(votes(after), [0, 1, 0, 0]);
   }
 
-  assert.match(
-    String(restarted.device.forget("sooth")),
-    /Known: north, south$/,
-  );
+  assert.match(String(restarted.device.forget("sooth")), /Known: north, south$/);
   // While a question is open, whose answer must not bring it back.
   qnetd.answer = () => undefined;
   const pending = restarted.device.poll();
@@ -73,27 +55,17 @@ test("disconnected clusters and nodes stay in the metrics, even after a restart,
   await pending;
   assert.doesNotMatch(qnetd.stored, /south/);
   await restarted.device.poll();
-  assert.deepEqual(
-    (await restarted.scrape()).all("corosync_qnetd_node_vote", SOUTH),
-    [],
-  );
+  assert.deepEqual((await restarted.scrape()).all("corosync_qnetd_node_vote", SOUTH), []);
 });
 
 test("an answer longer than 32 KiB is read whole; truncated, unrecognised or unbounded ones set corosync_qnetd_up to 0 and log one line", async (t) => {
   const qnetd = await startQnetd(t);
   const { device, scrape, log, clock } = qnetd.startExporter();
-  qnetd.clusters = Object.fromEntries(
-    Array.from({ length: 200 }, (_, i) => [
-      `c${i}`,
-      [{ nodeId: 1 }, { nodeId: 2 }],
-    ]),
-  );
+  qnetd.clusters = Object.fromEntries(Array.from({ length: 200 }, (_, i) => [`c${i}`, [{ nodeId: 1 }, { nodeId: 2 }]]));
   await device.poll();
   const many = await scrape();
   assert.equal(many.all("corosync_qnetd_node_vote").length, 400);
-  assert.ok(
-    many.all("corosync_qnetd_node_vote").every(({ value }) => value === 1),
-  );
+  assert.ok(many.all("corosync_qnetd_node_vote").every(({ value }) => value === 1));
 
   const whole = list(qnetd.clusters);
   for (const answer of [
@@ -107,9 +79,7 @@ test("an answer longer than 32 KiB is read whole; truncated, unrecognised or unb
     clock.ms += 11_000;
     await device.poll();
     const { samples } = await scrape();
-    assert.deepEqual(samples, [
-      { name: "corosync_qnetd_up", labels: {}, value: 0 },
-    ]);
+    assert.deepEqual(samples, [{ name: "corosync_qnetd_up", labels: {}, value: 0 }]);
   }
   assert.equal(log.length, 2, log.join("\n"));
 });
@@ -139,10 +109,7 @@ test("a frozen corosync-qnetd gets only one query and delays no scrape, and its 
   assert.equal((await scrape()).value("corosync_qnetd_up"), 0, "it is old");
   await device.poll();
   assert.equal((await scrape()).value("corosync_qnetd_up"), 1);
-  assert.deepEqual(
-    [...qnetd.questions],
-    ["list verbose\n", "status verbose\n"],
-  );
+  assert.deepEqual([...qnetd.questions], ["list verbose\n", "status verbose\n"]);
 });
 
 test("a cluster that disconnects between the two queries does not make corosync-qnetd look down", async (t) => {
@@ -193,8 +160,7 @@ async function startQnetd(t: TestContext) {
     waiting: [] as Socket[],
     startExporter() {
       const log: string[] = [];
-      const write = (...args: readonly unknown[]) =>
-        log.push(JSON.stringify(args));
+      const write = (...args: readonly unknown[]) => log.push(JSON.stringify(args));
       const clock = { ms: 0 };
       const logger = { debug: write, info: write, warn: write, error: write };
       const device = createQnetdMonitor({
@@ -204,8 +170,7 @@ async function startQnetd(t: TestContext) {
         nowMs: () => clock.ms,
       });
       device.restore(parseSavedClusters(JSON.parse(qnetd.stored)).clusters);
-      const scrape = async () =>
-        parseSamples(await renderQnetdMetrics(device.clusters()));
+      const scrape = async () => parseSamples(await renderQnetdMetrics(device.clusters()));
       return { device, scrape, log, clock };
     },
   };
@@ -215,9 +180,7 @@ async function startQnetd(t: TestContext) {
       const question = String(data);
       qnetd.questions.add(question);
       const answer =
-        question === "status verbose\n"
-          ? status(qnetd.clusters)
-          : (qnetd.answer ?? (() => list(qnetd.clusters)))();
+        question === "status verbose\n" ? status(qnetd.clusters) : (qnetd.answer ?? (() => list(qnetd.clusters)))();
       if (answer === undefined) qnetd.waiting.push(socket);
       else socket.end(answer);
     });

@@ -5,11 +5,7 @@ import { type Cluster, startCluster } from "../../lab/cluster.ts";
 import { startExporters } from "../../lab/exporter.ts";
 import { launchCommand } from "../../lab/launcher.ts";
 import { startMachine } from "../../lab/machine.ts";
-import {
-  startAlertmanager,
-  startPrometheus,
-  startWebhook,
-} from "../../lab/monitoring.ts";
+import { startAlertmanager, startPrometheus, startWebhook } from "../../lab/monitoring.ts";
 import { parseSamples } from "../../lab/samples.ts";
 import { createService } from "../../lab/service.ts";
 
@@ -44,21 +40,14 @@ export async function startDevice(clusterNames: readonly string[]) {
   const url = `http://${addressOf(first)}:10065`;
   const exporter = createService(
     machine,
-    [
-      ...launchCommand(),
-      "qnetd",
-      "--journal.path=/var/lib/corosync/qnetd.jsonl",
-    ],
+    [...launchCommand(), "qnetd", "--journal.path=/var/lib/corosync/qnetd.jsonl"],
     async () => (await fetch(url)).ok,
   );
   await exporter.start();
 
   const hub = { ...first, hub: machine, hubAddress: addressOf(first) };
   const webhook = await startWebhook(first.hostAddress);
-  const routes = shorten("alertmanager.example.yml").replaceAll(
-    "http://127.0.0.1:5001/",
-    webhook.url,
-  );
+  const routes = shorten("alertmanager.example.yml").replaceAll("http://127.0.0.1:5001/", webhook.url);
   const alertmanager = await startAlertmanager(hub, routes);
   for (const name of RULES) {
     await writeFile(machine.path(`/run/${name}`), shorten(name));
@@ -70,14 +59,9 @@ export async function startDevice(clusterNames: readonly string[]) {
     rule_files: RULES,
     scrape_configs: [
       { job_name: "qnetd", static_configs: targets([url.slice(7)]) },
-      {
-        job_name: "nodes",
-        static_configs: targets(nodes.map((node) => `${node.address}:10064`)),
-      },
+      { job_name: "nodes", static_configs: targets(nodes.map((node) => `${node.address}:10064`)) },
     ],
-    alerting: {
-      alertmanagers: [{ static_configs: targets([alertmanager.url.slice(7)]) }],
-    },
+    alerting: { alertmanagers: [{ static_configs: targets([alertmanager.url.slice(7)]) }] },
   });
   return {
     machine,
@@ -87,8 +71,7 @@ export async function startDevice(clusterNames: readonly string[]) {
     clusters,
     prometheus,
     webhook,
-    scrape: async () =>
-      parseSamples(await (await fetch(`${url}/metrics`)).text()),
+    scrape: async () => parseSamples(await (await fetch(`${url}/metrics`)).text()),
     async [Symbol.asyncDispose]() {
       await Promise.all(clusters.map((cluster) => cluster.end()));
       await machine.end();
@@ -98,23 +81,14 @@ export async function startDevice(clusterNames: readonly string[]) {
 
 /** With a quorum device at the address of the shared one. */
 async function createCluster(clusterName: string): Promise<Cluster> {
-  const cluster = await startCluster({
-    nodes: 2,
-    clusterName,
-    qdevice: true,
-    start: false,
-  });
+  const cluster = await startCluster({ nodes: 2, clusterName, qdevice: true, start: false });
   await cluster.qnetd.kill();
   await configure(cluster, cluster.hubAddress, addressOf(cluster));
   return cluster;
 }
 
 /** Replaces a text in corosync.conf of all nodes. */
-export async function configure(
-  { nodes }: Cluster,
-  from: string,
-  to: string,
-): Promise<void> {
+export async function configure({ nodes }: Cluster, from: string, to: string): Promise<void> {
   for (const { configFile } of nodes) {
     const text = readFileSync(configFile, "utf8");
     await writeFile(configFile, text.replace(from, to));
@@ -131,9 +105,7 @@ async function connect(
   cluster: Cluster,
   name: string,
 ): Promise<void> {
-  await cluster.hub.run(
-    `ip link add device up master management type veth peer ${name} netns ${machine.pid}`,
-  );
+  await cluster.hub.run(`ip link add device up master management type veth peer ${name} netns ${machine.pid}`);
   await machine.run(`ip addr add ${addressOf(cluster)}/24 dev ${name}
     ip link set ${name} up`);
 }
@@ -142,7 +114,6 @@ function shorten(name: string): string {
   const ms = { s: 1000, m: 60_000, h: 3_600_000, d: 86_400_000 };
   return readFileSync(`alerts/${name}`, "utf8").replace(
     /\b(\d+)([smhd])\b/g,
-    (_, count: string, unit: keyof typeof ms) =>
-      `${Math.ceil((Number(count) * ms[unit]) / SPEED)}ms`,
+    (_, count: string, unit: keyof typeof ms) => `${Math.ceil((Number(count) * ms[unit]) / SPEED)}ms`,
   );
 }

@@ -8,10 +8,7 @@ import { parseConnectedClusters } from "../../src/qnetd/parse.ts";
 import { type Clusters, list, status } from "./answers.ts";
 
 const south = { nodeId: 3, configured: "3 (2), 4294967295 (1)" };
-const clusters: Clusters = {
-  north: [{ nodeId: 1 }, { nodeId: 2, vote: "ACK (ACK)" }],
-  'so"uth': [south],
-};
+const clusters: Clusters = { north: [{ nodeId: 1 }, { nodeId: 2, vote: "ACK (ACK)" }], 'so"uth': [south] };
 
 const voting = { isConnected: true, hasVote: true };
 const missing = { isConnected: false, hasVote: false };
@@ -76,20 +73,13 @@ test("unknown lines and their indented details change no value, wherever they ar
   const expected = parseConnectedClusters(list(clusters), status(clusters));
   const place = fc.nat({ max: lines.length - 1 });
   const depth = fc.constantFrom(0, 4, 8, 12);
-  const text = fc.constantFrom(
-    "Weight:\t2",
-    "Vote of others:\tNACK",
-    "Site 3:",
-  );
+  const text = fc.constantFrom("Weight:\t2", "Vote of others:\tNACK", "Site 3:");
   fc.assert(
     fc.property(place, depth, text, (index, spaces, words) => {
       // A line that begins something new ends what was above it.
       const next = /^ */.exec(lines[index + 1] ?? "")?.[0].length ?? 0;
       fc.pre(spaces >= next);
-      const added = [
-        `${" ".repeat(spaces)}${words}`,
-        `${" ".repeat(spaces + 4)}Vote:\tNACK (NACK)`,
-      ];
+      const added = [`${" ".repeat(spaces)}${words}`, `${" ".repeat(spaces + 4)}Vote:\tNACK (NACK)`];
       const more = lines.toSpliced(index + 1, 0, ...added).join("\n");
       const found = parseConnectedClusters(`${more}\n`, status(clusters));
       assert.deepEqual(found, expected, more);
@@ -101,10 +91,7 @@ test("unknown lines and their indented details change no value, wherever they ar
 test("an idle connection to qnetd, such as a port check, does not change the parsed clusters even while a node is missing", () => {
   const expected = parseConnectedClusters(list(clusters), status(clusters));
   assert.equal(expected?.length, 2);
-  assert.deepEqual(
-    parseConnectedClusters(list(clusters), status(clusters, 1)),
-    expected,
-  );
+  assert.deepEqual(parseConnectedClusters(list(clusters), status(clusters, 1)), expected);
 });
 
 test("a node that has not sent its configuration yet is not connected, and hides no other cluster", () => {
@@ -114,9 +101,7 @@ test("a node that has not sent its configuration yet is not connected, and hides
     { nodeId: 1, ...voting },
     { nodeId: 2, ...missing },
   ];
-  assert.deepEqual(parseConnectedClusters(list(both), status(both)), [
-    { name: "north", nodes },
-  ]);
+  assert.deepEqual(parseConnectedClusters(list(both), status(both)), [{ name: "north", nodes }]);
 });
 
 test("a parsed cluster does not keep qnetd's whole reply in memory", () => {
@@ -126,10 +111,7 @@ test("a parsed cluster does not keep qnetd's whole reply in memory", () => {
     return process.memoryUsage().heapUsed;
   }
   const many = Object.fromEntries(
-    Array.from({ length: 1000 }, (_, index) => [
-      `a-cluster-with-a-long-name-${index}`,
-      [{ nodeId: 1 }, { nodeId: 2 }],
-    ]),
+    Array.from({ length: 1000 }, (_, index) => [`a-cluster-with-a-long-name-${index}`, [{ nodeId: 1 }, { nodeId: 2 }]]),
   );
   const before = heapBytes();
   const remembered = Array.from(

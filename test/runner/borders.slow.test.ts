@@ -5,9 +5,7 @@ import { ESLint } from "eslint";
 
 // These rules need no types, which would take half a minute to load.
 const eslint = new ESLint({
-  overrideConfig: {
-    languageOptions: { parserOptions: { projectService: false } },
-  },
+  overrideConfig: { languageOptions: { parserOptions: { projectService: false } } },
   ruleFilter: ({ ruleId }) => /^(project\/|no-restricted-globals)/.test(ruleId),
 });
 
@@ -48,20 +46,12 @@ const refused = [
     code: "setTimeout(() => undefined);",
     message: /setTimeout/,
   },
-  {
-    what: "a cycle",
-    filePath: "src/state/quorum/state.ts",
-    code: 'import "./apply.ts";',
-    message: /Import cycle/,
-  },
+  { what: "a cycle", filePath: "src/state/quorum/state.ts", code: 'import "./apply.ts";', message: /Import cycle/ },
 ];
 
 for (const { what, filePath, code, message } of refused) {
   test(`the linter refuses ${what}, inside a subfolder`, async () => {
     const [result] = await eslint.lintText(code, { filePath });
-    assert.match(
-      result?.messages.map((each) => each.message).join() ?? "",
-      message,
-    );
+    assert.match(result?.messages.map((each) => each.message).join() ?? "", message);
   });
 }

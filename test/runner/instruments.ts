@@ -6,9 +6,7 @@ export type Environment = Readonly<Record<string, string>>;
 
 /** AddressSanitizer, LeakSanitizer and UndefinedBehaviorSanitizer. */
 export function sanitizers(): Environment {
-  execFileSync("sh", ["scripts/build-native.sh", "--debug"], {
-    stdio: "inherit",
-  });
+  execFileSync("sh", ["scripts/build-native.sh", "--debug"], { stdio: "inherit" });
   const suppressions = "build/leaks.supp";
   // What Node.js itself keeps until its end. Of a leak in the addon the nearest three frames are elsewhere.
   writeFileSync(suppressions, "leak:/bin/node\n");
@@ -42,7 +40,5 @@ export function valgrind(): Environment {
 }
 
 function libraryOfGcc(name: string): string {
-  return execFileSync("gcc", [`-print-file-name=${name}`], {
-    encoding: "utf8",
-  }).trim();
+  return execFileSync("gcc", [`-print-file-name=${name}`], { encoding: "utf8" }).trim();
 }

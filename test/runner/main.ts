@@ -6,13 +6,7 @@ import { run } from "node:test";
 import { spec } from "node:test/reporters";
 import { lacks, PRIVILEGED } from "../../lab/lacks.ts";
 import { skipReason } from "../needs.ts";
-import {
-  hasShortWaits,
-  needsOfFile,
-  type Stage,
-  type Suite,
-  suites,
-} from "./selection.ts";
+import { hasShortWaits, needsOfFile, type Stage, type Suite, suites } from "./selection.ts";
 
 interface Tally {
   passed: number;
@@ -25,9 +19,7 @@ interface Tally {
 const [name = "", ...chosenFiles] = process.argv.slice(2);
 const suite = suites[name];
 if (suite === undefined) {
-  console.error(
-    `error: unknown suite "${name}": expected ${Object.keys(suites).join(", ")}`,
-  );
+  console.error(`error: unknown suite "${name}": expected ${Object.keys(suites).join(", ")}`);
   process.exitCode = 2;
 } else if (needsUserNamespace(suite)) {
   process.exitCode = rerunInUserNamespace();
@@ -48,16 +40,8 @@ function rerunInUserNamespace(): number {
 
 async function passes(suite: Suite): Promise<boolean> {
   const isWhole = chosenFiles.length === 0;
-  const stages = isWhole
-    ? suite.stages
-    : [{ files: chosenFiles, concurrency: 1 }];
-  const tally: Tally = {
-    passed: 0,
-    skippedTests: 0,
-    skippedFiles: 0,
-    failures: [],
-    skipReasons: new Set(),
-  };
+  const stages = isWhole ? suite.stages : [{ files: chosenFiles, concurrency: 1 }];
+  const tally: Tally = { passed: 0, skippedTests: 0, skippedFiles: 0, failures: [], skipReasons: new Set() };
   if (suite.isUnit) process.env["TEST_UNIT"] = "1";
   // The option `forceExit` would also end this process, before its last line.
   process.execArgv.push("--test-force-exit");
@@ -66,8 +50,7 @@ async function passes(suite: Suite): Promise<boolean> {
   for (const stage of stages) await runStage(stage, suite.timeoutMs, tally);
   if (checks !== undefined) process.stdout.write(await checks);
 
-  const isIncomplete =
-    tally.skipReasons.size > 0 && process.env["TEST_STRICT"] === "1";
+  const isIncomplete = tally.skipReasons.size > 0 && process.env["TEST_STRICT"] === "1";
   for (const failure of tally.failures) console.log(`✖ ${failure}`);
   if (isIncomplete) console.log("error: TEST_STRICT=1 allows no skipped test");
   console.log(summary(tally, stages.flatMap(({ files }) => files).length));
@@ -84,11 +67,7 @@ function runChecks({ failures }: Tally): Promise<string> {
   });
 }
 
-async function runStage(
-  { files, concurrency, prepare }: Stage,
-  timeoutMs: number,
-  tally: Tally,
-): Promise<void> {
+async function runStage({ files, concurrency, prepare }: Stage, timeoutMs: number, tally: Tally): Promise<void> {
   const runnable = files.filter((file) => {
     const reason = skipReason(needsOfFile(file));
     if (reason === undefined) return true;
@@ -101,14 +80,8 @@ async function runStage(
 
   // In Node.js 20, run() gives its processes no other environment than ours.
   const ownEnvironment = process.env;
-  const shortWaits = runnable
-    .filter(hasShortWaits)
-    .map((file) => resolve(file));
-  process.env = {
-    ...ownEnvironment,
-    TEST_SHORT_WAITS: shortWaits.join(delimiter),
-    ...prepare?.(),
-  };
+  const shortWaits = runnable.filter(hasShortWaits).map((file) => resolve(file));
+  process.env = { ...ownEnvironment, TEST_SHORT_WAITS: shortWaits.join(delimiter), ...prepare?.() };
   const tests = run({ files: runnable, concurrency, timeout: timeoutMs });
   tests.on("test:fail", ({ name, details }) => {
     tally.failures.push(`${name}\n  ${details.error.message}`);
@@ -119,8 +92,7 @@ async function runStage(
       tally.skipReasons.add(skip === true ? "no reason given" : skip);
     } else if (details.type !== "suite") tally.passed += 1;
   });
-  for await (const text of tests.compose(new spec()))
-    process.stdout.write(text as Buffer);
+  for await (const text of tests.compose(new spec())) process.stdout.write(text as Buffer);
   process.env = ownEnvironment;
 }
 

@@ -24,64 +24,38 @@ function main([path = "", ...rest]: readonly string[]): number {
   const options = rest.filter((word) => word.startsWith("--"));
   const chosenTests = rest.filter((word) => !options.includes(word));
   const source = relative(".", path);
-  if (!source.startsWith("src/") || !existsSync(source))
-    return usageError(`"${path}" is not a folder or file in src/`);
+  if (!source.startsWith("src/") || !existsSync(source)) return usageError(`"${path}" is not a folder or file in src/`);
   const isFolder = statSync(source).isDirectory();
   const ownTests = (isFolder ? source : dirname(source)).replace("src", "test");
   const places = chosenTests.length > 0 ? chosenTests : [ownTests];
   const empty = places.find((place) => testsIn(place).length === 0);
-  if (empty !== undefined)
-    return usageError(`${empty} has no test that runs without a cluster`);
+  if (empty !== undefined) return usageError(`${empty} has no test that runs without a cluster`);
 
   if (!existsSync(STRYKER) && install() !== 0) return 1;
   const output = `build/mutation/${source.replaceAll("/", "-")}`;
-  const config = strykerConfig(
-    isFolder ? `${source}/**/*.ts` : source,
-    places.flatMap(testsIn),
-    output,
-  );
+  const config = strykerConfig(isFolder ? `${source}/**/*.ts` : source, places.flatMap(testsIn), output);
   mkdirSync(output, { recursive: true });
   writeFileSync(`${output}/stryker.json`, JSON.stringify(config));
   return run("nice", STRYKER, "run", `${output}/stryker.json`, ...options);
 }
 
 function testsIn(place: string): readonly string[] {
-  return testFiles.filter(
-    (file) =>
-      !relative(place, file).startsWith("..") &&
-      !needsOfFile(file).includes("lab"),
-  );
+  return testFiles.filter((file) => !relative(place, file).startsWith("..") && !needsOfFile(file).includes("lab"));
 }
 
 function install(): number {
-  const packages = ["core", "tap-runner"].map(
-    (name) => `@stryker-mutator/${name}@${VERSION}`,
-  );
-  return run(
-    "npm",
-    "install",
-    "--ignore-scripts",
-    `--prefix=${TOOLS}`,
-    ...packages,
-    `esbuild@${ESBUILD_VERSION}`,
-  );
+  const packages = ["core", "tap-runner"].map((name) => `@stryker-mutator/${name}@${VERSION}`);
+  return run("npm", "install", "--ignore-scripts", `--prefix=${TOOLS}`, ...packages, `esbuild@${ESBUILD_VERSION}`);
 }
 
-function strykerConfig(
-  sources: string,
-  tests: readonly string[],
-  output: string,
-): object {
+function strykerConfig(sources: string, tests: readonly string[], output: string): object {
   return {
     mutate: [sources],
     // Most strings are texts for people, and a test for each would only repeat it.
     mutator: { excludedMutations: ["StringLiteral"] },
     buildCommand: [BUNDLE, ...tests].join(" "),
     testRunner: "tap",
-    tap: {
-      testFiles: tests.map((file) => file.replace(/\.ts$/, ".js")),
-      nodeArgs: ["--test-reporter=tap"],
-    },
+    tap: { testFiles: tests.map((file) => file.replace(/\.ts$/, ".js")), nodeArgs: ["--test-reporter=tap"] },
     concurrency: 1,
     // A timeout counts as noticed, so it must not happen just because the machine is busy.
     timeoutMS: 30_000,

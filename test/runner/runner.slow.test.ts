@@ -10,29 +10,17 @@ function runTests(t: TestContext, source: string, env: NodeJS.ProcessEnv = {}) {
     "a.test.mjs": `import { test } from "node:test"; import { needs } from "${resolve("test/needs.ts")}"; ${source}`,
   });
   const files = [join(folder, "a.test.mjs"), "test/e2e/losses.test.ts"];
-  return spawnSync(
-    process.execPath,
-    ["--import=tsx", "test/runner/main.ts", "unit", ...files],
-    {
-      env: {
-        PATH: process.env["PATH"],
-        TMPDIR: folder,
-        ...env,
-      },
-      encoding: "utf8",
-    },
-  );
+  return spawnSync(process.execPath, ["--import=tsx", "test/runner/main.ts", "unit", ...files], {
+    env: { PATH: process.env["PATH"], TMPDIR: folder, ...env },
+    encoding: "utf8",
+  });
 }
 
-const ONE_SKIPPED =
-  'test("a", () => { setInterval(() => {}, 1000); }); test("b", needs("root"), () => { throw 1; });';
+const ONE_SKIPPED = 'test("a", () => { setInterval(() => {}, 1000); }); test("b", needs("root"), () => { throw 1; });';
 
 test("tests with missing prerequisites are skipped, and the last line says how many, why, and how to run them", (t) => {
   const { status, stdout } = runTests(t, ONE_SKIPPED);
-  assert.match(
-    stdout,
-    /\nTests: 1 passed, 0 failed, 1 skipped, and 1 of 2 files skipped \(needs .*as root.*\n$/,
-  );
+  assert.match(stdout, /\nTests: 1 passed, 0 failed, 1 skipped, and 1 of 2 files skipped \(needs .*as root.*\n$/);
   assert.equal(status, 0);
 });
 

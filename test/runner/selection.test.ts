@@ -1,18 +1,10 @@
 import assert from "node:assert/strict";
 import { execFileSync } from "node:child_process";
 import { test } from "node:test";
-import {
-  fileNeeds,
-  groupPatterns,
-  hasShortWaits,
-  suites,
-  testFiles,
-} from "./selection.ts";
+import { fileNeeds, groupPatterns, hasShortWaits, suites, testFiles } from "./selection.ts";
 
 test("`npm run test:all` runs each test file once, apart from the sanitizers, and so do `npm test` and `npm run test:long` together", () => {
-  const found = execFileSync("find", ["test", "-name", "*.test.ts"], {
-    encoding: "utf8",
-  });
+  const found = execFileSync("find", ["test", "-name", "*.test.ts"], { encoding: "utf8" });
   for (const names of [["all"], ["quick", "long"]]) {
     const selected = names
       .flatMap((name) => suites[name]?.stages ?? [])
@@ -29,10 +21,7 @@ test("unit test files get short timeouts, but files with a test that needs a clu
 });
 
 test("every pattern and every stage of the runner matches some test file", () => {
-  const patterns = [
-    ...Object.values(groupPatterns),
-    ...fileNeeds.map(({ files }) => files),
-  ];
+  const patterns = [...Object.values(groupPatterns), ...fileNeeds.map(({ files }) => files)];
   for (const pattern of patterns) {
     assert.ok(
       testFiles.some((path) => pattern.test(path)),

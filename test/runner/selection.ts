@@ -11,8 +11,7 @@ export const groupPatterns = {
   slow: /\.(slow|browser)\.test/,
   clusters: /^test\/e2e\//,
   /** These use real disks, sockets and processes, and wait for their timeouts. */
-  realTime:
-    /^test\/(commands\/[^/]+$|journal\/|net\/|runtime\/|service\/(http\/|systemd)|[^/]+$)|-failures\.test/,
+  realTime: /^test\/(commands\/[^/]+$|journal\/|net\/|runtime\/|service\/(http\/|systemd)|[^/]+$)|-failures\.test/,
   unit: /^test\//,
 } as const;
 
@@ -23,21 +22,13 @@ export const fileNeeds: readonly { files: RegExp; need: Need }[] = [
   { need: "lab", files: /^test\/e2e\/(?!loopback|recording)/ },
   { need: "lab", files: /^test\/(lab|packaging)\// },
   { need: "lab", files: /^test\/(commands|corosync)\/cluster\./ },
-  {
-    need: "lab",
-    files:
-      /^test\/alerting\/delivery\/(alertmanager|relabelling|webhook)\.test/,
-  },
+  { need: "lab", files: /^test\/alerting\/delivery\/(alertmanager|relabelling|webhook)\.test/ },
   { need: "lab", files: /^test\/journal\/size\./ },
   { need: "addon", files: /^test\/native\// },
   { need: "addon", files: /^test\/corosync\/(cmap|versions|watch)\.test/ },
   { need: "addon", files: /^test\/(launcher|main)\.test/ },
   { need: "prometheus", files: /^test\/e2e\/(all\/|paging)/ },
-  {
-    need: "prometheus",
-    files:
-      /^test\/alerting\/delivery\/(alertmanager|relabelling|webhook)\.test/,
-  },
+  { need: "prometheus", files: /^test\/alerting\/delivery\/(alertmanager|relabelling|webhook)\.test/ },
   { need: "prometheus", files: /^test\/alerts\/.*\.slow\./ },
   { need: "prometheus", files: /^test\/dashboards\/(queries|steps)\./ },
   { need: "aiosmtpd", files: /^test\/alerting\/delivery\/smtp\./ },
@@ -66,10 +57,7 @@ export interface Suite {
 
 const MINUTE_MS = 60_000;
 
-export const testFiles = readdirSync("test", {
-  recursive: true,
-  encoding: "utf8",
-})
+export const testFiles = readdirSync("test", { recursive: true, encoding: "utf8" })
   .filter((path) => path.endsWith(".test.ts"))
   .map((path) => `test/${path}`)
   .sort();
@@ -81,11 +69,7 @@ const quickStages: readonly Stage[] = [
 
 const longStages: readonly Stage[] = [
   { files: filesOf("slow"), concurrency: 3 },
-  {
-    files: matching(/^test\/(native\/|corosync\/(watch|versions)\.test)/),
-    concurrency: 2,
-    prepare: sanitizers,
-  },
+  { files: matching(/^test\/(native\/|corosync\/(watch|versions)\.test)/), concurrency: 2, prepare: sanitizers },
   // Apart from the tests that keep the processors busy, because a late token changes what a cluster reports.
   { files: largestFirst(filesOf("longClusters")), concurrency: 3 },
   // Alone, because its rules allow a node only four seconds to boot.
@@ -95,49 +79,29 @@ const longStages: readonly Stage[] = [
 ];
 
 export const suites: Readonly<Record<string, Suite>> = {
-  unit: {
-    timeoutMs: 5 * MINUTE_MS,
-    isUnit: true,
-    stages: [{ files: filesOf("unit"), concurrency: 4 }],
-  },
+  unit: { timeoutMs: 5 * MINUTE_MS, isUnit: true, stages: [{ files: filesOf("unit"), concurrency: 4 }] },
   quick: { timeoutMs: 5 * MINUTE_MS, stages: quickStages },
   long: { timeoutMs: 20 * MINUTE_MS, hasChecks: true, stages: longStages },
-  all: {
-    timeoutMs: 20 * MINUTE_MS,
-    hasChecks: true,
-    stages: [...quickStages, ...longStages],
-  },
+  all: { timeoutMs: 20 * MINUTE_MS, hasChecks: true, stages: [...quickStages, ...longStages] },
   valgrind: {
     timeoutMs: 60 * MINUTE_MS,
-    stages: [
-      {
-        files: matching(/^test\/native\/lifecycle\.test/),
-        concurrency: 1,
-        prepare: valgrind,
-      },
-    ],
+    stages: [{ files: matching(/^test\/native\/lifecycle\.test/), concurrency: 1, prepare: valgrind }],
   },
 };
 
 export function needsOfFile(path: string): readonly Need[] {
-  return fileNeeds
-    .filter(({ files }) => files.test(path))
-    .map(({ need }) => need);
+  return fileNeeds.filter(({ files }) => files.test(path)).map(({ need }) => need);
 }
 
 /** Whether this is a unit test that needs only Node.js, and so waits for nothing slow. */
 export function hasShortWaits(path: string): boolean {
   return (
-    filesOf("unit").includes(path) &&
-    needsOfFile(path).length === 0 &&
-    !/\bneeds\(/.test(readFileSync(path, "utf8"))
+    filesOf("unit").includes(path) && needsOfFile(path).length === 0 && !/\bneeds\(/.test(readFileSync(path, "utf8"))
   );
 }
 
 function filesOf(...groups: readonly Group[]): readonly string[] {
-  return groups.flatMap((group) =>
-    testFiles.filter((path) => groupOf(path) === group),
-  );
+  return groups.flatMap((group) => testFiles.filter((path) => groupOf(path) === group));
 }
 
 function groupOf(path: string): string | undefined {

@@ -1,13 +1,7 @@
 import assert from "node:assert/strict";
 import { spawn } from "node:child_process";
 import { once } from "node:events";
-import {
-  closeSync,
-  mkdtempSync,
-  openSync,
-  readFileSync,
-  rmSync,
-} from "node:fs";
+import { closeSync, mkdtempSync, openSync, readFileSync, rmSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { test } from "node:test";
@@ -47,10 +41,7 @@ test("logfmt lines look like those of Prometheus' exporters", async () => {
       since: { realtimeMs: 1_000, monotonicMs: 0 },
     });
   });
-  assert.match(
-    line,
-    /^time=\S+Z level=INFO msg=Listening address=\[::\]:10064 tls=false user="a b"$/,
-  );
+  assert.match(line, /^time=\S+Z level=INFO msg=Listening address=\[::\]:10064 tls=false user="a b"$/);
   assert.match(
     others.join("\n"),
     /^time=\S+Z level=WARN msg="Node left" nodeId=2 nodeName=pve2 since=1970-01-01T00:00:01.000Z$/,
@@ -63,10 +54,7 @@ test("names and client input cannot add log lines or control a terminal", async 
     for (const value of texts) log.info({ value }, "Said");
   };
   const json = await written(texts.length, "json", act);
-  for (const line of [
-    ...json,
-    ...(await written(texts.length, "logfmt", act)),
-  ]) {
+  for (const line of [...json, ...(await written(texts.length, "logfmt", act))]) {
     assert.match(line, /^[^\p{Cc}\p{Cf}\p{Cs}\p{Zl}\p{Zp}]+$/u);
   }
   assert.deepEqual(
@@ -99,8 +87,7 @@ test(
     const [bytes] = (await once(child.stdout, "data")) as [Buffer];
     assert.ok(Number(bytes) < 50e6, `${String(bytes)} bytes after 100 MB`);
     let end = "";
-    for await (const chunk of child.stderr)
-      end = end.slice(-300) + String(chunk);
+    for await (const chunk of child.stderr) end = end.slice(-300) + String(chunk);
     assert.match(end, /msg="Log lines were dropped.*" lines=\d+\n$/);
   },
 );

@@ -9,10 +9,7 @@ const DAY = 86_400_000;
 
 function certificateFor(days: number): string {
   const request = `req -x509 -newkey ed25519 -nodes -keyout - -subj /CN=a -days ${days}`;
-  return execFileSync("openssl", request.split(" "), {
-    encoding: "utf8",
-    stdio: "pipe",
-  });
+  return execFileSync("openssl", request.split(" "), { encoding: "utf8", stdio: "pipe" });
 }
 
 test(
@@ -27,10 +24,7 @@ test(
     }));
     const daysLeft = () =>
       Object.fromEntries(
-        certificates().map(({ name, notAfterMs }) => [
-          name,
-          Math.round((notAfterMs - Date.now()) / DAY),
-        ]),
+        certificates().map(({ name, notAfterMs }) => [name, Math.round((notAfterMs - Date.now()) / DAY)]),
       );
     assert.deepEqual(daysLeft(), {
       "server certificate": 10,
@@ -50,15 +44,8 @@ for (const [lifetime, left, said] of [
   [6, 1, "expires"],
 ] as const) {
   test(`a certificate valid for ${lifetime} days with ${left} days left raises ${said ? "a" : "no"} finding`, () => {
-    const certificate = {
-      name: "server certificate",
-      notBeforeMs: 0,
-      notAfterMs: lifetime * DAY,
-    };
-    const [finding] = certificateFindings(
-      [certificate],
-      (lifetime - left) * DAY,
-    );
+    const certificate = { name: "server certificate", notBeforeMs: 0, notAfterMs: lifetime * DAY };
+    const [finding] = certificateFindings([certificate], (lifetime - left) * DAY);
     assert.equal(finding && /expire\w/.exec(finding.message)?.[0], said);
   });
 }

@@ -1,21 +1,12 @@
 // Which receivers the service starts with if its configuration files are damaged or missing.
 import assert from "node:assert/strict";
 import { execFileSync } from "node:child_process";
-import {
-  existsSync,
-  rmSync,
-  statSync,
-  symlinkSync,
-  writeFileSync,
-} from "node:fs";
+import { existsSync, rmSync, statSync, symlinkSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { test, type TestContext } from "node:test";
 import { allReceivers } from "../../src/config/receivers/receivers-file.ts";
 import { UsageError } from "../../src/config/usage-error.ts";
-import {
-  createConfigSource,
-  type StartupConfig,
-} from "../../src/service/config-source.ts";
+import { createConfigSource, type StartupConfig } from "../../src/service/config-source.ts";
 import { folderOf } from "./http/serve.ts";
 
 const VALID = "webhooks:\n  - url_file: secret\n";
@@ -40,14 +31,11 @@ function urlsOf({ config }: StartupConfig): readonly string[] {
   return allReceivers(config).map(({ url }) => url);
 }
 
-const mishaps: Readonly<
-  Record<string, (path: (name?: string) => string) => void>
-> = {
+const mishaps: Readonly<Record<string, (path: (name?: string) => string) => void>> = {
   "a repeated key": (path) => writeFileSync(path(), VALID + VALID),
   "a file that is no YAML": (path) => writeFileSync(path(), "{"),
   "a missing secret": (path) => rmSync(path("secret")),
-  "a secret that a full disk has emptied": (path) =>
-    writeFileSync(path("secret"), ""),
+  "a secret that a full disk has emptied": (path) => writeFileSync(path("secret"), ""),
   "a dangling link": (path) => {
     rmSync(path());
     symlinkSync("unmounted", path());
@@ -84,10 +72,7 @@ test("a receiver that was loaded from the last valid configuration picks up a re
   writeFileSync(host.path(), "{");
   const { config } = await host.start();
   writeFileSync(host.path("secret"), "http://hook/renewed");
-  assert.equal(
-    (await config.webhooks[0]?.reload?.())?.url,
-    "http://hook/renewed",
-  );
+  assert.equal((await config.webhooks[0]?.reload?.())?.url, "http://hook/renewed");
 });
 
 test("only its owner can read the copy of the last valid configuration, and emptying or deleting the file removes that copy", async (t) => {

@@ -26,30 +26,20 @@ import {
 } from "../state/quorum/events.ts";
 
 const BOOT_MS = 100_000;
-const joins = [
-  connected(BOOT_MS, "next boot/1"),
-  ...membership(BOOT_MS, [1, 2, 3]),
-  cmap(BOOT_MS),
-];
+const joins = [connected(BOOT_MS, "next boot/1"), ...membership(BOOT_MS, [1, 2, 3]), cmap(BOOT_MS)];
 
 /** Boots node1 after a reset. Its journal has one loss, and has not been read when this resolves. */
 async function bootWithJournalOf(ownNodeId: number, t: TestContext) {
   const folder = mkdtempSync(join(tmpdir(), "journal-"));
   const path = join(folder, "journal");
-  const reading = {
-    ...cmap(1_500),
-    config: { ...config([1, 2, 3]), ownNodeId },
-  };
+  const reading = { ...cmap(1_500), config: { ...config([1, 2, 3]), ownNodeId } };
   const { state } = run([reading, ...membership(2_000, [1])], healthy);
   writeFileSync(
     path,
     `{"journal":"votequorum-exporter"}\n${JSON.stringify({ saved: { state: saved(state, 3_000) } })}`,
   );
   const receivers = await readExporterConfig(
-    [
-      "--webhook.url=http://hook.test/",
-      "--notify.url=ntfy+http://phone.test/topic",
-    ],
+    ["--webhook.url=http://hook.test/", "--notify.url=ntfy+http://phone.test/topic"],
     {},
   );
   const clock = { offsetMs: BOOT_MS - performance.now() };
@@ -65,45 +55,27 @@ async function bootWithJournalOf(ownNodeId: number, t: TestContext) {
         return respond({ text: '{"id":"1","event":"message"}' });
       },
   });
-  const journal = openJournal(
-    { path },
-    { log: realDeps.log, now, lock: () => true },
-  );
-  const store = createStore({
-    ...started(BOOT_MS, "next boot"),
-    freshForMs: Infinity,
-  });
+  const journal = openJournal({ path }, { log: realDeps.log, now, lock: () => true });
+  const store = createStore({ ...started(BOOT_MS, "next boot"), freshForMs: Infinity });
   const names = { saved: () => ({ addresses: [] }), restore: () => undefined };
-  const persistence = startPersistence({
-    journal,
-    store,
-    pager,
-    names,
-    now,
-    isStopping: () => false,
-  });
+  const persistence = startPersistence({ journal, store, pager, names, now, isStopping: () => false });
   store.subscribe(pager.update);
   t.after(async () => {
     await Promise.all([pager.close(), journal.flushed()]);
     await journal.close();
     rmSync(folder, { recursive: true });
   });
-  const postsWith = (text: string) =>
-    posts.filter((body) => body.includes(text));
+  const postsWith = (text: string) => posts.filter((body) => body.includes(text));
   return { journal, store, pager, persistence, clock, postsWith };
 }
 
 test("a quorum loss before the journal is read raises one alert at once, and the host reset and saved loss count follow after the read", async (t) => {
-  const { journal, store, pager, persistence, postsWith } =
-    await bootWithJournalOf(1, t);
+  const { journal, store, pager, persistence, postsWith } = await bootWithJournalOf(1, t);
   store.apply([...joins, ...membership(BOOT_MS, [1])]);
   assert.ok("CorosyncQuorumLost" in pager.saved().alerts);
   assert.equal(persistence.areCountersKnown(), false);
 
-  const reset = await until(
-    "the reset is sent",
-    () => postsWith("CorosyncNodeReset")[0],
-  );
+  const reset = await until("the reset is sent", () => postsWith("CorosyncNodeReset")[0]);
   assert.doesNotMatch(reset, /It had lost quorum at/);
   assert.equal(postsWith("CorosyncQuorumLost").length, 1);
   assert.ok("CorosyncQuorumLost" in pager.saved().alerts);

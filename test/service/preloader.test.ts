@@ -15,11 +15,7 @@ test("receivers' files are read and their host names resolved at startup and eve
   });
   const refresh = t.mock.method(network.secureContexts, "refresh");
   const preparePeers = t.mock.fn();
-  const targetOf = (name: string) => ({
-    name,
-    url: `http://${name}`,
-    client: defaultClient,
-  });
+  const targetOf = (name: string) => ({ name, url: `http://${name}`, client: defaultClient });
   const { close } = startDeliveryPreloader({
     network,
     reloadTargets: () => Promise.resolve(hosts.map(targetOf)),
@@ -39,9 +35,7 @@ test("a receiver counts as unreachable after two failed DNS lookups in a row, un
   const target = { name: "a", url: "http://a.test", client: defaultClient };
   const { renew, whyUnreachable, close } = startDeliveryPreloader({
     network: createNetwork(() =>
-      isKnown
-        ? Promise.resolve(["192.0.2.1"])
-        : Promise.reject(new Error("no such name")),
+      isKnown ? Promise.resolve(["192.0.2.1"]) : Promise.reject(new Error("no such name")),
     ),
     reloadTargets: () => Promise.resolve([target]),
     preparePeers: () => undefined,

@@ -12,8 +12,7 @@ const hook = (host: string) => `webhooks: [{ url: "http://${host}" }]`;
 
 async function start(t: TestContext, text: string) {
   const folder = folderOf(t, { "config.yml": text, secret: "http://old" });
-  const readFiles = () =>
-    readExporterConfig([], {}, join(folder, "config.yml"));
+  const readFiles = () => readExporterConfig([], {}, join(folder, "config.yml"));
   let onDisk = readFiles();
   const config = await onDisk;
   const clock = startClock();
@@ -32,12 +31,7 @@ async function start(t: TestContext, text: string) {
       read: () => onDisk,
       apply: noteIn(applied),
       keep: noteIn(kept),
-      log: {
-        debug: ignore,
-        info: ignore,
-        warn: ignore,
-        error: (line: unknown) => void errors.push(line),
-      },
+      log: { debug: ignore, info: ignore, warn: ignore, error: (line: unknown) => void errors.push(line) },
     },
   );
   reloader.start();
@@ -56,10 +50,7 @@ async function start(t: TestContext, text: string) {
 }
 
 test("an invalid configuration is logged once, and applied automatically once it is corrected", async (t) => {
-  const { reloader, applied, errors, write, pass } = await start(
-    t,
-    hook("old"),
-  );
+  const { reloader, applied, errors, write, pass } = await start(t, hook("old"));
   await write("{");
   const { error, receivers } = await reloader.reload();
   assert.match(error ?? "", /config.yml:1/);
@@ -91,10 +82,7 @@ test("a valid edit of config.yml sets needsReload, but is neither applied nor sa
 });
 
 test("a renewed secret needs no reload, and reaches the copy of the last valid configuration within an hour", async (t) => {
-  const { reloader, kept, write, pass } = await start(
-    t,
-    "webhooks: [{ url_file: secret }]",
-  );
+  const { reloader, kept, write, pass } = await start(t, "webhooks: [{ url_file: secret }]");
   await write("http://renewed", "secret");
   assert.equal((await reloader.check()).needsReload, false);
   await pass(3_601);

@@ -9,28 +9,14 @@ import { clockMs, type Witness } from "./witness.ts";
 const NOTICING_EXIT_MS = 2250;
 
 const networkFaults = ["cut", "separate", "flap"] as const;
-const corosyncFaults = [
-  "kill corosync",
-  "restart corosync",
-  "freeze corosync",
-] as const;
+const corosyncFaults = ["kill corosync", "restart corosync", "freeze corosync"] as const;
 const exporterRestarts = ["kill exporter", "restart exporter"] as const;
-const processFaults = [
-  ...corosyncFaults,
-  "freeze exporter",
-  ...exporterRestarts,
-] as const;
+const processFaults = [...corosyncFaults, "freeze exporter", ...exporterRestarts] as const;
 
-export type Fault = RandomFault<
-  (typeof networkFaults)[number] | (typeof processFaults)[number]
->;
+export type Fault = RandomFault<(typeof networkFaults)[number] | (typeof processFaults)[number]>;
 
 /** Faults that overlap. The exporter of node 1 is never restarted, so that a leak shows. */
-export function randomRounds(
-  seed: number,
-  nodes: number,
-  count: number,
-): readonly (readonly Fault[])[] {
+export function randomRounds(seed: number, nodes: number, count: number): readonly (readonly Fault[])[] {
   const faults = (kinds: readonly Fault["kind"][], minLength: number) =>
     fc.uniqueArray(
       randomFault({
@@ -38,52 +24,35 @@ export function randomRounds(
         nodes,
         delayMs: fc.integer({ min: 0, max: 3000 }),
         durationMs: fc.integer({ min: 100, max: 6000 }),
-      }).filter(
-        ({ kind, nodeId }) =>
-          nodeId > 1 || !exporterRestarts.some((each) => each === kind),
-      ),
+      }).filter(({ kind, nodeId }) => nodeId > 1 || !exporterRestarts.some((each) => each === kind)),
       { minLength, maxLength: 3, selector: ({ nodeId }) => nodeId },
     );
   const round = fc.tuple(faults(networkFaults, 1), faults(processFaults, 0));
   return draw(round, seed, count).map((both) => both.flat());
 }
 
-export async function inflict(
-  { kind, delayMs, durationMs }: Fault,
-  witness: Witness,
-): Promise<void> {
+export async function inflict({ kind, delayMs, durationMs }: Fault, witness: Witness): Promise<void> {
   const { node, exporter } = witness;
-  async function disconnect(
-    how: "cut" | "separate",
-    ms: number,
-  ): Promise<void> {
+  async function disconnect(how: "cut" | "separate", ms: number): Promise<void> {
     await node[how]();
     await sleep(ms);
     await node.heal();
   }
-  async function restart(
-    service: Service,
-    how: "kill" | "stop",
-  ): Promise<void> {
+  async function restart(service: Service, how: "kill" | "stop"): Promise<void> {
     const fromMs = clockMs();
     await service[how]();
     // Until it has noticed the exit, the exporter shows the previous corosync as up.
-    const noticedMs =
-      service === node.corosync ? clockMs() + NOTICING_EXIT_MS : fromMs;
+    const noticedMs = service === node.corosync ? clockMs() + NOTICING_EXIT_MS : fromMs;
     await sleep(durationMs);
     await service.start();
-    await exporter.shows(
-      "corosync",
-      (each) => each.value("votequorum_up") === 1,
-    );
+    await exporter.shows("corosync", (each) => each.value("votequorum_up") === 1);
     witness.restarts.push({ fromMs, untilMs: Math.max(clockMs(), noticedMs) });
   }
   async function freeze(service: Service): Promise<void> {
     service.freeze();
     const fromMs = clockMs();
     await sleep(durationMs);
-    if (service === node.corosync)
-      witness.freezes.push({ fromMs, untilMs: clockMs() });
+    if (service === node.corosync) witness.freezes.push({ fromMs, untilMs: clockMs() });
     service.thaw();
   }
 

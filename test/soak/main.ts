@@ -48,10 +48,7 @@ const wrong = sum(({ wrong }) => wrong.length);
 console.log(
   `Seed ${seed}: ${sum(({ faults }) => faults.length)} faults, ${sum(({ losses }) => losses)} quorum losses, ${sum(({ scrapes }) => scrapes)} scrapes, ${wrong} wrong`,
 );
-const growth =
-  minutes < MIN_MINUTES_FOR_GROWTH
-    ? []
-    : [reportGrowth("descriptors"), reportGrowth("privateMiB")];
+const growth = minutes < MIN_MINUTES_FOR_GROWTH ? [] : [reportGrowth("descriptors"), reportGrowth("privateMiB")];
 process.exitCode = wrong > 0 || growth.includes("grown") ? 1 : 0;
 
 function sum(value: (round: Round) => number): number {
@@ -65,8 +62,6 @@ function reportGrowth(what: keyof Usage): "steady" | "grown" {
   const early = Math.min(...all.slice(quarter, 2 * quarter));
   const late = Math.min(...all.slice(-quarter));
   const verdict = late - early > allowedGrowth[what] ? "grown" : "steady";
-  console.log(
-    `${what}: ${early.toFixed(1)}, later ${late.toFixed(1)}: ${verdict}`,
-  );
+  console.log(`${what}: ${early.toFixed(1)}, later ${late.toFixed(1)}: ${verdict}`);
   return verdict;
 }

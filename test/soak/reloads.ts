@@ -18,21 +18,14 @@ const LAYOUTS: Readonly<Record<Reload["kind"], Layout>> = {
 };
 const RELOAD = "timeout 5 corosync-cfgtool -R";
 
-export function randomReloads(
-  seed: number,
-  nodes: number,
-  count: number,
-): readonly Reload[] {
+export function randomReloads(seed: number, nodes: number, count: number): readonly Reload[] {
   const delayMs = fc.integer({ min: 0, max: 3000 });
   const durationMs = fc.integer({ min: 0, max: 6000 });
   return draw(randomFault({ kinds, nodes, delayMs, durationMs }), seed, count);
 }
 
 /** Changes the configuration, and changes it back. Nodes that are away miss a reload. */
-export async function reloadAndRevert(
-  { kind, nodeId, delayMs, durationMs }: Reload,
-  cluster: Cluster,
-): Promise<void> {
+export async function reloadAndRevert({ kind, nodeId, delayMs, durationMs }: Reload, cluster: Cluster): Promise<void> {
   async function reload(layout: Layout): Promise<void> {
     await writeLayout(cluster, layout);
     // Twice, because it takes two to crash corosync under an iterator. Another fault may have hit the node.
@@ -46,8 +39,7 @@ export async function reloadAndRevert(
 
 /** For the nodes that have missed a reload. */
 export async function reloadAll({ nodes }: Cluster): Promise<void> {
-  for (const node of nodes)
-    await until(`${node.name} reloads`, () => node.run(RELOAD));
+  for (const node of nodes) await until(`${node.name} reloads`, () => node.run(RELOAD));
 }
 
 export function showsUsualLayout(scrape: Scrape, nodes: number): boolean {
@@ -56,15 +48,10 @@ export function showsUsualLayout(scrape: Scrape, nodes: number): boolean {
 }
 
 /** Returns what is wrong. */
-export function judgeNodeList(
-  scrape: Scrape,
-  nodes: number,
-): readonly string[] {
+export function judgeNodeList(scrape: Scrape, nodes: number): readonly string[] {
   if (scrape.value("corosync_config_hash") === undefined) return [];
   const listed = listedNodes(scrape);
-  const wasConfigured = [USUAL, ...Object.values(LAYOUTS)].some(
-    ({ extraNodes }) => listed === nodes + extraNodes,
-  );
+  const wasConfigured = [USUAL, ...Object.values(LAYOUTS)].some(({ extraNodes }) => listed === nodes + extraNodes);
   return wasConfigured ? [] : [`a node list of ${listed} nodes`];
 }
 

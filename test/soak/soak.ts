@@ -7,20 +7,8 @@ import { until } from "../../lab/until.ts";
 import { privateMiB } from "../bench/measure.ts";
 import { startAudit } from "../histories/audit.ts";
 import { inflict, randomRounds } from "./faults.ts";
-import {
-  judgeCounters,
-  judgeScrape,
-  LAG_MS,
-  quorumLosses,
-  shownCount,
-} from "./judge.ts";
-import {
-  judgeNodeList,
-  randomReloads,
-  reloadAll,
-  reloadAndRevert,
-  showsUsualLayout,
-} from "./reloads.ts";
+import { judgeCounters, judgeScrape, LAG_MS, quorumLosses, shownCount } from "./judge.ts";
+import { judgeNodeList, randomReloads, reloadAll, reloadAndRevert, showsUsualLayout } from "./reloads.ts";
 import {
   clockMs,
   compileListener,
@@ -62,11 +50,7 @@ export async function* soak(options: SoakOptions): AsyncGenerator<Round> {
   compileListener();
   await using cluster = await startCluster({ nodes: NODES, twoRings: true });
   using audit = options.withReceivers ? await startAudit(cluster) : undefined;
-  const witnesses = await Promise.all(
-    cluster.nodes.map((node) =>
-      startWitness(node, audit?.flags ?? [], options),
-    ),
-  );
+  const witnesses = await Promise.all(cluster.nodes.map((node) => startWitness(node, audit?.flags ?? [], options)));
   const done = new AbortController();
   const scraping = witnesses.map((each) => keepScraping(each, done.signal));
   try {
@@ -83,24 +67,16 @@ export async function* soak(options: SoakOptions): AsyncGenerator<Round> {
       return { faults, ...judged, usage: usageOf(at(witnesses, 0)) };
     }
 
-    for (const [index, faults] of randomRounds(
-      seed,
-      NODES,
-      maxRounds,
-    ).entries()) {
+    for (const [index, faults] of randomRounds(seed, NODES, maxRounds).entries()) {
       if (clockMs() > endMs) break;
       const reload = at(reloads, index);
       await Promise.all([
-        ...faults.map((fault) =>
-          inflict(fault, at(witnesses, fault.nodeId - 1)),
-        ),
+        ...faults.map((fault) => inflict(fault, at(witnesses, fault.nodeId - 1))),
         reloadAndRevert(reload, cluster),
       ]);
       await reloadAll(cluster);
       await audit?.afterRound();
-      yield await endRound(
-        [...faults, reload].map(({ kind, nodeId }) => `${kind} ${nodeId}`),
-      );
+      yield await endRound([...faults, reload].map(({ kind, nodeId }) => `${kind} ${nodeId}`));
     }
     if (audit === undefined) return;
     const { wrong, summary } = await audit.finish();
@@ -112,10 +88,7 @@ export async function* soak(options: SoakOptions): AsyncGenerator<Round> {
   }
 }
 
-async function keepScraping(
-  witness: Witness,
-  signal: AbortSignal,
-): Promise<void> {
+async function keepScraping(witness: Witness, signal: AbortSignal): Promise<void> {
   while (!signal.aborted) {
     // An exporter that is being restarted does not answer.
     const scrape = await takeScrape(witness).catch(() => undefined);
@@ -157,9 +130,7 @@ function judge(
     const first = at(before, index);
     const last = at(after, index);
     // The listener may not have caught up with newer ones.
-    const due = witness.scrapes.filter(
-      ({ untilMs }) => untilMs <= last.untilMs,
-    );
+    const due = witness.scrapes.filter(({ untilMs }) => untilMs <= last.untilMs);
     witness.scrapes.splice(0, due.length);
     scrapes += due.length;
     losses += shownCount(quorumLosses, last) - shownCount(quorumLosses, first);
@@ -175,10 +146,7 @@ function judge(
 
 function usageOf({ exporter }: Witness): Usage {
   const folder = `/proc/${String(exporter.service.pid)}`;
-  return {
-    descriptors: readdirSync(`${folder}/fd`).length,
-    privateMiB: privateMiB(exporter.service),
-  };
+  return { descriptors: readdirSync(`${folder}/fd`).length, privateMiB: privateMiB(exporter.service) };
 }
 
 function at<Item>(items: readonly Item[], index: number): Item {

@@ -50,14 +50,7 @@ export function clockMs(): number {
 export function compileListener(): void {
   // Test files run side by side.
   const unfinished = `${LISTENER}.${process.pid}`;
-  execFileSync("cc", [
-    "-Wall",
-    "-Werror",
-    "-o",
-    unfinished,
-    "test/soak/listener.c",
-    "-lvotequorum",
-  ]);
+  execFileSync("cc", ["-Wall", "-Werror", "-o", unfinished, "test/soak/listener.c", "-lvotequorum"]);
   renameSync(unfinished, LISTENER);
 }
 
@@ -67,15 +60,11 @@ export async function startWitness(
   options: LaunchOptions,
 ): Promise<Witness> {
   const declared: Declared[] = [];
-  const { stdout } = node.spawn([LISTENER], {
-    stdio: ["ignore", "pipe", "inherit"],
-  });
+  const { stdout } = node.spawn([LISTENER], { stdio: ["ignore", "pipe", "inherit"] });
   if (stdout === null) throw new Error("The listener has no output");
   createInterface(stdout).on("line", (line) => {
     const { kind, ...facts } = JSON.parse(line) as Declared & { kind: string };
-    declared.push(
-      kind === "disconnected" ? facts : { ...declared.at(-1), ...facts },
-    );
+    declared.push(kind === "disconnected" ? facts : { ...declared.at(-1), ...facts });
   });
   const exporter = await startExporter(node, flags, options);
   return { node, exporter, declared, scrapes: [], freezes: [], restarts: [] };
@@ -89,17 +78,11 @@ export async function takeScrape({ exporter }: Witness): Promise<TimedScrape> {
 
 export async function takeCheckpoint(witness: Witness): Promise<Checkpoint> {
   const scrape = await takeScrape(witness);
-  const log = readFileSync(
-    witness.node.path("/var/log/corosync/corosync.log"),
-    "utf8",
-  );
+  const log = readFileSync(witness.node.path("/var/log/corosync/corosync.log"), "utf8");
   // "A new membership (1.1d) was formed. Members joined: 2 3 left: 4"
   const count = (word: string) =>
-    [
-      ...log.matchAll(new RegExp(`was formed\\..* ${word}: ([\\d ]*\\d)`, "g")),
-    ].flatMap(([, nodeIds = ""]) => nodeIds.split(" ")).length;
-  return {
-    ...scrape,
-    logged: { joined: count("joined"), left: count("left") },
-  };
+    [...log.matchAll(new RegExp(`was formed\\..* ${word}: ([\\d ]*\\d)`, "g"))].flatMap(([, nodeIds = ""]) =>
+      nodeIds.split(" "),
+    ).length;
+  return { ...scrape, logged: { joined: count("joined"), left: count("left") } };
 }

@@ -4,11 +4,7 @@ import { test } from "node:test";
 import fc from "fast-check";
 import type { Change } from "../../src/state/quorum/change.ts";
 import type { CorosyncEvent } from "../../src/state/quorum/corosync-event.ts";
-import {
-  resumeFromSavedState,
-  SAVE_INTERVAL_MS,
-  type SavedState,
-} from "../../src/state/quorum/state.ts";
+import { resumeFromSavedState, SAVE_INTERVAL_MS, type SavedState } from "../../src/state/quorum/state.ts";
 import { createStore, type Store } from "../../src/state/store.ts";
 import {
   assertNeverLess,
@@ -51,18 +47,12 @@ test("changes are reported once, after the journal was read", () => {
 
 for (const polls of [1, 2_000]) {
   test(`if the journal is read only after ${polls} polls, a quorum loss is still reported at once, and counters and changes end up the same`, () => {
-    const before = saved(
-      run([...membership(2_000, [1]), ...membership(3_000, [1, 2, 3])], healthy)
-        .state,
-      3_000,
-    );
+    const before = saved(run([...membership(2_000, [1]), ...membership(3_000, [1, 2, 3])], healthy).state, 3_000);
     const endMs = 10_000 + 1_000 * polls;
     const events = [
       connected(9_000, "next boot/1"),
       ...membership(9_000, [1, 2, 3]),
-      ...Array.from({ length: polls }, (_, index) =>
-        poll(10_000 + 1_000 * index, [1, 2, 3]),
-      ),
+      ...Array.from({ length: polls }, (_, index) => poll(10_000 + 1_000 * index, [1, 2, 3])),
       ...membership(endMs, [1]),
       poll(endMs + 1_000, [1]),
     ];
@@ -104,9 +94,7 @@ const steps = fc.array(
 );
 
 /** An exporter that saves its state after each change and every 10 s. */
-function startExporter(
-  ms: number,
-): Store & { readonly saved: () => SavedState } {
+function startExporter(ms: number): Store & { readonly saved: () => SavedState } {
   const store = createStore(started(ms));
   let last: SavedState;
   let savedMs = -Infinity;
@@ -129,10 +117,7 @@ test("with kills of the exporter at any time, each quorum loss is counted once a
       let kills = 0;
       const members = () => (isQuorate ? [1, 2, 3] : [1]);
       const callbacks = () => membership(ms, members());
-      const connect = (): readonly CorosyncEvent[] => [
-        connected(ms, `boot/${life}`),
-        ...callbacks(),
-      ];
+      const connect = (): readonly CorosyncEvent[] => [connected(ms, `boot/${life}`), ...callbacks()];
       let exporter = startExporter(ms);
       exporter.restore(undefined);
       exporter.apply(connect());
@@ -183,10 +168,7 @@ test("with kills of the exporter at any time, each quorum loss is counted once a
         const { counters } = exporter.state();
         assert.equal(counters.quorumLost, losses);
         // A kill can cost the time since the last save.
-        assert.ok(
-          counters.inquorateMs + counters.unobservedMs <=
-            ms + kills * SAVE_INTERVAL_MS,
-        );
+        assert.ok(counters.inquorateMs + counters.unobservedMs <= ms + kills * SAVE_INTERVAL_MS);
       }
     }),
     { seed: 1, numRuns: 200 },

@@ -7,18 +7,7 @@ import * as v from "valibot";
 import { incidentsSchema } from "../../src/api/incidents.ts";
 import { installedClusterManager } from "../../src/commands/why-cluster-manager.ts";
 import { type StandIn, why } from "./exporters.ts";
-import {
-  absence,
-  before,
-  cutOff,
-  ended,
-  type Lines,
-  merged,
-  recorded,
-  START_MS,
-  timeOf,
-  totemOf,
-} from "./journals.ts";
+import { absence, before, cutOff, ended, type Lines, merged, recorded, START_MS, timeOf, totemOf } from "./journals.ts";
 
 const totem = totemOf(3);
 const old = (lines: Lines = []): StandIn => ({ events: recorded(lines) });
@@ -39,9 +28,7 @@ function flaps(count: number, fromSeconds: number): Lines {
 for (const [version, exporter] of Object.entries({ old, current })) {
   test(`${version} exporters: a journal is read to its beginning, and a node that does not answer is named`, async () => {
     const n1 = exporter([...absence(100, "n2"), ...flaps(2500, 1000)]);
-    const { exitCode, text, prose } = await why([n1, exporter()], {
-      args: ["n2"],
-    });
+    const { exitCode, text, prose } = await why([n1, exporter()], { args: ["n2"] });
     assert.equal(exitCode, 0);
     const time = exporter === old ? "12:01:38" : "12:01:33";
     assert.ok(text.includes(`${time}  Contact with n2 was lost`), text);
@@ -58,26 +45,16 @@ for (const [version, exporter] of Object.entries({ old, current })) {
 }
 
 test("a node with an invalid journal is listed as unknown, and the other journals are used", async () => {
-  const { prose } = await why([
-    old(left),
-    { events: [{ id: 1, time: "yesterday", kind: "" }] },
-  ]);
+  const { prose } = await why([old(left), { events: [{ id: 1, time: "yesterday", kind: "" }] }]);
   assert.match(prose, /Contact with n3 was lost/);
   assert.match(prose, /Cannot query n2: [^.]*not from/);
 });
 
 test("a damaged event is skipped with a note, and an event of a newer version silently", async () => {
   const withEvent = (kind: string) =>
-    why([
-      old(left),
-      old(left),
-      { events: [...recorded(isolated), { id: 99, time: timeOf(900), kind }] },
-    ]);
+    why([old(left), old(left), { events: [...recorded(isolated), { id: 99, time: timeOf(900), kind }] }]);
   const damaged = await withEvent("node-left");
-  assert.match(
-    damaged.prose,
-    /n3 was cut off .* Invalid events from n3 were skipped/,
-  );
+  assert.match(damaged.prose, /n3 was cut off .* Invalid events from n3 were skipped/);
   const newer = await withEvent("node-repainted");
   assert.match(newer.prose, /n3 was cut off/);
   assert.doesNotMatch(newer.prose, /Invalid|Other incidents/);
@@ -86,47 +63,29 @@ test("a damaged event is skipped with a note, and an event of a newer version si
 test("the newest events are used if the older ones cannot be read", async () => {
   const n1 = current([...flaps(1500, 100), ...absence(900, "n2")]);
   const { prose } = await why([{ ...n1, failsAfterFirstPage: true }]);
-  assert.match(
-    prose,
-    /Contact with n2 was lost.* The oldest events of n1 are missing/,
-  );
+  assert.match(prose, /Contact with n2 was lost.* The oldest events of n1 are missing/);
 });
 
 test("why fails with an error if no node's journal can be read", async () => {
-  await assert.rejects(
-    why([{ events: null }], { args: ["--json"] }),
-    /no journal could be read/,
-  );
+  await assert.rejects(why([{ events: null }], { args: ["--json"] }), /no journal could be read/);
 });
 
 test("a node can be named by its ID; an unknown one is refused with the names that exist", async () => {
   const { text } = await why([old(absence(100, "n2")), old()], { args: ["2"] });
   assert.match(text, /Contact with n2 was lost/);
-  await assert.rejects(
-    why([old(), old()], { args: ["n4"] }),
-    /"n4".* n1, n2, n3$/,
-  );
+  await assert.rejects(why([old(), old()], { args: ["n4"] }), /"n4".* n1, n2, n3$/);
 });
 
 test("an unnamed node is shown by its host name in text, and by its ID in JSON", async () => {
-  const nodes = [
-    old(left),
-    old(left),
-    { ...current(isolated), status: { hostname: "db3" } },
-  ];
+  const nodes = [old(left), old(left), { ...current(isolated), status: { hostname: "db3" } }];
   const names = ["1", "2", "3"];
-  assert.match(
-    (await why(nodes, { names, args: ["db3"] })).text,
-    /db3 was cut off/,
-  );
+  assert.match((await why(nodes, { names, args: ["db3"] })).text, /db3 was cut off/);
   const { text } = await why(nodes, { names, args: ["--json"] });
   assert.deepEqual(parse(text)[0]?.quorumLost, ["3"]);
 });
 
 test("a node is shown with its ID if another node has the same name", async () => {
-  const { prose } = await why([old(left), old(left), old(isolated)], {
-    names: ["n1", "n2", "n2"],
-  });
+  const { prose } = await why([old(left), old(left), old(isolated)], { names: ["n1", "n2", "n2"] });
   assert.match(prose, /UTC n2 \(ID 3\) lost quorum/);
 });
 
@@ -142,9 +101,7 @@ test("a node that reports no quorum state is pointed out, even if the journals a
 });
 
 test("--json keeps the fields of version 0.1.0, and uses the timeouts from the only exporter that reports them", async () => {
-  const { text } = await why([old(left), current(left), old(isolated)], {
-    args: ["--json"],
-  });
+  const { text } = await why([old(left), current(left), old(isolated)], { args: ["--json"] });
   assert.deepEqual(parse(text), JSON.parse(text));
   assert.deepEqual(parse(text), [
     {
@@ -169,8 +126,7 @@ test("--json keeps the fields of version 0.1.0, and uses the timeouts from the o
       impact: "quorum-lost",
       blockedMs: 6600,
       isOngoing: false,
-      headline:
-        "n3 lost quorum for 60 s; other nodes kept it, but were blocked for 7 s",
+      headline: "n3 lost quorum for 60 s; other nodes kept it, but were blocked for 7 s",
     },
   ]);
 });
@@ -182,10 +138,7 @@ test("an incident that began before --since is shown only if it lasted into the 
     journals.map((lines) => old(before(150, lines))),
     options,
   );
-  assert.match(
-    ongoing.prose,
-    /n3 lost quorum \(still going on\); other nodes kept it/,
-  );
+  assert.match(ongoing.prose, /n3 lost quorum \(still going on\); other nodes kept it/);
   const over = await why(
     journals.map((lines) => old(lines)),
     options,
@@ -197,60 +150,29 @@ test("a clock that is 90 s ahead is corrected and mentioned, also if it belongs 
   const n3 = { ...old(cutOff(190, "n1", "n2")), clockAheadSeconds: 90 };
   for (const askedId of [1, 3]) {
     const { prose } = await why([old(left), old(left), n3], { askedId });
-    assert.match(
-      prose,
-      /^2026-01-31 12:01:\d\d UTC .* n3 was cut off .* The clock of n3 is \d+ s ahead/,
-    );
+    assert.match(prose, /^2026-01-31 12:01:\d\d UTC .* n3 was cut off .* The clock of n3 is \d+ s ahead/);
     assert.doesNotMatch(prose, /Other incidents/);
   }
 });
 
 test("why prints the same text on a node whose corosync is stopped as on the other nodes", async () => {
-  const links = [
-    {
-      nodeId: 3,
-      nodeName: "n3",
-      link: 0,
-      connected: false,
-      latencySeconds: null,
-    },
-  ];
-  const seen = {
-    ...old(before(150, absence(100, "n3", "up"))),
-    status: { links },
-  };
-  const nodes = [
-    seen,
-    seen,
-    {
-      ...old([[100, "corosync-lost", ended]]),
-      status: { up: false, quorum: null },
-    },
-  ];
+  const links = [{ nodeId: 3, nodeName: "n3", link: 0, connected: false, latencySeconds: null }];
+  const seen = { ...old(before(150, absence(100, "n3", "up"))), status: { links } };
+  const nodes = [seen, seen, { ...old([[100, "corosync-lost", ended]]), status: { up: false, quorum: null } }];
   const { text } = await why(nodes, { askedId: 3 });
   assert.match(text, /corosync on n3 was stopped cleanly/);
   assert.equal(text, (await why(nodes)).text);
 });
 
 test("the 'Other incidents' section lists every fault of an incident", async () => {
-  const n1 = merged(
-    absence(100, "n2", "up"),
-    absence(130, "n3"),
-    absence(900, "n3"),
-  );
+  const n1 = merged(absence(100, "n2", "up"), absence(130, "n3"), absence(900, "n3"));
   const { prose } = await why([old(n1)]);
-  assert.match(
-    prose,
-    /Other incidents .* n2 left as if .* Contact with n3 was lost/,
-  );
+  assert.match(prose, /Other incidents .* n2 left as if .* Contact with n3 was lost/);
 });
 
 test("without incidents, why says that none are recorded since the time at which the journals begin", async () => {
   const { prose } = await why([current([[7140, "exporter-started"]])]);
-  assert.match(
-    prose,
-    /^No incidents are recorded since 2026-01-31 13:59:00 UTC, when the journals begin/,
-  );
+  assert.match(prose, /^No incidents are recorded since 2026-01-31 13:59:00 UTC, when the journals begin/);
 });
 
 test('a removed node without a name is "node 4" in sentences, and keeps its label in JSON', async () => {
@@ -274,39 +196,20 @@ test("Proxmox VE is recognized even if Pacemaker's tools are installed too", asy
 });
 
 test("--debug adds the rule and the evidence of each fault to the same answer", async () => {
-  const nodes = [
-    current(left),
-    current(left),
-    current([[93, "corosync-lost", ended]]),
-  ];
+  const nodes = [current(left), current(left), current([[93, "corosync-lost", ended]])];
   const { text, prose } = await why(nodes, { args: ["--debug"] });
   assert.equal(text.split("\n\nRules\n")[0], (await why(nodes)).text);
-  assert.match(
-    prose,
-    / n3: crashed by rule crash record="ended" .*announcement="missing"/,
-  );
+  assert.match(prose, / n3: crashed by rule crash record="ended" .*announcement="missing"/);
 });
 
 test("a removed node's fault is not attributed to a new node with the same ID, even if one exporter does not record node-added", async () => {
-  const seen = merged(before(150, absence(100, "old3", "up")), [
-    [900, "node-joined", { nodeName: "3" }],
-  ]);
-  const added = merged(seen, [
-    [903, "node-added", { nodeName: "new3", isMember: true }],
-  ]);
+  const seen = merged(before(150, absence(100, "old3", "up")), [[900, "node-joined", { nodeName: "3" }]]);
+  const added = merged(seen, [[903, "node-added", { nodeName: "new3", isMember: true }]]);
   const nodes = [current(added), old(seen), current()];
-  const { text } = await why(nodes, {
-    names: ["n1", "n2", "new3"],
-    args: ["--json"],
-  });
+  const { text } = await why(nodes, { names: ["n1", "n2", "new3"], args: ["--json"] });
   assert.deepEqual(
     parse(text).flatMap(({ faults, isOngoing }) =>
-      faults.map(({ nodes, nodeIds, endMs }) => ({
-        nodes,
-        nodeIds,
-        endMs,
-        isOngoing,
-      })),
+      faults.map(({ nodes, nodeIds, endMs }) => ({ nodes, nodeIds, endMs, isOngoing })),
     ),
     [{ nodes: ["old3"], nodeIds: [3], endMs: null, isOngoing: false }],
   );

@@ -6,10 +6,7 @@ import type { StatusDocument } from "../../src/api/status.ts";
 import { command } from "../../src/commands/why.ts";
 import { readCommandLine } from "../../src/config/flags/command-line.ts";
 import type { TotemSettings } from "../../src/state/cmap/cluster-config.ts";
-import {
-  changeKinds,
-  type RecordedEvent,
-} from "../../src/state/quorum/change.ts";
+import { changeKinds, type RecordedEvent } from "../../src/state/quorum/change.ts";
 import { timeOf } from "./journals.ts";
 
 export interface StandIn {
@@ -41,16 +38,8 @@ interface Served extends Disposable {
   readonly urlOf: (nodeId: number) => string;
 }
 
-export async function why(
-  standIns: readonly StandIn[],
-  options: Options = {},
-): Promise<Output> {
-  const {
-    args = [],
-    names = ["n1", "n2", "n3"],
-    askedId = 1,
-    nowSeconds = 7200,
-  } = options;
+export async function why(standIns: readonly StandIn[], options: Options = {}): Promise<Output> {
+  const { args = [], names = ["n1", "n2", "n3"], askedId = 1, nowSeconds = 7200 } = options;
   using served = await serve(standIns, names, nowSeconds);
   const lines: string[] = [];
   const argv = [`--url=${served.urlOf(askedId)}`, ...args];
@@ -75,10 +64,7 @@ export async function serve(
   for (const [index, standIn] of standIns.entries()) {
     const server = createServer((request, response) => {
       const { pathname, searchParams } = new URL(request.url ?? "", "http://n");
-      const seconds =
-        nowSeconds +
-        (Date.now() - startMs) / 1000 +
-        (standIn.clockAheadSeconds ?? 0);
+      const seconds = nowSeconds + (Date.now() - startMs) / 1000 + (standIn.clockAheadSeconds ?? 0);
       const answer = pathname.endsWith("/events")
         ? pageOf(standIn, searchParams)
         : statusOf(standIn, index + 1, names, seconds);
@@ -94,19 +80,14 @@ export async function serve(
   };
 }
 
-function pageOf(
-  { events, totem, failsAfterFirstPage }: StandIn,
-  query: URLSearchParams,
-): object | undefined {
+function pageOf({ events, totem, failsAfterFirstPage }: StandIn, query: URLSearchParams): object | undefined {
   const isRefused = !totem && (query.has("kind") || query.has("before"));
   if (events === null || isRefused) return undefined;
   if (failsAfterFirstPage && query.has("before")) return undefined;
   const since = query.get("since") ?? "";
   const until = query.get("until") ?? "~";
   const before = Number(query.get("before") ?? Infinity);
-  const matching = events.filter(
-    ({ id, time }) => id < before && time >= since && time <= until,
-  );
+  const matching = events.filter(({ id, time }) => id < before && time >= since && time <= until);
   return { events: matching.slice(-Number(query.get("limit"))).reverse() };
 }
 
@@ -116,11 +97,7 @@ function statusOf(
   names: readonly string[],
   seconds: number,
 ): Partial<StatusDocument> {
-  const nodes = names.map((name, index) => ({
-    nodeId: index + 1,
-    name,
-    addresses: [`127.0.0.${index + 1}`],
-  }));
+  const nodes = names.map((name, index) => ({ nodeId: index + 1, name, addresses: [`127.0.0.${index + 1}`] }));
   return {
     version: totem ? "0.2.0" : "0.1.0",
     time: timeOf(seconds),
@@ -141,20 +118,9 @@ function statusOf(
       ringRepresentative: null,
       syncInProgress: false,
       blockedSince: null,
-      nodes: nodes.map(({ nodeId, name }) => ({
-        nodeId,
-        name,
-        state: "member",
-        votes: 1,
-        expectedVotes: 3,
-      })),
+      nodes: nodes.map(({ nodeId, name }) => ({ nodeId, name, state: "member", votes: 1, expectedVotes: 3 })),
     },
-    config: {
-      version: 1,
-      nodes,
-      quorum: { "runtime.votequorum.this_node_id": ownId },
-      ...(totem && { totem }),
-    },
+    config: { version: 1, nodes, quorum: { "runtime.votequorum.this_node_id": ownId }, ...(totem && { totem }) },
     links: [],
     counters: null,
     alertmanagers: [],

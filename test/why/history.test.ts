@@ -21,13 +21,10 @@ import {
   totemOf,
 } from "./journals.ts";
 
-const incidentsOf = (nodes: Nodes, totem = totemOf(3)) =>
-  findIncidents(clusterOf(nodes, totem));
-const faultsOf = (nodes: Nodes) =>
-  incidentsOf(nodes).flatMap(({ faults }) => faults);
+const incidentsOf = (nodes: Nodes, totem = totemOf(3)) => findIncidents(clusterOf(nodes, totem));
+const faultsOf = (nodes: Nodes) => incidentsOf(nodes).flatMap(({ faults }) => faults);
 /** By what n3 recorded, and what the other two did. */
-const told = (n3: Lines, seen: Lines) =>
-  faultLines(incidentsOf({ n1: seen, n2: seen, n3 }));
+const told = (n3: Lines, seen: Lines) => faultLines(incidentsOf({ n1: seen, n2: seen, n3 }));
 
 const left = absence(100, "n3");
 const gone = before(150, left);
@@ -40,16 +37,11 @@ const boot = (since: number, seconds: number, wasStopped = false): Lines => [
   [seconds, "host-booted", { since, wasStopped }],
   [seconds, "exporter-started", { since }],
 ];
-const startsAlone = (seconds: number): Lines => [
-  [seconds, "observation-started", { quorate: false, members: [3] }],
-];
+const startsAlone = (seconds: number): Lines => [[seconds, "observation-started", { quorate: false, members: [3] }]];
 
 test("a stop of corosync soon after a host reset is reported as a stop, not as a second reset", () => {
   const n3 = merged(boot(92, 150), [[168, "corosync-lost", ended]]);
-  assert.deepEqual(told(n3, merged(left, absence(168, "n3", "up"))), [
-    "reset: n3",
-    "stopped: n3",
-  ]);
+  assert.deepEqual(told(n3, merged(left, absence(168, "n3", "up"))), ["reset: n3", "stopped: n3"]);
 });
 
 test("an exit of corosync on a node that is cut off is reported, with its cause if the node knows it", () => {
@@ -80,16 +72,11 @@ test("a corosync that is killed while it hangs is reported with both the hang an
 });
 
 test("both resets are reported if a cut-off node is reset twice without rejoining", () => {
-  assert.deepEqual(told(merged(out, boot(110, 130), boot(140, 170)), gone), [
-    "isolated: n3, reset: n3",
-    "reset: n3",
-  ]);
+  assert.deepEqual(told(merged(out, boot(110, 130), boot(140, 170)), gone), ["isolated: n3, reset: n3", "reset: n3"]);
 });
 
 test("a node that recorded link failures before it was paused is reported as cut off, then paused", () => {
-  const n3 = merged(before(99, out), [
-    [130, "corosync-paused", { seconds: 31 }],
-  ]);
+  const n3 = merged(before(99, out), [[130, "corosync-paused", { seconds: 31 }]]);
   assert.deepEqual(told(n3, left), ["isolated: n3", "paused: n3"]);
 });
 
@@ -101,11 +88,7 @@ test("if a reset node's journal ends long before its peers lost it, the fault ge
 });
 
 test("a reboot is not reported as a clean shutdown if the exporter was stopped while corosync still ran", () => {
-  const [fault] = faultsOf({
-    n1: gone,
-    n2: gone,
-    n3: merged(out, boot(110, 150, true)),
-  });
+  const [fault] = faultsOf({ n1: gone, n2: gone, n3: merged(out, boot(110, 150, true)) });
   assert.deepEqual(
     fault?.boots.map(({ kind }) => kind),
     ["rebooted"],
@@ -118,83 +101,52 @@ test("a fault ends when its nodes have quorum again, not when they boot or join 
       [160, "node-joined", { nodeName: peer }],
       [400, "quorum-gained"],
     ]);
-  assert.equal(
-    faultsOf({ n1: lines("n2"), n2: lines("n1") })[0]?.endMs,
-    START_MS + 400_000,
-  );
+  assert.equal(faultsOf({ n1: lines("n2"), n2: lines("n1") })[0]?.endMs, START_MS + 400_000);
 });
 
 test("a node that reaches no other node after a reset is reported as reset, then cut off", () => {
-  assert.deepEqual(
-    told(
-      merged(watching, boot(92, 150), startsAlone(151)),
-      merged(watching, gone),
-    ),
-    ["reset: n3", "isolated: n3"],
-  );
+  assert.deepEqual(told(merged(watching, boot(92, 150), startsAlone(151)), merged(watching, gone)), [
+    "reset: n3",
+    "isolated: n3",
+  ]);
 });
 
 test("a node that boots and reaches neither of two separated nodes gets another network fault, but not if it joins one of them", () => {
-  const cutFrom = (peer: string) =>
-    merged(watching, gone, before(250, cutOff(200, peer)));
+  const cutFrom = (peer: string) => merged(watching, gone, before(250, cutOff(200, peer)));
   const n3 = merged(watching, boot(92, 300), startsAlone(301));
   const meets = (nodeName: string): Lines => [
     [303, "node-joined", { nodeName }],
     [303, "link-up", { nodeName, link: 0 }],
   ];
+  assert.deepEqual(faultLines(incidentsOf({ n1: cutFrom("n2"), n2: cutFrom("n1"), n3 })), [
+    "reset: n3",
+    "apart: n1 n2",
+    "apart: n1 n2 n3",
+  ]);
   assert.deepEqual(
-    faultLines(incidentsOf({ n1: cutFrom("n2"), n2: cutFrom("n1"), n3 })),
-    ["reset: n3", "apart: n1 n2", "apart: n1 n2 n3"],
-  );
-  assert.deepEqual(
-    faultLines(
-      incidentsOf({
-        n1: merged(cutFrom("n2"), meets("n3")),
-        n2: cutFrom("n1"),
-        n3: merged(n3, meets("n1")),
-      }),
-    ),
+    faultLines(incidentsOf({ n1: merged(cutFrom("n2"), meets("n3")), n2: cutFrom("n1"), n3: merged(n3, meets("n1")) })),
     ["reset: n3", "apart: n1 n2"],
   );
 });
 
 test("if two nodes join 7 s after starting and a third never does, only the third is reported as cut off", () => {
-  const starts = (id: number): Lines => [
-    [100, "observation-started", { quorate: false, members: [id] }],
-  ];
-  const meets = (nodeName: string): Lines => [
-    [107, "node-joined", { nodeName }],
-  ];
-  const nodes = {
-    n1: merged(starts(1), meets("n2")),
-    n2: merged(starts(2), meets("n1")),
-    n3: starts(3),
-  };
-  assert.deepEqual(faultLines(incidentsOf(nodes, totemOf(3, "udpu"))), [
-    "isolated: n3",
-  ]);
+  const starts = (id: number): Lines => [[100, "observation-started", { quorate: false, members: [id] }]];
+  const meets = (nodeName: string): Lines => [[107, "node-joined", { nodeName }]];
+  const nodes = { n1: merged(starts(1), meets("n2")), n2: merged(starts(2), meets("n1")), n3: starts(3) };
+  assert.deepEqual(faultLines(incidentsOf(nodes, totemOf(3, "udpu"))), ["isolated: n3"]);
 });
 
 test("a node that nobody saw leave is reported while it is missing", () => {
-  const seen: Lines = [
-    [100, "observation-started", { quorate: true, members: [1, 2] }],
-  ];
-  assert.deepEqual(faultLines(incidentsOf({ n1: seen, n2: seen, n3: null })), [
-    "vanished: n3",
-  ]);
+  const seen: Lines = [[100, "observation-started", { quorate: true, members: [1, 2] }]];
+  assert.deepEqual(faultLines(incidentsOf({ n1: seen, n2: seen, n3: null })), ["vanished: n3"]);
 });
 
 test("a link that stays down after its node has rejoined is reported as a separate fault", () => {
   const seen = merged(left, [[98, "link-down", { nodeName: "n3", link: 1 }]]);
-  assert.deepEqual(
-    faultLines(
-      incidentsOf(
-        { n1: seen, n2: seen, n3: boot(92, 150) },
-        totemOf(3, "knet", [0, 1]),
-      ),
-    ),
-    ["reset: n3", "link: n3"],
-  );
+  assert.deepEqual(faultLines(incidentsOf({ n1: seen, n2: seen, n3: boot(92, 150) }, totemOf(3, "knet", [0, 1]))), [
+    "reset: n3",
+    "link: n3",
+  ]);
 });
 
 test("if a link fails between a minority of nodes and the rest, the minority is blamed, and in an even split all nodes are", () => {
@@ -212,24 +164,14 @@ test("if a link fails between a minority of nodes and the rest, the minority is 
 
 test("if a node's journal contradicts those of its peers, the fault is reported as uncertain", () => {
   const doubts = (n3: Lines, seen: Lines) =>
-    faultsOf({ n1: seen, n2: seen, n3 }).map(({ cause, uncertainty }) => [
-      cause,
-      uncertainty,
-    ]);
-  assert.deepEqual(doubts(watching, merged(watching, left)), [
-    ["vanished", "not-noticed"],
-  ]);
-  assert.deepEqual(doubts(merged(watching, boot(100, 400)), watching), [
-    ["vanished", "not-missed"],
-  ]);
+    faultsOf({ n1: seen, n2: seen, n3 }).map(({ cause, uncertainty }) => [cause, uncertainty]);
+  assert.deepEqual(doubts(watching, merged(watching, left)), [["vanished", "not-noticed"]]);
+  assert.deepEqual(doubts(merged(watching, boot(100, 400)), watching), [["vanished", "not-missed"]]);
 });
 
 test("a token stall during which a node left is marked with the uncertainty may-have-left", () => {
   const n1 = merged(stall(100, 166), [[166, "node-left", { nodeName: "n2" }]]);
-  const [incident] = incidentsOf(
-    { n1, n2: [[125, "corosync-lost", ended]] },
-    totemOf(30, "udpu"),
-  );
+  const [incident] = incidentsOf({ n1, n2: [[125, "corosync-lost", ended]] }, totemOf(30, "udpu"));
   assert.equal(incident?.faults[0].uncertainty, "may-have-left");
 });
 
@@ -244,10 +186,7 @@ test("a quorum device that registers is not reported as a change of expected vot
 test("an ongoing incident is explained in preference to an earlier loss of quorum", () => {
   const seen = merged(left, before(950, absence(900, "n3", "up")));
   const n3 = merged(cutOff(100, "n1", "n2"), [[900, "corosync-lost", ended]]);
-  const main = mainIncident(incidentsOf({ n1: seen, n2: seen, n3 }), {
-    sinceMs: 0,
-    nodes: [],
-  });
+  const main = mainIncident(incidentsOf({ n1: seen, n2: seen, n3 }), { sinceMs: 0, nodes: [] });
   assert.equal(main?.faults[0].cause, "stopped");
 });
 
@@ -275,22 +214,15 @@ function briefLinkLoss(...peers: readonly string[]): Lines {
 
 test("if the network recovers while a membership forms, the node whose links failed is blamed, not the one that was briefly alone", () => {
   const cut = merged(stall(92, 100), briefLinkLoss("n1", "n2"));
-  for (const seconds of [0.1, 5])
-    assert.deepEqual(toldIfAlone(seconds, briefLinkLoss("n3"), cut), [
-      "isolated: n3",
-    ]);
+  for (const seconds of [0.1, 5]) assert.deepEqual(toldIfAlone(seconds, briefLinkLoss("n3"), cut), ["isolated: n3"]);
   const path = merged(stall(92, 100), briefLinkLoss("n1"));
   assert.deepEqual(toldIfAlone(5, [], path), ["path: n1 n3"]);
 });
 
 test("healthy nodes that lose contact for 0.1 s as a third node's fault ends are not reported", () => {
   const paused: Lines = [[100, "corosync-paused", { seconds: 8.5 }]];
-  assert.deepEqual(toldIfAlone(0.1, briefLinkLoss("n3"), paused), [
-    "paused: n3",
-  ]);
-  assert.deepEqual(toldIfAlone(0.1, briefLinkLoss("n3"), null), [
-    "vanished: n3",
-  ]);
+  assert.deepEqual(toldIfAlone(0.1, briefLinkLoss("n3"), paused), ["paused: n3"]);
+  assert.deepEqual(toldIfAlone(0.1, briefLinkLoss("n3"), null), ["vanished: n3"]);
 });
 
 test("a brief failure of the only link to a node without a readable journal is reported as an interruption, not as a link fault", () => {
@@ -317,9 +249,7 @@ test("no link fault is reported if, soon after a reset, all links fail to a node
     [[150, "node-joined", { nodeName: "n2" }]],
   );
   const totem = totemOf(3, "knet", [0, 1]);
-  assert.deepEqual(faultLines(incidentsOf({ n1, n2: null, n3: null }, totem)), [
-    "reset: n1",
-  ]);
+  assert.deepEqual(faultLines(incidentsOf({ n1, n2: null, n3: null }, totem)), ["reset: n1"]);
 });
 
 test("a peer's clean stop is reported as such although the observing node was paused 10 s earlier", () => {
@@ -337,10 +267,7 @@ test("a peer's clean stop is reported as such although the observing node was pa
     [118, "corosync-back"],
     [120, "node-joined", { nodeName: "n1" }],
   ]);
-  assert.deepEqual(faultLines(incidentsOf({ n1, n2 })), [
-    "paused: n1",
-    "stopped: n2",
-  ]);
+  assert.deepEqual(faultLines(incidentsOf({ n1, n2 })), ["paused: n1", "stopped: n2"]);
 });
 
 /** The journals of five nodes that each run all the time, and record these times apart. */
@@ -362,9 +289,7 @@ function fiveNodes(
           [members[1], "node-joined", { nodeName }],
         ]),
     );
-  return Object.fromEntries(
-    [1, 2, 3, 4, 5].map((id) => [`n${id}`, merged(linesOf(id))]),
-  );
+  return Object.fromEntries([1, 2, 3, 4, 5].map((id) => [`n${id}`, merged(linesOf(id))]));
 }
 
 test("a node that has working links to a partition but has not joined it yet is not reported as cut off", () => {
@@ -380,22 +305,13 @@ test("a node that has working links to a partition but has not joined it yet is 
     { sides: [[3, 4], [5]], links: [97, 140], members: [100, 158] },
     { sides: [[1, 2], [5]], links: [144, 200], members: [150, 201] },
   );
-  assert.deepEqual(faultLines(incidentsOf(nodes)), [
-    "split: n3 n4",
-    "split: n1 n2",
-  ]);
+  assert.deepEqual(faultLines(incidentsOf(nodes)), ["split: n3 n4", "split: n1 n2"]);
 });
 
 test("a node with no readable journal and no recorded link state is not counted into either partition of a split", () => {
-  const n1 = merged(
-    [[1, "observation-started", { quorate: true, members: [1, 2] }]],
-    absence(100, "n2"),
-  );
+  const n1 = merged([[1, "observation-started", { quorate: true, members: [1, 2] }]], absence(100, "n2"));
   const n2 = merged(before(50, absence(10, "n3")), absence(100, "n1"));
-  assert.deepEqual(faultLines(incidentsOf({ n1, n2, n3: null })), [
-    "vanished: n3",
-    "apart: n1 n2",
-  ]);
+  assert.deepEqual(faultLines(incidentsOf({ n1, n2, n3: null })), ["vanished: n3", "apart: n1 n2"]);
 });
 
 test("a stop, a hang and a reset of one node are reported as three faults, without attaching the reset to the stop", () => {
@@ -410,11 +326,7 @@ test("a stop, a hang and a reset of one node are reported as three faults, witho
     ],
     boot(135, 155),
   );
-  assert.deepEqual(told(n3, absence(100, "n3", "up")), [
-    "stopped: n3",
-    "hung: n3",
-    "reset: n3",
-  ]);
+  assert.deepEqual(told(n3, absence(100, "n3", "up")), ["stopped: n3", "hung: n3", "reset: n3"]);
 });
 
 test("a cut-off node is reported once, even if the only peer that it had joined then leaves it for the rest of the cluster", () => {
@@ -424,31 +336,16 @@ test("a cut-off node is reported once, even if the only peer that it had joined 
     { sides: [[2], [1, 4, 5]], links: [144, 220], members: [150, 221] },
     { sides: [[3], [2]], links: [160, 220], members: [165, 221] },
   );
-  assert.deepEqual(faultLines(incidentsOf(nodes)), [
-    "isolated: n3",
-    "isolated: n2",
-  ]);
+  assert.deepEqual(faultLines(incidentsOf(nodes)), ["isolated: n3", "isolated: n2"]);
 });
 
 test("a network cut during another fault's token loss is dated from when its links were last read as up", () => {
   const linksDown = (since: number, ...peers: readonly string[]): Lines =>
-    peers.map((nodeName) => [
-      since + 5,
-      "link-down",
-      { nodeName, link: 0, since },
-    ]);
+    peers.map((nodeName) => [since + 5, "link-down", { nodeName, link: 0, since }]);
   const drops = (...peers: readonly string[]): Lines =>
-    peers.map((nodeName) => [
-      166,
-      "node-left",
-      { nodeName, isTokenLost: true },
-    ]);
+    peers.map((nodeName) => [166, "node-left", { nodeName, isTokenLost: true }]);
   const seen = merged(stall(100, 166), linksDown(138, "n3"), drops("n3", "n4"));
-  const n3 = merged(
-    stall(100, 166),
-    linksDown(128, "n1", "n2"),
-    drops("n1", "n2", "n4"),
-  );
+  const n3 = merged(stall(100, 166), linksDown(128, "n1", "n2"), drops("n1", "n2", "n4"));
   const n4: Lines = [[100, "corosync-lost", ended]];
   const cut = incidentsOf({ n1: seen, n2: seen, n3, n4 }, totemOf(30))
     .flatMap(({ faults }) => faults)
@@ -462,11 +359,7 @@ test("a stale reading of a link as up, after the node was dropped, does not chan
     [115, "link-down", { nodeName: "n3", link: 0, since: 110 }],
     [166, "node-left", { nodeName: "n3", isTokenLost: true }],
   ]);
-  const n3 = ["n1", "n2"].map<Lines[number]>((nodeName) => [
-    205,
-    "link-down",
-    { nodeName, link: 0, since: 200 },
-  ]);
+  const n3 = ["n1", "n2"].map<Lines[number]>((nodeName) => [205, "link-down", { nodeName, link: 0, since: 200 }]);
   const faults = incidentsOf({ n1: seen, n2: seen, n3 }, totemOf(30))
     .flatMap(({ faults }) => faults)
     .map(({ cause, startMs }) => [cause, startMs]);
@@ -503,14 +396,10 @@ test("an exit of corosync with a token loss is reported as a crash, although the
 
 test("a node whose link came back during a long stall is not reported as leaving with its links up", () => {
   const link = { nodeName: "n3", link: 0 };
-  const drop = merged(stall(100, 204), [
-    [204, "node-left", { nodeName: "n3", isTokenLost: true }],
-  ]);
+  const drop = merged(stall(100, 204), [[204, "node-left", { nodeName: "n3", isTokenLost: true }]]);
   const causeWith = (links: Lines) => {
     const seen = merged(drop, links);
-    return faultLines(
-      incidentsOf({ n1: seen, n2: seen, n3: null }, totemOf(30)),
-    );
+    return faultLines(incidentsOf({ n1: seen, n2: seen, n3: null }, totemOf(30)));
   };
   assert.deepEqual(causeWith([]), ["seems-hung: n3"]);
   assert.deepEqual(
@@ -527,25 +416,15 @@ test("a node that stops during a token loss is not reported as cut off if a link
     [98, "link-down", { nodeName, link: 0 }],
     [99, "link-up", { nodeName, link: 0 }],
   ];
-  const seen = merged(stall(93, 105), [
-    [105, "node-left", { nodeName: "n3", isTokenLost: true }],
-  ]);
+  const seen = merged(stall(93, 105), [[105, "node-left", { nodeName: "n3", isTokenLost: true }]]);
   const n3: Lines = [
     [97, "token-lost", { since: 93 }],
     [100, "corosync-lost", ended],
     [101, "corosync-exited", { hasCrashed: false }],
   ];
-  const withLinks = merged(seen, [
-    [103, "link-down", { nodeName: "n3", link: 0 }],
-  ]);
+  const withLinks = merged(seen, [[103, "link-down", { nodeName: "n3", link: 0 }]]);
   assert.deepEqual(told(n3, withLinks), ["isolated: n3", "stopped: n3"]);
-  const faults = faultLines(
-    incidentsOf({
-      n1: merged(withLinks, flap("n2")),
-      n2: merged(withLinks, flap("n1")),
-      n3,
-    }),
-  );
+  const faults = faultLines(incidentsOf({ n1: merged(withLinks, flap("n2")), n2: merged(withLinks, flap("n1")), n3 }));
   assert.deepEqual(
     faults.filter((line) => line.endsWith(": n3")),
     ["stopped: n3"],
@@ -553,24 +432,13 @@ test("a node that stops during a token loss is not reported as cut off if a link
 });
 
 test("quorum is not reported as kept if the remaining nodes lose it too before the cut-off node is back", () => {
-  const forGood = (seconds: number, peer: string) =>
-    before(seconds + 1, cutOff(seconds, peer));
-  const [first] = incidentsOf({
-    n1: merged(gone, forGood(300, "n2")),
-    n2: merged(gone, forGood(300, "n1")),
-    n3: out,
-  });
+  const forGood = (seconds: number, peer: string) => before(seconds + 1, cutOff(seconds, peer));
+  const [first] = incidentsOf({ n1: merged(gone, forGood(300, "n2")), n2: merged(gone, forGood(300, "n1")), n3: out });
   assert.deepEqual([first?.quorumLost, first?.isKept], [[3], false]);
 });
 
 test("a reset is not dated before the time at which others last saw the node join", () => {
-  const n3: Lines = [
-    [
-      250,
-      "host-booted",
-      { since: 90, wasStopped: false, monotonicSeconds: 20 },
-    ],
-  ];
+  const n3: Lines = [[250, "host-booted", { since: 90, wasStopped: false, monotonicSeconds: 20 }]];
   const reset = faultsOf({ n1: left, n2: left, n3 }).find(({ downtimes }) =>
     downtimes.some(({ kind }) => kind === "reset"),
   );
@@ -588,9 +456,7 @@ test("expected votes that are lowered to get quorum back do not mean that a node
 test("expected votes that fall on a node that has dropped nobody do not mean that a node was removed", () => {
   const n3 = cutOff(100, "n1", "n2");
   const n4: Lines = [[100, "expected-votes-changed", { from: 5, to: 4 }]];
-  assert.deepEqual(faultLines(incidentsOf({ n1: left, n2: left, n3, n4 })), [
-    "isolated: n3",
-  ]);
+  assert.deepEqual(faultLines(incidentsOf({ n1: left, n2: left, n3, n4 })), ["isolated: n3"]);
 });
 
 test("a cut-off node and an unreachable node get separate faults, even if the first drops the second later than the others do", () => {
@@ -604,22 +470,13 @@ test("a cut-off node and an unreachable node get separate faults, even if the fi
   const n1 = lose(150, "n4", "n5");
   const n5 = lose(166, "n1", "n2", "n3", "n4");
   const nodes = { n1, n2: n1, n3: n1, n4: null, n5 };
-  assert.deepEqual(faultLines(incidentsOf(nodes, totemOf(30))).toSorted(), [
-    "isolated: n5",
-    "vanished: n4",
-  ]);
+  assert.deepEqual(faultLines(incidentsOf(nodes, totemOf(30))).toSorted(), ["isolated: n5", "vanished: n4"]);
 });
 
 /** n2 is reset, and is not a member yet 100 s after its boot. Both read their link at these times. */
-function toldWhileJoining(
-  links: readonly (readonly [number, "link-up" | "link-down"])[],
-) {
+function toldWhileJoining(links: readonly (readonly [number, "link-up" | "link-down"])[]) {
   const linkTo = (nodeName: string): Lines =>
-    links.map(([seconds, kind]) => [
-      seconds,
-      kind,
-      { nodeName, link: 0, since: seconds - 5 },
-    ]);
+    links.map(([seconds, kind]) => [seconds, kind, { nodeName, link: 0, since: seconds - 5 }]);
   const n1 = merged(
     watching,
     [
@@ -641,10 +498,7 @@ function toldWhileJoining(
 }
 
 test("if a link never comes up after a boot, the network fault is dated halfway through knet's time to bring a link up", () => {
-  assert.deepEqual(toldWhileJoining([]), [
-    "reset at 100",
-    `apart at ${171 + (3 * 7.5) / 2}`,
-  ]);
+  assert.deepEqual(toldWhileJoining([]), ["reset at 100", `apart at ${171 + (3 * 7.5) / 2}`]);
 });
 
 test("a slow join with the link up is not reported as a network fault, and a later link failure gets its own time", () => {
@@ -668,20 +522,11 @@ test("if all nodes are cut off one after another, the headline says that they lo
       ...names.map((victim, index) => {
         const seconds = 100 + 25 * index;
         const lines =
-          victim === own
-            ? cutOff(seconds, ...names.filter((name) => name !== own))
-            : absence(seconds, victim);
-        return lines.map(([at, ...rest]): Lines[number] => [
-          Math.min(at, seconds + 5),
-          ...rest,
-        ]);
+          victim === own ? cutOff(seconds, ...names.filter((name) => name !== own)) : absence(seconds, victim);
+        return lines.map(([at, ...rest]): Lines[number] => [Math.min(at, seconds + 5), ...rest]);
       }),
     );
-  const [incident = assert.fail()] = incidentsOf({
-    n1: inTurn("n1"),
-    n2: inTurn("n2"),
-    n3: inTurn("n3"),
-  });
+  const [incident = assert.fail()] = incidentsOf({ n1: inTurn("n1"), n2: inTurn("n2"), n3: inTurn("n3") });
   assert.equal(incident.isKept, true);
   assert.match(
     incidentHeadline(incident, shortName),
@@ -697,15 +542,9 @@ test("from its own journal, a node that boots and reaches nobody is reported as 
     [[151, "corosync-back"]],
     startsAlone(151),
   );
-  assert.deepEqual(faultLines(incidentsOf({ n1: null, n2: null, n3 })), [
-    "shut-down: n3",
-    "alone: n3",
-  ]);
+  assert.deepEqual(faultLines(incidentsOf({ n1: null, n2: null, n3 })), ["shut-down: n3", "alone: n3"]);
   const withPeer = merged(n3, [[155, "node-joined", { nodeName: "n2" }]]);
-  assert.deepEqual(
-    faultLines(incidentsOf({ n1: null, n2: null, n3: withPeer })),
-    ["shut-down: n3", "vanished: n1"],
-  );
+  assert.deepEqual(faultLines(incidentsOf({ n1: null, n2: null, n3: withPeer })), ["shut-down: n3", "vanished: n1"]);
 });
 
 const DAY_SECONDS = 86_400;
@@ -714,27 +553,19 @@ const spareStopped = before(150, absence(100, "n4", "up"));
 test("a recent reboot is chosen as the main incident, not a spare node that has been off for days", () => {
   const later = 3 * DAY_SECONDS;
   const seen = merged(spareStopped, absence(later, "n3", "up"));
-  const n3 = merged(
-    spareStopped,
-    [[later, "corosync-lost", ended]],
-    boot(later + 1, later + 55, true),
-    [[later + 56, "corosync-back"]],
-  );
+  const n3 = merged(spareStopped, [[later, "corosync-lost", ended]], boot(later + 1, later + 55, true), [
+    [later + 56, "corosync-back"],
+  ]);
   const incidents = findIncidents({
     ...clusterOf({ n1: seen, n2: seen, n3, n4: null }, totemOf(3)),
     nowMs: START_MS + (later + 600) * 1000,
   });
-  const main = mainIncident(incidents, {
-    sinceMs: START_MS + 2 * DAY_SECONDS * 1000,
-    nodes: [],
-  });
+  const main = mainIncident(incidents, { sinceMs: START_MS + 2 * DAY_SECONDS * 1000, nodes: [] });
   assert.deepEqual(faultLines(main ? [main] : []), ["shut-down: n3"]);
 });
 
 test("a spare that is first found missing after a reboot does not make that reboot an ongoing incident", () => {
-  const n3 = merged(boot(101, 130), [
-    [131, "observation-started", { quorate: true, members: [1, 2, 3] }],
-  ]);
+  const n3 = merged(boot(101, 130), [[131, "observation-started", { quorate: true, members: [1, 2, 3] }]]);
   const incidents = incidentsOf({ n1: null, n2: null, n3, n4: null });
   assert.deepEqual(
     incidents.map((each) => [...faultLines([each]), each.endMs === Infinity]),
@@ -747,8 +578,5 @@ test("a spare that is first found missing after a reboot does not make that rebo
 
 test("a node that loses all remaining peers is reported as alone, even if a spare node was already off", () => {
   const n3 = merged(spareStopped, before(950, cutOff(900, "n1", "n2")));
-  assert.deepEqual(
-    faultLines(incidentsOf({ n1: null, n2: null, n3, n4: null })),
-    ["seems-stopped: n4", "alone: n3"],
-  );
+  assert.deepEqual(faultLines(incidentsOf({ n1: null, n2: null, n3, n4: null })), ["seems-stopped: n4", "alone: n3"]);
 });

@@ -26,22 +26,14 @@ function causes(nodes: Nodes, totem?: TotemSettings): readonly string[] {
 
 const knet = totemOf(3);
 const udpu = totemOf(3, "udpu");
-const boot = (since: number, wasStopped: boolean) => ({
-  since: timeOf(since),
-  wasStopped,
-});
+const boot = (since: number, wasStopped: boolean) => ({ since: timeOf(since), wasStopped });
 
 const left = absence(100, "n3");
 const stopped = absence(100, "n3", "up");
 const lostAll = [...absence(100, "n1"), ...absence(100, "n2")];
 
 /** What n3 recorded while n1 and n2 lost it, and the cause. */
-const cases: readonly (readonly [
-  rule: string,
-  n3: Lines | null,
-  seen: Lines,
-  cause: string,
-])[] = [
+const cases: readonly (readonly [rule: string, n3: Lines | null, seen: Lines, cause: string])[] = [
   [
     "an exit of corosync is reported as a clean stop if peers drop the node while its links are still up",
     [[100, "corosync-lost", ended]],
@@ -106,12 +98,7 @@ const cases: readonly (readonly [
     left,
     "vanished: n3",
   ],
-  [
-    "a node that dropped its peers as they dropped it is reported as cut off",
-    lostAll,
-    left,
-    "isolated: n3",
-  ],
+  ["a node that dropped its peers as they dropped it is reported as cut off", lostAll, left, "isolated: n3"],
   [
     "a node that loses contact just as its peers' expected votes fall is reported as removed from corosync.conf",
     lostAll,
@@ -126,11 +113,7 @@ const cases: readonly (readonly [
   ],
   [
     "a node that drops its peers and then boots without a shutdown is reported as cut off, then reset",
-    [
-      ...absence(100, "n1").slice(0, 2),
-      ...absence(100, "n2").slice(0, 2),
-      [150, "host-booted", boot(110, false)],
-    ],
+    [...absence(100, "n1").slice(0, 2), ...absence(100, "n2").slice(0, 2), [150, "host-booted", boot(110, false)]],
     left,
     "isolated: n3, reset: n3",
   ],
@@ -154,13 +137,7 @@ const cases: readonly (readonly [
   ],
   [
     "a node whose older exporter does not record boots is reported as vanished",
-    [
-      [
-        150,
-        "corosync-lost",
-        { call: "votequorum_initialize", code: "CS_ERR_LIBRARY" },
-      ],
-    ],
+    [[150, "corosync-lost", { call: "votequorum_initialize", code: "CS_ERR_LIBRARY" }]],
     left,
     "vanished: n3",
   ],
@@ -184,14 +161,9 @@ test("with udpu, which has no link states, a node that leaves without a readable
 });
 
 test("if only the link between two of three nodes fails, the path between those two is reported as broken", () => {
-  assert.deepEqual(
-    causes({
-      n1: [...absence(100, "n2"), ...leaves("n3")],
-      n2: absence(100, "n1"),
-      n3: leaves("n1"),
-    }),
-    ["path: n1 n2"],
-  );
+  assert.deepEqual(causes({ n1: [...absence(100, "n2"), ...leaves("n3")], n2: absence(100, "n1"), n3: leaves("n1") }), [
+    "path: n1 n2",
+  ]);
 });
 
 test("a node that saw its link fail was running even if it dropped nobody, so the path is blamed", () => {
@@ -207,11 +179,7 @@ test("a node that saw its link fail was running even if it dropped nobody, so th
   });
   assert.deepEqual(found, ["path: n1 n2"]);
   // Nobody watched n2 and n3 then.
-  const silent = causes({
-    n1,
-    n2: started(timeOf(90)),
-    n3: started(timeOf(90)),
-  });
+  const silent = causes({ n1, n2: started(timeOf(90)), n3: started(timeOf(90)) });
   assert.deepEqual(silent, ["vanished: n2", "seems-hung: n3"]);
 });
 
@@ -226,17 +194,9 @@ test("a node that dropped its peers and was reset before recording any link fail
 });
 
 test("running nodes that lose contact while all links stay up are reported as packet loss", () => {
-  assert.deepEqual(
-    causes(
-      {
-        n1: leaves("n3"),
-        n2: leaves("n3"),
-        n3: [...leaves("n1"), ...leaves("n2")],
-      },
-      knet,
-    ),
-    ["packet-loss: n3"],
-  );
+  assert.deepEqual(causes({ n1: leaves("n3"), n2: leaves("n3"), n3: [...leaves("n1"), ...leaves("n2")] }, knet), [
+    "packet-loss: n3",
+  ]);
 });
 
 test("an exit of corosync is reported as a clean stop if one of two links was still up when the node was dropped", () => {
@@ -250,36 +210,19 @@ test("an exit of corosync is reported as a clean stop if one of two links was st
 test("a node that is reset just after another was cut off is reported as reset, not as cut off too", () => {
   const seen = [...absence(100, "n3"), ...absence(103, "n4")];
   const n3 = ["n1", "n2", "n4"].flatMap((peer) => absence(100, peer));
-  const n4: Lines = [
-    ...absence(100, "n3").slice(0, 2),
-    [150, "host-booted", boot(101, false)],
-  ];
-  assert.deepEqual(causes({ n1: seen, n2: seen, n3, n4 }), [
-    "isolated: n3",
-    "reset: n4",
-  ]);
+  const n4: Lines = [...absence(100, "n3").slice(0, 2), [150, "host-booted", boot(101, false)]];
+  assert.deepEqual(causes({ n1: seen, n2: seen, n3, n4 }), ["isolated: n3", "reset: n4"]);
 });
 
 test("if no node reached any other, no single node is blamed", () => {
-  const lost = (...peers: readonly string[]) =>
-    peers.flatMap((peer) => absence(100, peer));
-  assert.deepEqual(
-    causes({
-      n1: lost("n2", "n3"),
-      n2: lost("n1", "n3"),
-      n3: lost("n1", "n2"),
-    }),
-    ["apart: n1 n2 n3"],
-  );
+  const lost = (...peers: readonly string[]) => peers.flatMap((peer) => absence(100, peer));
+  assert.deepEqual(causes({ n1: lost("n2", "n3"), n2: lost("n1", "n3"), n3: lost("n1", "n2") }), ["apart: n1 n2 n3"]);
 });
 
 test("two nodes that lose the other three but still reach each other are reported as a network split", () => {
   const small = ["n1", "n2", "n3"].flatMap((peer) => absence(100, peer));
   const large = ["n4", "n5"].flatMap((peer) => absence(100, peer));
-  assert.deepEqual(
-    causes({ n1: large, n2: large, n3: large, n4: small, n5: small }),
-    ["split: n4 n5"],
-  );
+  assert.deepEqual(causes({ n1: large, n2: large, n3: large, n4: small, n5: small }), ["split: n4 n5"]);
 });
 
 test("the second node's report of the same loss is not a new fault, even if it comes 31 s later", () => {
@@ -343,10 +286,7 @@ test("expected votes that change are reported, also if quorum was kept", () => {
 test("expected votes that are raised shortly before or after a node leaves are reported as a separate fault", () => {
   for (const seconds of [85, 121]) {
     const raised = { from: 3, to: 5 };
-    const seen: Lines = [
-      ...left,
-      [seconds, "expected-votes-changed", raised] as const,
-    ].sort(([a], [b]) => a - b);
+    const seen: Lines = [...left, [seconds, "expected-votes-changed", raised] as const].sort(([a], [b]) => a - b);
     const found = causes({ n1: seen, n2: seen, n3: null });
     assert.deepEqual([...found].sort(), ["expected: n1 n2", "vanished: n3"]);
   }
@@ -360,11 +300,7 @@ test("without link states, as with udpu, packet loss is not blamed when nodes lo
 });
 
 test("if the quorum device withdraws its vote from one of two separated nodes, only the separation is reported", () => {
-  const n2: Lines = [
-    ...absence(100, "n1"),
-    [103, "qdevice-vote-lost"],
-    [161, "qdevice-vote-gained"],
-  ];
+  const n2: Lines = [...absence(100, "n1"), [103, "qdevice-vote-lost"], [161, "qdevice-vote-gained"]];
   const found = causes({ n1: absence(100, "n2"), n2 });
   assert.deepEqual(found, ["apart: n1 n2"]);
 });
@@ -385,10 +321,7 @@ test("nodes that were stopped before, have just booted, were paused or were adde
 });
 
 test("in a fast rolling restart, a corosync that stops while another node is still joining is not reported as crashed", () => {
-  const down = (nodeName: string, since: number) => ({
-    ...{ nodeName, link: 0 },
-    since: timeOf(since),
-  });
+  const down = (nodeName: string, since: number) => ({ ...{ nodeName, link: 0 }, since: timeOf(since) });
   const n1: Lines = [
     [100, "corosync-lost", ended],
     [105.6, "corosync-back"],
@@ -415,11 +348,7 @@ test("in a fast rolling restart, a corosync that stops while another node is sti
     [111.4, "corosync-lost", ended],
     [117, "corosync-back"],
   ];
-  assert.deepEqual(causes({ n1, n2, n3 }), [
-    "stopped: n1",
-    "stopped: n2",
-    "stopped: n3",
-  ]);
+  assert.deepEqual(causes({ n1, n2, n3 }), ["stopped: n1", "stopped: n2", "stopped: n3"]);
   assert.deepEqual(causes({ n1: null, n2, n3 }).slice(-1), ["ended: n3"]);
 });
 
@@ -436,11 +365,7 @@ test("packet loss is not blamed when nodes are shut down one after the other", (
     ...off(105),
   ];
   const found = causes({ n1, n2, n3: off(101), n4: null }, knet);
-  assert.deepEqual(found, [
-    "shut-down: n1 n3",
-    "seems-hung: n4",
-    "shut-down: n2",
-  ]);
+  assert.deepEqual(found, ["shut-down: n1 n3", "seems-hung: n4", "shut-down: n2"]);
 });
 
 test("a quorum loss because all nodes were paused is attributed to the pause", () => {
@@ -460,8 +385,7 @@ test("an exit of corosync on a node that had no other members is reported as an 
     [seconds, "corosync-lost", ended],
     [seconds + 2, "corosync-back"],
   ];
-  const joined = (seconds: number, nodeName: string) =>
-    [seconds, "node-joined", { nodeName }] as const;
+  const joined = (seconds: number, nodeName: string) => [seconds, "node-joined", { nodeName }] as const;
   const n1 = [...stop(100), joined(117, "n2"), joined(131, "n3")];
   const gone = [100.2, "node-left", { nodeName: "n1" }] as const;
   const n2 = [gone, ...stop(114), joined(117, "n1"), joined(131, "n3")];
@@ -477,9 +401,7 @@ test("an exit of corosync on a node that had no other members is reported as an 
 });
 
 test("a corosync that refuses the exporter is not reported as having exited", () => {
-  const n1: Lines = [
-    [100, "corosync-lost", { ...ended, code: "CS_ERR_ACCESS" }],
-  ];
+  const n1: Lines = [[100, "corosync-lost", { ...ended, code: "CS_ERR_ACCESS" }]];
   assert.deepEqual(causes({ n1, n2: [] }), []);
 });
 
@@ -489,8 +411,6 @@ test("an exporter start without saved state does not change the reported end of 
     [1_000, "ring-renewed", { ringId: "1.9" }],
     [9_000, "exporter-started"],
   ]);
-  const [incident] = findIncidents(
-    clusterOf({ n1, n2: null, n3: null }, totemOf(3)),
-  );
+  const [incident] = findIncidents(clusterOf({ n1, n2: null, n3: null }, totemOf(3)));
   assert.equal(incident?.endMs, START_MS + 160_000);
 });

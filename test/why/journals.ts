@@ -2,18 +2,10 @@
 import assert from "node:assert/strict";
 import { parseEvent } from "../../src/api/events.ts";
 import type { TotemSettings } from "../../src/state/cmap/cluster-config.ts";
-import {
-  type ChangeKind,
-  isKnownEvent,
-} from "../../src/state/quorum/change.ts";
+import { type ChangeKind, isKnownEvent } from "../../src/state/quorum/change.ts";
 import { nodesBootedAfterFault } from "../../src/why/causes/fault.ts";
 import type { Incident } from "../../src/why/incidents/incidents.ts";
-import type {
-  ClusterRecords,
-  NodeJournal,
-  NodeNameLookup,
-  NodeRecord,
-} from "../../src/why/records.ts";
+import type { ClusterRecords, NodeJournal, NodeNameLookup, NodeRecord } from "../../src/why/records.ts";
 
 /** Among the fields, `since` is in seconds too, and `nodeId` follows from `nodeName`. */
 export type Lines = readonly (readonly [
@@ -54,41 +46,17 @@ export function idOf(name: string): number {
   return Number(/\d+$/.exec(name)?.[0]);
 }
 
-export function totemOf(
-  tokenSeconds: number,
-  transport = "knet",
-  links: readonly number[] = [0],
-): TotemSettings {
-  return {
-    tokenTimeoutSeconds: tokenSeconds,
-    consensusTimeoutSeconds: 1.2 * tokenSeconds,
-    transport,
-    links,
-  };
+export function totemOf(tokenSeconds: number, transport = "knet", links: readonly number[] = [0]): TotemSettings {
+  return { tokenTimeoutSeconds: tokenSeconds, consensusTimeoutSeconds: 1.2 * tokenSeconds, transport, links };
 }
 
-export function clusterOf(
-  nodes: Nodes,
-  totem: TotemSettings | undefined,
-  isTwoNode = false,
-): ClusterRecords {
+export function clusterOf(nodes: Nodes, totem: TotemSettings | undefined, isTwoNode = false): ClusterRecords {
   const records = new Map<number, NodeRecord>();
   for (const [name, lines] of Object.entries(nodes)) {
     if (lines === null) continue;
-    records.set(idOf(name), {
-      journal: recorded(lines),
-      isTruncated: false,
-      clockOffsetMs: 0,
-      view: undefined,
-    });
+    records.set(idOf(name), { journal: recorded(lines), isTruncated: false, clockOffsetMs: 0, view: undefined });
   }
-  return {
-    nodeIds: Object.keys(nodes).map(idOf),
-    records,
-    totem,
-    isTwoNode,
-    nowMs: START_MS + 86_400_000,
-  };
+  return { nodeIds: Object.keys(nodes).map(idOf), records, totem, isTwoNode, nowMs: START_MS + 86_400_000 };
 }
 
 export const shortName: NodeNameLookup = (nodeId) => `n${nodeId}`;
@@ -101,18 +69,13 @@ export function faultLines(incidents: readonly Incident[]): readonly string[] {
       const { cause, nodes, times } = fault;
       const reset = nodesBootedAfterFault(fault, "reset");
       const repeated = times > 1 ? ` ${times}x` : "";
-      const then =
-        reset.length > 0 ? `, reset: ${reset.map(shortName).join(" ")}` : "";
+      const then = reset.length > 0 ? `, reset: ${reset.map(shortName).join(" ")}` : "";
       return `${cause}: ${nodes.map(shortName).join(" ")}${repeated}${then}`;
     });
 }
 
 /** A node that leaves, and is back 60 s later. `links`: "up" if they go down only afterwards, as after a clean stop. */
-export function absence(
-  seconds: number,
-  nodeName: string,
-  links: "up" | "down" = "down",
-): Lines {
+export function absence(seconds: number, nodeName: string, links: "up" | "down" = "down"): Lines {
   const down = links === "up" ? seconds + 3 : seconds - 2;
   const lines: Lines = [
     [down, "link-down", { nodeName, link: 0 }],

@@ -9,34 +9,23 @@ import { assertExample } from "../docs/example.ts";
 import { why } from "./exporters.ts";
 import { absence, cutOff, merged, recorded, totemOf } from "./journals.ts";
 
-const manual = readFileSync(
-  new URL("../../docs/operate/why.md", import.meta.url),
-  "utf8",
-);
+const manual = readFileSync(new URL("../../docs/operate/why.md", import.meta.url), "utf8");
 
 test("the manual explains each cause", () => {
-  for (const cause of causeCodes)
-    assert.ok(manual.includes(`\`${cause}\``), cause);
+  for (const cause of causeCodes) assert.ok(manual.includes(`\`${cause}\``), cause);
 });
 
 test("the documented example of a cut-off node matches the output of why", async () => {
   const left = absence(100, "node3");
-  const node3 = merged(cutOff(100, "node1", "node2"), [
-    [150, "host-booted", { since: 110, wasStopped: false }],
-  ]);
+  const node3 = merged(cutOff(100, "node1", "node2"), [[150, "host-booted", { since: 110, wasStopped: false }]]);
   const { text } = await why(
-    [left, left, node3].map((lines) => ({
-      events: recorded(lines),
-      totem: totemOf(3),
-    })),
+    [left, left, node3].map((lines) => ({ events: recorded(lines), totem: totemOf(3) })),
     { names: ["node1", "node2", "node3"] },
   );
   assertExample("why-isolated", text);
 });
 
 test("the example in the architecture page matches the output of why --debug", async () => {
-  const recording = readRecording(
-    new URL("recorded/chains/power-with-clock-ahead.jsonl", import.meta.url),
-  );
+  const recording = readRecording(new URL("recorded/chains/power-with-clock-ahead.jsonl", import.meta.url));
   assertExample("why-debug", await replay(recording, ["--debug"]));
 });

@@ -2,10 +2,7 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import { applyCorosyncEvent } from "../../src/state/quorum/apply.ts";
-import {
-  explainMissingNodes,
-  explainReset,
-} from "../../src/why/own-journal.ts";
+import { explainMissingNodes, explainReset } from "../../src/why/own-journal.ts";
 import { cmap, healthy } from "../state/quorum/events.ts";
 import { absence, type Lines, recorded, timeOf } from "./journals.ts";
 
@@ -15,8 +12,7 @@ const nodes = config.nodes.map((node) => ({ ...node, addresses: ["ring0"] }));
 const state = { ...read, config: { ...config, nodes } };
 
 /** Without the return after 60 s. */
-const gone = (...nodes: readonly string[]): Lines =>
-  nodes.flatMap((node) => absence(100, node).slice(0, 2));
+const gone = (...nodes: readonly string[]): Lines => nodes.flatMap((node) => absence(100, node).slice(0, 2));
 
 test("a node that lost all peers reports that either its own network or all the others may have failed", () => {
   const lines = recorded(gone("node2", "node3"));
@@ -50,10 +46,7 @@ test("a link that failed long before a departure is reported separately, not as 
 
 test("a single node does not conclude that another was removed from corosync.conf", () => {
   const fewer = { from: 3, to: 2 };
-  const lines = recorded([
-    ...gone("node3"),
-    [100, "expected-votes-changed", fewer],
-  ]);
+  const lines = recorded([...gone("node3"), [100, "expected-votes-changed", fewer]]);
   assert.deepEqual(explainMissingNodes([3], state, lines), []);
 });
 
@@ -62,13 +55,9 @@ test("no explanation is given for a node that is no longer missing, even if the 
 });
 
 test("a reset after losing all peers is explained as probable fencing, and a reset of a healthy node with a list of possible causes", () => {
-  const boot: Lines = [
-    [150, "host-booted", { since: timeOf(110), wasStopped: false }],
-  ];
+  const boot: Lines = [[150, "host-booted", { since: timeOf(110), wasStopped: false }]];
   assert.match(
-    explainReset(state, recorded([...gone("node2", "node3"), ...boot])).join(
-      " ",
-    ),
+    explainReset(state, recorded([...gone("node2", "node3"), ...boot])).join(" "),
     /^node1 lost contact with all other nodes.* Then node1 was reset: probably fenced/,
   );
   assert.match(

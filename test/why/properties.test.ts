@@ -9,15 +9,7 @@ import { incidentDocument } from "../../src/why/text/document.ts";
 import { findIncidents } from "../../src/why/incidents/incidents.ts";
 import { indexPeriods } from "../../src/why/periods.ts";
 import type { ClusterRecords } from "../../src/why/records.ts";
-import {
-  clusterOf,
-  ended,
-  hung,
-  type Lines,
-  shortName,
-  timeOf,
-  totemOf,
-} from "./journals.ts";
+import { clusterOf, ended, hung, type Lines, shortName, timeOf, totemOf } from "./journals.ts";
 
 const options = { seed: 1, numRuns: 300 };
 const seconds = fc.nat(200);
@@ -27,10 +19,7 @@ const totem = fc.constantFrom(totemOf(1), totemOf(30, "udpu"), totemOf(10));
 const line = fc
   .record({
     at: seconds,
-    kind: fc.oneof(
-      fc.constantFrom(...changeKinds),
-      fc.constant("node-left" as const),
-    ),
+    kind: fc.oneof(fc.constantFrom(...changeKinds), fc.constant("node-left" as const)),
     since: fc.oneof(fc.constant({}), fc.record({ since: seconds })),
     nodeName: fc.constantFrom("n1", "n2", "n3", "n4"),
     amount: fc.nat(60),
@@ -39,52 +28,37 @@ const line = fc
     uptime: seconds,
     isTokenLost: fc.option(fc.boolean(), { nil: undefined }),
   })
-  .map(
-    ({
-      at,
-      kind,
-      since,
+  .map(({ at, kind, since, nodeName, amount, flag, totem, uptime, isTokenLost }): Lines[number] => [
+    at,
+    kind,
+    {
+      ...since,
+      ...totem,
+      ...(flag ? ended : hung),
+      ...(kind === "ring-degraded" && { links: [], signs: ["loss", "retransmits"] }),
+      ...(isTokenLost !== undefined && { isTokenLost }),
+      // Few IDs, so that nodes share rings.
+      ringId: `1.${amount % 8}`,
+      sinceMonotonicSeconds: uptime,
       nodeName,
-      amount,
-      flag,
-      totem,
-      uptime,
-      isTokenLost,
-    }): Lines[number] => [
-      at,
-      kind,
-      {
-        ...since,
-        ...totem,
-        ...(flag ? ended : hung),
-        ...(kind === "ring-degraded" && {
-          links: [],
-          signs: ["loss", "retransmits"],
-        }),
-        ...(isTokenLost !== undefined && { isTokenLost }),
-        // Few IDs, so that nodes share rings.
-        ringId: `1.${amount % 8}`,
-        sinceMonotonicSeconds: uptime,
-        nodeName,
-        link: 0,
-        from: 30,
-        to: amount,
-        seconds: amount,
-        gapSeconds: amount,
-        retransmits: amount,
-        count: 1,
-        isMember: flag,
-        wasStopped: flag,
-        hasCrashed: flag,
-        quorate: flag,
-        members: [1, 2],
-        previous: { clusterName: "old", nodeId: 1 },
-        current: { clusterName: "prod", nodeId: 1 },
-        isFromJournal: flag,
-        scope: flag ? "links" : "noise",
-      },
-    ],
-  );
+      link: 0,
+      from: 30,
+      to: amount,
+      seconds: amount,
+      gapSeconds: amount,
+      retransmits: amount,
+      count: 1,
+      isMember: flag,
+      wasStopped: flag,
+      hasCrashed: flag,
+      quorate: flag,
+      members: [1, 2],
+      previous: { clusterName: "old", nodeId: 1 },
+      current: { clusterName: "prod", nodeId: 1 },
+      isFromJournal: flag,
+      scope: flag ? "links" : "noise",
+    },
+  ]);
 const lines = fc.array(line, { maxLength: 25, size: "max" });
 
 /** As older versions wrote it: without a monotonic clock, and without rings to compare clocks by. */
@@ -100,13 +74,7 @@ const oldJournal = lines.map((all) =>
 const currentJournal = fc
   .tuple(
     lines,
-    fc.array(
-      fc.oneof(
-        { arbitrary: fc.constant(0), weight: 5 },
-        { arbitrary: seconds, weight: 1 },
-      ),
-      { minLength: 25 },
-    ),
+    fc.array(fc.oneof({ arbitrary: fc.constant(0), weight: 5 }, { arbitrary: seconds, weight: 1 }), { minLength: 25 }),
   )
   .map(([all, steps]) =>
     all
@@ -128,24 +96,17 @@ const journal = fc.oneof(
 test("any events in any order give valid incidents, with every loss of quorum", () => {
   const nodes = fc.record({ n1: journal, n2: journal, n3: fc.option(journal) });
   fc.assert(
-    fc.property(
-      nodes,
-      fc.option(totem, { nil: undefined }),
-      fc.boolean(),
-      (nodes, totem, isTwoNode) => {
-        const incidents = findIncidents(clusterOf(nodes, totem, isTwoNode));
-        const documents = incidents.map((each) =>
-          incidentDocument(each, shortName),
-        );
-        const json = JSON.stringify(documents);
-        v.parse(incidentsSchema, JSON.parse(json));
-        assert.doesNotMatch(json, /NaN|Infinity|undefined|"nodes":\[\]/);
-        assert.equal(
-          documents.some(({ quorumLost }) => quorumLost.includes("n1")),
-          nodes.n1.some(([, kind]) => kind === "quorum-lost"),
-        );
-      },
-    ),
+    fc.property(nodes, fc.option(totem, { nil: undefined }), fc.boolean(), (nodes, totem, isTwoNode) => {
+      const incidents = findIncidents(clusterOf(nodes, totem, isTwoNode));
+      const documents = incidents.map((each) => incidentDocument(each, shortName));
+      const json = JSON.stringify(documents);
+      v.parse(incidentsSchema, JSON.parse(json));
+      assert.doesNotMatch(json, /NaN|Infinity|undefined|"nodes":\[\]/);
+      assert.equal(
+        documents.some(({ quorumLost }) => quorumLost.includes("n1")),
+        nodes.n1.some(([, kind]) => kind === "quorum-lost"),
+      );
+    }),
     options,
   );
 });
@@ -155,16 +116,9 @@ test("an event of a kind that `why` does not use changes no answer", () => {
   fc.assert(
     fc.property(nodes, seconds, (nodes, at) => {
       const cluster = clusterOf(nodes, totemOf(3));
-      const unused = {
-        id: 99,
-        time: timeOf(at),
-        kind: "node-repainted",
-      } as unknown as KnownEvent;
+      const unused = { id: 99, time: timeOf(at), kind: "node-repainted" } as unknown as KnownEvent;
       const records = new Map(
-        [...cluster.records].map(([id, record]) => [
-          id,
-          { ...record, journal: [unused, ...record.journal, unused] },
-        ]),
+        [...cluster.records].map(([id, record]) => [id, { ...record, journal: [unused, ...record.journal, unused] }]),
       );
       const answer = (cluster: ClusterRecords) =>
         findIncidents(cluster).map((each) => incidentDocument(each, shortName));
@@ -176,32 +130,18 @@ test("an event of a kind that `why` does not use changes no answer", () => {
 
 test("the period index returns the same overlapping periods as a linear search", () => {
   const period = fc
-    .record({
-      node: fc.nat(1),
-      startMs: seconds,
-      length: fc.option(fc.nat(50), { nil: Infinity }),
-    })
-    .map(({ node, startMs, length }) => ({
-      nodes: [node],
-      startMs,
-      endMs: startMs + length,
-    }));
+    .record({ node: fc.nat(1), startMs: seconds, length: fc.option(fc.nat(50), { nil: Infinity }) })
+    .map(({ node, startMs, length }) => ({ nodes: [node], startMs, endMs: startMs + length }));
   fc.assert(
-    fc.property(
-      fc.array(period, { maxLength: 40, size: "max" }),
-      period,
-      (periods, { startMs, endMs }) => {
-        const index = indexPeriods(periods);
-        const expected = index.all.filter(
-          (each) => each.startMs <= endMs && each.endMs >= startMs,
-        );
-        assert.deepEqual(index.during(startMs, endMs), expected);
-        assert.deepEqual(
-          index.of(1, startMs, endMs),
-          expected.filter(({ nodes }) => nodes.includes(1)),
-        );
-      },
-    ),
+    fc.property(fc.array(period, { maxLength: 40, size: "max" }), period, (periods, { startMs, endMs }) => {
+      const index = indexPeriods(periods);
+      const expected = index.all.filter((each) => each.startMs <= endMs && each.endMs >= startMs);
+      assert.deepEqual(index.during(startMs, endMs), expected);
+      assert.deepEqual(
+        index.of(1, startMs, endMs),
+        expected.filter(({ nodes }) => nodes.includes(1)),
+      );
+    }),
     options,
   );
 });

@@ -65,25 +65,15 @@ for (const file of readdirSync(new URL("chains/", folder))) {
       ...answer,
       events: withoutLinks(answer.events as readonly RecordedEvent[]),
     }));
-    const { wrong } = judge(
-      truth,
-      await replayIncidents({ truth, answers: thinned }),
-    );
+    const { wrong } = judge(truth, await replayIncidents({ truth, answers: thinned }));
     assert.deepEqual(wrong, []);
   });
 }
 
 /** What is left just before eviction reaches the first event. */
-function withoutLinks(
-  events: readonly RecordedEvent[],
-): readonly RecordedEvent[] {
-  const fewer = evictExcessEvents(events, {
-    maxEvents: events.length - 1,
-    newestKept: 0,
-  });
-  return fewer.length > 1 && fewer[0] === events[0]
-    ? withoutLinks(fewer)
-    : events;
+function withoutLinks(events: readonly RecordedEvent[]): readonly RecordedEvent[] {
+  const fewer = evictExcessEvents(events, { maxEvents: events.length - 1, newestKept: 0 });
+  return fewer.length > 1 && fewer[0] === events[0] ? withoutLinks(fewer) : events;
 }
 
 const expectations = parse(read("expected.yml")) as Record<string, Expectation>;
@@ -106,14 +96,10 @@ for (const [name, { done, told }] of Object.entries(expectations)) {
     );
     if (header.beganAt === undefined) return;
     const datedAt = (Number(faults[0]?.startMs) - START_MS) / 1000;
-    assert.ok(
-      Math.abs(datedAt - header.beganAt) <= ACCURACY_SECONDS,
-      `dated ${datedAt} s`,
-    );
+    assert.ok(Math.abs(datedAt - header.beganAt) <= ACCURACY_SECONDS, `dated ${datedAt} s`);
   });
 
-  if (totem === undefined || !told.some((line) => line.startsWith("reset")))
-    continue;
+  if (totem === undefined || !told.some((line) => line.startsWith("reset"))) continue;
   test(`${name}: the same resets are reported as fencing whether or not corosync's timeouts are known`, () => {
     assert.deepEqual(
       faultsOf(withoutTotem, events).flatMap(({ reset }) => reset),
@@ -122,20 +108,12 @@ for (const [name, { done, told }] of Object.entries(expectations)) {
   });
 }
 
-function faultsOf(
-  { nodes, totem, isTwoNode }: Header,
-  events: readonly EventLine[],
-): readonly FaultDocument[] {
+function faultsOf({ nodes, totem, isTwoNode }: Header, events: readonly EventLine[]): readonly FaultDocument[] {
   const journals = nodes.map((name) => {
-    const lines = events
-      .filter(([node]) => node === name)
-      .map(([, ...line]) => line);
+    const lines = events.filter(([node]) => node === name).map(([, ...line]) => line);
     return [name, lines.length > 0 ? lines : null] as const;
   });
-  return findIncidents(
-    clusterOf(Object.fromEntries(journals), totem, isTwoNode),
-  ).flatMap(
-    (incident) =>
-      incidentDocument(incident, (nodeId) => `node${nodeId}`).faults,
+  return findIncidents(clusterOf(Object.fromEntries(journals), totem, isTwoNode)).flatMap(
+    (incident) => incidentDocument(incident, (nodeId) => `node${nodeId}`).faults,
   );
 }

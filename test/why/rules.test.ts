@@ -23,9 +23,7 @@ interface Example {
   readonly tokenSeconds?: number;
 }
 
-const stopOfN3: Lines = [
-  [100, "node-left", { nodeName: "n3", isTokenLost: false }],
-];
+const stopOfN3: Lines = [[100, "node-left", { nodeName: "n3", isTokenLost: false }]];
 
 /** By the name that `why --debug` shows. */
 const examples: Readonly<Record<string, Example>> = {
@@ -34,11 +32,7 @@ const examples: Readonly<Record<string, Example>> = {
     nodes: {
       n1: absence(100, "n2", "up"),
       n2: [
-        [
-          0,
-          "corosync-lost",
-          { call: "votequorum_initialize", code: "CS_ERR_ACCESS" },
-        ],
+        [0, "corosync-lost", { call: "votequorum_initialize", code: "CS_ERR_ACCESS" }],
         [150, "host-booted", { since: 101, wasStopped: true }],
         [155, "corosync-back"],
       ],
@@ -105,10 +99,7 @@ const examples: Readonly<Record<string, Example>> = {
   },
   "left-as-votes-fell": {
     what: "a node is stopped, and removed from the node list before its links are read as down",
-    nodes: {
-      n1: [...stopOfN3, [104, "expected-votes-changed", { from: 3, to: 2 }]],
-      n2: stopOfN3,
-    },
+    nodes: { n1: [...stopOfN3, [104, "expected-votes-changed", { from: 3, to: 2 }]], n2: stopOfN3 },
     told: ["removed: n3"],
   },
   "left-like-clean-stop": {
@@ -118,15 +109,11 @@ const examples: Readonly<Record<string, Example>> = {
   },
 };
 
-for (const [rule, { what, nodes, told, tokenSeconds = 3 }] of Object.entries(
-  examples,
-)) {
+for (const [rule, { what, nodes, told, tokenSeconds = 3 }] of Object.entries(examples)) {
   test(`if ${what}, the rule ${rule} applies and why reports ${told.join(", ")}`, () => {
     const incidents = findIncidents(clusterOf(nodes, totemOf(tokenSeconds)));
     assert.deepEqual(faultLines(incidents), told);
-    const decisions = incidents
-      .flatMap(({ faults }) => faults)
-      .flatMap((fault) => fault.decisions);
+    const decisions = incidents.flatMap(({ faults }) => faults).flatMap((fault) => fault.decisions);
     assert.match(JSON.stringify(decisions), new RegExp(rule));
   });
 }
@@ -138,9 +125,7 @@ test("a quorum loss from stopping corosync-qdevice is not reported if corosync s
       [qdeviceSeconds, "qdevice-vote-lost"],
       [100, "corosync-lost", ended],
     ];
-    return findIncidents(clusterOf({ n1: stopOfN3, n3 }, totemOf(3))).flatMap(
-      ({ quorumLost }) => quorumLost,
-    );
+    return findIncidents(clusterOf({ n1: stopOfN3, n3 }, totemOf(3))).flatMap(({ quorumLost }) => quorumLost);
   };
   assert.deepEqual(lostQuorum(97), []);
   assert.deepEqual(lostQuorum(-100), [3]);

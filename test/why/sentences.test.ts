@@ -13,8 +13,7 @@ import { explainFault } from "../../src/why/text/text.ts";
 import { shortName } from "./journals.ts";
 
 const period = { nodes: [3], startMs: 0, endMs: 1 };
-const faultOf = (cause: Cause) =>
-  createFaultWithCause({ name: "", cause }, faultExtentOf([period]));
+const faultOf = (cause: Cause) => createFaultWithCause({ name: "", cause }, faultExtentOf([period]));
 const message = (cause: Cause, more: Partial<Fault> = {}) =>
   explainFault({ ...faultOf(cause), links: [1], ...more }, shortName).message;
 
@@ -25,13 +24,11 @@ const sentences: Readonly<Record<Cause, RegExp>> = {
   crashed: /^corosync on n3 crashed or was killed/,
   ended: /^corosync on n3 exited: either .*stopped, or .*crashed/,
   hung: /^corosync on n3 hung while the host kept running/,
-  paused:
-    /^corosync on n3 got no CPU time: .*virtual machine.*overloaded.*disk/,
+  paused: /^corosync on n3 got no CPU time: .*virtual machine.*overloaded.*disk/,
   reset: /^n3 went down without a clean shutdown: power.*crash.*fencing/,
   "power-failure": /at the same time .*probably a power failure/,
   "seems-stopped": /^n3 left as if corosync had been stopped/,
-  "seems-hung":
-    /^n3 left although the links were up: .*stopped.*hangs.*packets/,
+  "seems-hung": /^n3 left although the links were up: .*stopped.*hangs.*packets/,
   vanished: /^Contact with n3 was lost: network.*power.*crash.*pause/,
   removed: /^n3 left, and expected votes fell.*removed.*allow_downscale/,
   alone: /^n3 lost contact with all other nodes\. Either/,
@@ -40,10 +37,8 @@ const sentences: Readonly<Record<Cause, RegExp>> = {
   apart: /could not reach each other.*unknown on which side/,
   path: /^The network path between n3.* was broken/,
   "packet-loss": /links stayed up: packet loss.*MTU.*overload/,
-  interrupted:
-    /of n3 was interrupted without any node leaving: .*network.*host/,
-  stalled:
-    /^The token stopped circulating without any node leaving: .*network.*host/,
+  interrupted: /of n3 was interrupted without any node leaving: .*network.*host/,
+  stalled: /^The token stopped circulating without any node leaving: .*network.*host/,
   link: /^n3 lost link 1; no node left/,
   qdevice: /^The quorum device stopped voting for n3/,
   expected: /^Expected votes were changed on n3/,
@@ -51,30 +46,17 @@ const sentences: Readonly<Record<Cause, RegExp>> = {
 };
 
 test("the message for each cause states what is known and lists the remaining possibilities", () => {
-  for (const cause of causeCodes)
-    assert.match(message(cause), sentences[cause]);
+  for (const cause of causeCodes) assert.match(message(cause), sentences[cause]);
 });
 
 test("the text of an uncertain fault says what is uncertain", () => {
   for (const [cause, uncertainty, expected] of [
-    [
-      "vanished",
-      "not-noticed",
-      /^n3 was dropped, but recorded nothing\. The journals contradict/,
-    ],
-    [
-      "vanished",
-      "not-missed",
-      /^n3 recorded an outage, but was not dropped\. The journals contradict/,
-    ],
+    ["vanished", "not-noticed", /^n3 was dropped, but recorded nothing\. The journals contradict/],
+    ["vanished", "not-missed", /^n3 recorded an outage, but was not dropped\. The journals contradict/],
     ["vanished", "stood-still", /stood still for a part of that time/],
     ["vanished", "found-late", /^n3 was found missing/],
     ["alone", "found-late", /^n3 has not reached any other node\. Either its/],
-    [
-      "isolated",
-      "found-late",
-      /^corosync ran on n3, but did not reach .*network.*authkey/,
-    ],
+    ["isolated", "found-late", /^corosync ran on n3, but did not reach .*network.*authkey/],
     ["apart", "found-late", /, but they did not reach each other: /],
     ["reset", "undated", /The time is a guess/],
     ["stalled", "may-have-left", /^The token stopped circulating: /],
@@ -92,15 +74,8 @@ test("a downtime of unknown time is reported without a time", () => {
 });
 
 test("a message says 'again' only if it has already mentioned the same kind of downtime for the same node", () => {
-  const stop: Downtime = {
-    ...period,
-    node: 3,
-    kind: "ended",
-    hasCrashed: false,
-    isUndated: true,
-  };
-  const after = (first: Partial<Downtime>) =>
-    message("vanished", { downtimes: [{ ...stop, ...first }, stop] });
+  const stop: Downtime = { ...period, node: 3, kind: "ended", hasCrashed: false, isUndated: true };
+  const after = (first: Partial<Downtime>) => message("vanished", { downtimes: [{ ...stop, ...first }, stop] });
   assert.match(after({}), /stopped cleanly\. .* stopped cleanly again\.$/);
   assert.match(after({ isUndated: false }), /stopped cleanly again\.$/);
   assert.doesNotMatch(after({ isUndated: false, node: 2 }), /again/);
@@ -108,20 +83,10 @@ test("a message says 'again' only if it has already mentioned the same kind of d
 });
 
 test("a boot after a fault is described as fencing, a reset or a clean shutdown only if the evidence shows that", () => {
-  const after = (cause: Cause, kind: Downtime["kind"]) =>
-    message(cause, { boots: [{ ...period, node: 3, kind }] });
-  assert.match(
-    after("isolated", "reset"),
-    /Then n3 was reset: probably fenced/,
-  );
-  assert.match(
-    after("vanished", "reset"),
-    /Later n3 booted without having been shut down\.$/,
-  );
-  assert.match(
-    after("isolated", "shut-down"),
-    /Then n3 was shut down cleanly\.$/,
-  );
+  const after = (cause: Cause, kind: Downtime["kind"]) => message(cause, { boots: [{ ...period, node: 3, kind }] });
+  assert.match(after("isolated", "reset"), /Then n3 was reset: probably fenced/);
+  assert.match(after("vanished", "reset"), /Later n3 booted without having been shut down\.$/);
+  assert.match(after("isolated", "shut-down"), /Then n3 was shut down cleanly\.$/);
   assert.match(after("isolated", "rebooted"), /Later n3 booted\.$/);
 });
 
@@ -134,10 +99,7 @@ test("retransmits over multicast are not blamed on congestion alone", () => {
     links: [],
     isMulticast: true,
   } as const;
-  assert.match(
-    message("packet-loss", { degradations: [degradation] }),
-    /multicast that is not forwarded/,
-  );
+  assert.match(message("packet-loss", { degradations: [degradation] }), /multicast that is not forwarded/);
 });
 
 test("the headline describes each kind of impact, omits a duration of zero, and says 'up to' for an inexact one", () => {
@@ -157,12 +119,7 @@ test("the headline describes each kind of impact, omits a duration of zero, and 
       },
       shortName,
     );
-  const lost = {
-    kind: "quorum-lost",
-    isEverywhere: false,
-    wasNoneLeft: false,
-    isEndObserved: true,
-  } as const;
+  const lost = { kind: "quorum-lost", isEverywhere: false, wasNoneLeft: false, isEndObserved: true } as const;
   assert.equal(said(lost, { lostMs: 0, maxLostMs: 0 }), "n3 lost quorum");
   assert.equal(said(lost, { lostMs: 4000 }), "n3 lost quorum for up to 9 s");
   assert.equal(
@@ -170,30 +127,15 @@ test("the headline describes each kind of impact, omits a duration of zero, and 
     "n3 lost quorum for up to 9 s, so no node had it",
   );
   assert.equal(
-    said(
-      { ...lost, isEverywhere: true },
-      { quorumLost: [1, 3], blockedMs: 7000 },
-    ),
+    said({ ...lost, isEverywhere: true }, { quorumLost: [1, 3], blockedMs: 7000 }),
     "All nodes lost quorum for up to 9 s; the cluster was also blocked for 7 s",
   );
   assert.match(
     said({ kind: "split-brain", nodes: [1, 3], lengthMs: 5, reset: [3] }),
     /had quorum until the reset of n3$/,
   );
-  assert.match(
-    said({ kind: "all-down", isOngoing: false }),
-    /^All nodes were down/,
-  );
-  assert.equal(
-    said({ kind: "quorum-kept" }, { endMs: Infinity }),
-    "Quorum was kept (not everything is back yet)",
-  );
-  assert.match(
-    said({ kind: "unknown", down: [3] }),
-    /^corosync was down on n3; .* unknown$/,
-  );
-  assert.equal(
-    said({ kind: "unknown", down: [] }),
-    "No node recorded a loss of quorum",
-  );
+  assert.match(said({ kind: "all-down", isOngoing: false }), /^All nodes were down/);
+  assert.equal(said({ kind: "quorum-kept" }, { endMs: Infinity }), "Quorum was kept (not everything is back yet)");
+  assert.match(said({ kind: "unknown", down: [3] }), /^corosync was down on n3; .* unknown$/);
+  assert.equal(said({ kind: "unknown", down: [] }), "No node recorded a loss of quorum");
 });

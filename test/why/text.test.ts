@@ -2,11 +2,7 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import { findIncidents } from "../../src/why/incidents/incidents.ts";
-import {
-  type ExplainedFault,
-  explainIncident,
-  type SystemLogFact,
-} from "../../src/why/text/text.ts";
+import { type ExplainedFault, explainIncident, type SystemLogFact } from "../../src/why/text/text.ts";
 import type { ClusterManager } from "../../src/why/text/wording.ts";
 import {
   absence,
@@ -30,18 +26,10 @@ function headlines(nodes: Nodes, isTwoNode = false): readonly string[] {
 }
 
 /** What n3 recorded while n1 and n2 lost it. */
-function faultOf(
-  n3: Lines,
-  ...facts: readonly SystemLogFact[]
-): ExplainedFault {
+function faultOf(n3: Lines, ...facts: readonly SystemLogFact[]): ExplainedFault {
   const left = absence(100, "n3");
-  const [incident = assert.fail()] = findIncidents(
-    clusterOf({ n1: left, n2: left, n3 }, totemOf(3)),
-  );
-  return (
-    explainIncident(incident, shortName, { facts, manager: "pacemaker" })
-      .faults[0] ?? assert.fail()
-  );
+  const [incident = assert.fail()] = findIncidents(clusterOf({ n1: left, n2: left, n3 }, totemOf(3)));
+  return explainIncident(incident, shortName, { facts, manager: "pacemaker" }).faults[0] ?? assert.fail();
 }
 
 const gone = (peer: string) => before(150, absence(100, peer));
@@ -58,10 +46,7 @@ test("with two_node, separated nodes are reported as a split brain, but not if o
   assert.deepEqual(headlines({ n1: gone("n2"), n2: gone("n1") }, true), [
     "Split brain: n1 and n2 were separated, and both sides had quorum (still going on)",
   ]);
-  assert.doesNotMatch(
-    headlines({ n1: gone("n2"), n2: null }, true).join(),
-    /Split brain/,
-  );
+  assert.doesNotMatch(headlines({ n1: gone("n2"), n2: null }, true).join(), /Split brain/);
 });
 
 test("a split brain is reported if a cut-off node regains quorum through lowered expected votes", () => {
@@ -69,24 +54,15 @@ test("a split brain is reported if a cut-off node regains quorum through lowered
     [500, "expected-votes-changed", { from: 3, to: 1 }],
     [500, "quorum-gained"],
   ]);
-  assert.match(
-    headlines({ n1: gone("n3"), n2: gone("n3"), n3 }).join(),
-    /^Split brain/,
-  );
+  assert.match(headlines({ n1: gone("n3"), n2: gone("n3"), n3 }).join(), /^Split brain/);
 });
 
 test("no split brain is reported for the time in which two separated nodes wait for the quorum device", () => {
   assert.match(
-    headlines({
-      n1: gone("n2"),
-      n2: merged(gone("n1"), losesVote(130)),
-    }).join(),
+    headlines({ n1: gone("n2"), n2: merged(gone("n1"), losesVote(130)) }).join(),
     /^n2 lost quorum \(still going on\); other nodes kept it/,
   );
-  const waiting = {
-    ...clusterOf({ n1: gone("n2"), n2: gone("n1") }, totemOf(3)),
-    nowMs: START_MS + 110_000,
-  };
+  const waiting = { ...clusterOf({ n1: gone("n2"), n2: gone("n1") }, totemOf(3)), nowMs: START_MS + 110_000 };
   assert.equal(findIncidents(waiting)[0]?.impact.kind, "quorum-kept");
 });
 
@@ -94,10 +70,7 @@ test("the headline says that quorum moved if the quorum device switches sides, w
   for (const seconds of [120, 900]) {
     const n1 = merged(gone("n2"), losesVote(seconds));
     const n2 = merged(gone("n1"), losesVote(100), gainsVote(seconds + 5));
-    assert.match(
-      headlines({ n1, n2 }).at(-1) ?? "",
-      /^Quorum moved from n1 to n2 /,
-    );
+    assert.match(headlines({ n1, n2 }).at(-1) ?? "", /^Quorum moved from n1 to n2 /);
   }
 });
 
@@ -114,9 +87,7 @@ test("if corosync has exited on every node, the headline says that all nodes are
 });
 
 test("the headline reports the cluster as blocked for as long as the token is lost", () => {
-  assert.deepEqual(headlines({ n1: stall(100, 145), n2: [] }), [
-    "The cluster was blocked for 45 s, but kept quorum",
-  ]);
+  assert.deepEqual(headlines({ n1: stall(100, 145), n2: [] }), ["The cluster was blocked for 45 s, but kept quorum"]);
   assert.deepEqual(headlines({ n1: before(140, stall(100, 145)), n2: [] }), [
     "The cluster is blocked although it reports quorum (still going on)",
   ]);
@@ -128,29 +99,13 @@ test("a peer that returned while the local corosync restarted is not reported as
     [510, "corosync-back"],
     [510, "observation-started", { quorate: true, members: [1, 2] }],
   ]);
-  assert.equal(
-    headlines({ n1, n2: null })[0],
-    "The cluster was blocked for 7 s, but kept quorum",
-  );
+  assert.equal(headlines({ n1, n2: null })[0], "The cluster was blocked for 7 s, but kept quorum");
 });
 
 test("a network fault's message points to congestion or a wrong MTU only if signs of that were recorded just before it", () => {
-  const links = [
-    {
-      nodeId: 1,
-      nodeName: "n1",
-      link: 0,
-      lossRatio: 0.11,
-      recentLatencySeconds: 0.05,
-      mtuBytes: 1100,
-    },
-  ];
+  const links = [{ nodeId: 1, nodeName: "n1", link: 0, lossRatio: 0.11, recentLatencySeconds: 0.05, mtuBytes: 1100 }];
   const after = (seconds: number, ...signs: readonly string[]) =>
-    faultOf(
-      merged(cutOff(100, "n1", "n2"), [
-        [seconds, "ring-degraded", { signs, retransmits: 167, links }],
-      ]),
-    ).message;
+    faultOf(merged(cutOff(100, "n1", "n2"), [[seconds, "ring-degraded", { signs, retransmits: 167, links }]])).message;
   assert.match(
     after(96, "loss", "latency", "retransmits"),
     /link 0 from n3 to n1 lost 11% .* 50 ms and 167 messages .* congestion/,
@@ -159,9 +114,7 @@ test("a network fault's message points to congestion or a wrong MTU only if sign
   assert.equal(after(10, "loss"), "n3 was cut off from the ring network.");
 });
 
-const reset = (since: number): Lines => [
-  [150, "host-booted", { since, wasStopped: false }],
-];
+const reset = (since: number): Lines => [[150, "host-booted", { since, wasStopped: false }]];
 const fenced: SystemLogFact = {
   kind: "fenced",
   nodeId: 3,
@@ -172,56 +125,40 @@ const fenced: SystemLogFact = {
 };
 
 test("a fencing entry in the system log replaces 'probably fenced' in the message, and the network fault stays the cause", () => {
-  const { message, quotes, nextSteps } = faultOf(
-    merged(cutOff(100, "n1", "n2"), reset(104)),
-    { ...fenced, isCause: false },
-  );
-  assert.equal(
-    message,
-    "n3 was cut off from the ring network. n3 was fenced by n1.",
-  );
+  const { message, quotes, nextSteps } = faultOf(merged(cutOff(100, "n1", "n2"), reset(104)), {
+    ...fenced,
+    isCause: false,
+  });
+  assert.equal(message, "n3 was cut off from the ring network. n3 was fenced by n1.");
   assert.deepEqual(quotes, ["the entry"]);
   assert.match(nextSteps.join(), /^network card.* of n3$/);
 });
 
 test("a reset's message omits the list of possible causes only if the system log shows that fencing caused it", () => {
-  assert.equal(
-    faultOf(reset(90), fenced).message,
-    "n3 went down without a clean shutdown. n3 was fenced by n1.",
-  );
+  assert.equal(faultOf(reset(90), fenced).message, "n3 went down without a clean shutdown. n3 was fenced by n1.");
   for (const other of [
     { isCause: false },
     { timeMs: START_MS + 145_000 },
     { nodeId: 2 },
     { kind: "carrier-lost" } as const,
   ]) {
-    assert.match(
-      faultOf(reset(90), { ...fenced, ...other }).message,
-      /power failure/,
-    );
+    assert.match(faultOf(reset(90), { ...fenced, ...other }).message, /power failure/);
   }
 });
 
 test("fencing is found even if it was logged long after the host was back", () => {
   const n3: Lines = [[110, "host-booted", { since: 95, wasStopped: false }]];
-  const [incident = assert.fail()] = findIncidents(
-    clusterOf({ n1: stall(100, 160), n3 }, totemOf(30)),
-  );
+  const [incident = assert.fail()] = findIncidents(clusterOf({ n1: stall(100, 160), n3 }, totemOf(30)));
   const { faults } = explainIncident(incident, shortName, {
     facts: [{ ...fenced, timeMs: START_MS + 161_000 }],
     manager: "pacemaker",
   });
-  assert.equal(
-    faults[0]?.message,
-    "n3 went down without a clean shutdown. n3 was fenced by n1.",
-  );
+  assert.equal(faults[0]?.message, "n3 went down without a clean shutdown. n3 was fenced by n1.");
 });
 
 test("a node that was stopped cleanly and reset later is not said to be fenced", () => {
   const n3 = merged([[100, "corosync-lost", ended]], reset(130));
-  const [incident = assert.fail()] = findIncidents(
-    clusterOf({ n1: absence(100, "n3", "up"), n3 }, totemOf(3)),
-  );
+  const [incident = assert.fail()] = findIncidents(clusterOf({ n1: absence(100, "n3", "up"), n3 }, totemOf(3)));
   assert.equal(
     explainIncident(incident, shortName).faults[0]?.message,
     "corosync on n3 was stopped cleanly. Then n3 went down without a clean shutdown.",
@@ -229,27 +166,17 @@ test("a node that was stopped cleanly and reset later is not said to be fenced",
 });
 
 test("two separated nodes that both keep quorum for 55 s are reported as a split brain with a sync_timeout of 30 s, but not of 60 s", () => {
-  const cluster = clusterOf(
-    { n1: gone("n2"), n2: merged(gone("n1"), losesVote(155)) },
-    totemOf(3),
-  );
+  const cluster = clusterOf({ n1: gone("n2"), n2: merged(gone("n1"), losesVote(155)) }, totemOf(3));
   const impacts = (syncTimeoutMs: number) =>
-    findIncidents({ ...cluster, syncTimeoutMs }).map(
-      ({ impact }) => impact.kind,
-    );
+    findIncidents({ ...cluster, syncTimeoutMs }).map(({ impact }) => impact.kind);
   assert.deepEqual(impacts(60_000), ["quorum-lost"]);
   assert.equal(impacts(30_000)[0], "split-brain");
 });
 
 test("lowering expected votes is named if it restored quorum, also long after the fault began", () => {
   const messages = (...later: Lines) =>
-    findIncidents(
-      clusterOf(
-        { n1: merged(gone("n2"), [[100, "quorum-lost"]], later), n2: null },
-        totemOf(3),
-      ),
-    ).flatMap((incident) =>
-      explainIncident(incident, shortName).faults.map(({ message }) => message),
+    findIncidents(clusterOf({ n1: merged(gone("n2"), [[100, "quorum-lost"]], later), n2: null }, totemOf(3))).flatMap(
+      (incident) => explainIncident(incident, shortName).faults.map(({ message }) => message),
     );
   const lowered = [900, "expected-votes-changed", { from: 2, to: 1 }] as const;
   assert.match(
@@ -258,20 +185,12 @@ test("lowering expected votes is named if it restored quorum, also long after th
   );
   assert.doesNotMatch(messages(lowered).join(), /restored/);
   const joined = [899.9, "node-joined", { nodeName: "n2" }] as const;
-  assert.doesNotMatch(
-    messages(joined, lowered, [900, "quorum-gained"]).join(),
-    /restored/,
-  );
-  assert.doesNotMatch(
-    messages(lowered, [2000, "quorum-gained"]).join(),
-    /restored/,
-  );
+  assert.doesNotMatch(messages(joined, lowered, [900, "quorum-gained"]).join(), /restored/);
+  assert.doesNotMatch(messages(lowered, [2000, "quorum-gained"]).join(), /restored/);
 });
 
 test("the advice after a reset fits the cluster manager", () => {
-  const [incident = assert.fail()] = findIncidents(
-    clusterOf({ n1: absence(100, "n3"), n3: reset(94) }, totemOf(3)),
-  );
+  const [incident = assert.fail()] = findIncidents(clusterOf({ n1: absence(100, "n3"), n3: reset(94) }, totemOf(3)));
   const advice = (manager: ClusterManager) =>
     explainIncident(incident, shortName, { facts: [], manager })
       .faults.flatMap(({ nextSteps }) => nextSteps)

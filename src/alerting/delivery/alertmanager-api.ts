@@ -20,10 +20,7 @@ const CHECK_URL_ADVICE =
 const DROPPED_BY_RELABEL_ERROR =
   "not sent, because alert_relabel_configs drops it: check the rules that keep or drop alerts, and note that a node's alerts have neither job nor instance";
 
-export interface AlertmanagerApi extends Pick<
-  Relabelling,
-  "saved" | "restore"
-> {
+export interface AlertmanagerApi extends Pick<Relabelling, "saved" | "restore"> {
   /** Whether `alert_relabel_configs` drops an alert with these labels. `post` rejects such an alert. */
   readonly drops: (labels: Labels) => boolean;
   readonly post: (notification: Notification) => Promise<void>;
@@ -46,16 +43,9 @@ export function createAlertmanagerApi(
   const relabelling = createRelabelling(rules);
   let clockSkewSeconds: number | null = null;
 
-  async function request(
-    method: "GET" | "POST",
-    path: string,
-    body?: string,
-  ): Promise<string> {
+  async function request(method: "GET" | "POST", path: string, body?: string): Promise<string> {
     const { url } = await endpoint.reload();
-    const response = await endpoint.request(
-      { method, url: url + path, body },
-      explainRefusal,
-    );
+    const response = await endpoint.request({ method, url: url + path, body }, explainRefusal);
     compareClocks(response);
     return response.text;
   }
@@ -78,11 +68,9 @@ export function createAlertmanagerApi(
   async function isFiring(labels: Labels | undefined): Promise<boolean> {
     if (labels === undefined) return false;
     const query = new URLSearchParams();
-    for (const [name, value] of Object.entries(labels))
-      query.append("filter", `${name}=${JSON.stringify(value)}`);
+    for (const [name, value] of Object.entries(labels)) query.append("filter", `${name}=${JSON.stringify(value)}`);
     const alerts = await request("GET", `/api/v2/alerts?${query.toString()}`);
-    if (!alerts.startsWith("["))
-      throw new Error(`is not an Alertmanager: ${CHECK_URL_ADVICE}`);
+    if (!alerts.startsWith("[")) throw new Error(`is not an Alertmanager: ${CHECK_URL_ADVICE}`);
     return !/^\[\s*\]/.test(alerts);
   }
 
@@ -90,8 +78,7 @@ export function createAlertmanagerApi(
     drops: (own) => relabelling.labelsOf(own) === undefined,
     async post({ labels: own, annotations, startsAtMs, endsAtMs }) {
       const labels = relabelling.labelsOf(own);
-      if (labels === undefined)
-        throw new RejectedError(DROPPED_BY_RELABEL_ERROR);
+      if (labels === undefined) throw new RejectedError(DROPPED_BY_RELABEL_ERROR);
       const untilMs = endsAtMs ?? now().realtimeMs + ALERT_EXPIRY_MS;
       const alert = {
         labels,
@@ -106,8 +93,7 @@ export function createAlertmanagerApi(
       else relabelling.unpin(own);
     },
     async hasAlert(own, ignored) {
-      if (ignored !== undefined)
-        return isFiring(relabelling.labelsExcept(own, ignored));
+      if (ignored !== undefined) return isFiring(relabelling.labelsExcept(own, ignored));
       const isOpen = await isFiring(relabelling.labelsOf(own));
       // The alert has expired, or Alertmanager has lost it in a restart.
       if (!isOpen) relabelling.unpin(own);
@@ -133,9 +119,7 @@ function explainRefusal(response: HttpResponse): string | undefined {
       : undefined;
   }
   // The URL of an Alertmanager is no secret, so its answer may be quoted.
-  const excerpt = isPage
-    ? ""
-    : printable(text.replace(/\s+/g, " ").trim().slice(0, 200));
+  const excerpt = isPage ? "" : printable(text.replace(/\s+/g, " ").trim().slice(0, 200));
   return `answered ${status}${excerpt && ` (${excerpt})`}: ${alertmanagerErrorAdvice(response)}`;
 }
 
@@ -143,9 +127,7 @@ function alertmanagerErrorAdvice(response: HttpResponse): string {
   const { status, text } = response;
   if (status === 404 || status === 405) return CHECK_URL_ADVICE;
   // Unlike the URLs of other receivers, that of an Alertmanager cannot hold a login.
-  if (status === 401)
-    return "set basic_auth or authorization in its entry of the configuration file, or correct them";
-  if (text.includes("invalid label set"))
-    return "check the names that alert_relabel_configs gives to labels";
+  if (status === 401) return "set basic_auth or authorization in its entry of the configuration file, or correct them";
+  if (text.includes("invalid label set")) return "check the names that alert_relabel_configs gives to labels";
   return httpStatusAdvice(response);
 }

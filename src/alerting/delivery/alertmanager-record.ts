@@ -20,8 +20,7 @@ export interface AlertVersion extends Notification {
 }
 
 export type AcceptedState =
-  | { readonly kind: "nothing" | "open" }
-  | { readonly kind: "resolved"; readonly processName: string | undefined };
+  { readonly kind: "nothing" | "open" } | { readonly kind: "resolved"; readonly processName: string | undefined };
 
 interface RecordedAlert {
   readonly key: string;
@@ -53,19 +52,14 @@ export function updateAlertmanagerRecord(
   for (const alert of alerts) {
     const key = alertKey(alert);
     const known = before.get(key);
-    const latest = routeOfAlert(alert, routes).toAlertmanagers
-      ? toAlertVersion(alert)
-      : undefined;
-    const isNew =
-      latest !== undefined && !isDeepStrictEqual(latest, known?.version);
+    const latest = routeOfAlert(alert, routes).toAlertmanagers ? toAlertVersion(alert) : undefined;
+    const isNew = latest !== undefined && !isDeepStrictEqual(latest, known?.version);
     const version = isNew ? latest : known?.version;
     if (version === undefined) continue;
     recorded.set(key, {
       key,
       version,
-      hasRelapsed:
-        version.endsAtMs !== undefined &&
-        (alert.condition ?? "gone") !== "gone",
+      hasRelapsed: version.endsAtMs !== undefined && (alert.condition ?? "gone") !== "gone",
       accepted: carryOverAcceptedState(known, version),
       upToDateAtMs: isNew ? undefined : known?.upToDateAtMs,
       error: known?.error,
@@ -85,15 +79,10 @@ function carryOverAcceptedState(
   if (known === undefined) return { kind: "nothing" };
   const { accepted, version } = known;
   const hasMovedBack = endsAtMs < (version.endsAtMs ?? -Infinity);
-  return accepted.kind === "resolved" && hasMovedBack
-    ? { kind: "nothing" }
-    : accepted;
+  return accepted.kind === "resolved" && hasMovedBack ? { kind: "nothing" } : accepted;
 }
 
-export function dueAlerts(
-  recorded: AlertmanagerRecord,
-  realtimeMs: number,
-): readonly DueAlert[] {
+export function dueAlerts(recorded: AlertmanagerRecord, realtimeMs: number): readonly DueAlert[] {
   const alerts = sendableAlerts(recorded);
   // Skip queries while a page is undelivered. DNS lookups share a few threads, so a query could delay its next attempt.
   const hasPage = alerts.some(isUndeliveredPage);
@@ -102,8 +91,7 @@ export function dueAlerts(
     .map((alert) => ({
       ...alert,
       isFiring: alert.version.isFiring,
-      notBeforeMs:
-        (alert.upToDateAtMs ?? -Infinity) + resendDelayMs(alert, realtimeMs),
+      notBeforeMs: (alert.upToDateAtMs ?? -Infinity) + resendDelayMs(alert, realtimeMs),
     }));
 }
 
@@ -124,54 +112,32 @@ export function recordAttempt(
   // If the alert changed during this request, the old version may have arrived last, so the new one is sent again.
   const outcome =
     known.version === version
-      ? {
-          accepted: accepted ?? known.accepted,
-          upToDateAtMs: error === undefined ? endedAtMs : undefined,
-          error,
-        }
-      : {
-          accepted: accepted?.kind === "open" ? accepted : known.accepted,
-          upToDateAtMs: undefined,
-        };
+      ? { accepted: accepted ?? known.accepted, upToDateAtMs: error === undefined ? endedAtMs : undefined, error }
+      : { accepted: accepted?.kind === "open" ? accepted : known.accepted, upToDateAtMs: undefined };
   return new Map(recorded).set(key, { ...known, ...outcome });
 }
 
 /** Whether the alert may be sent only after asking if Alertmanager has it. */
-export function needsQueryBeforeSend({
-  version,
-  accepted,
-}: RecordedAlert): boolean {
+export function needsQueryBeforeSend({ version, accepted }: RecordedAlert): boolean {
   return !version.isFiring && accepted.kind !== "open";
 }
 
 export function hasPendingAlerts(recorded: AlertmanagerRecord): boolean {
-  return sendableAlerts(recorded).some(
-    ({ upToDateAtMs }) => upToDateAtMs === undefined,
-  );
+  return sendableAlerts(recorded).some(({ upToDateAtMs }) => upToDateAtMs === undefined);
 }
 
 /** Prefers the error of a firing alert, so that a successful query cannot hide that a page is being refused. */
 export function worstError(recorded: AlertmanagerRecord): string | null {
-  const failing = sendableAlerts(recorded).filter(
-    ({ error }) => error !== undefined,
-  );
+  const failing = sendableAlerts(recorded).filter(({ error }) => error !== undefined);
   const worst = failing.find(({ version }) => version.isFiring) ?? failing[0];
   return worst?.error ?? null;
 }
 
-function sendableAlerts(
-  recorded: AlertmanagerRecord,
-): readonly RecordedAlert[] {
+function sendableAlerts(recorded: AlertmanagerRecord): readonly RecordedAlert[] {
   return [...recorded.values()].filter(({ hasRelapsed }) => !hasRelapsed);
 }
 
-function toAlertVersion({
-  text,
-  phase,
-  beganAt,
-  life,
-  acceptedLabels,
-}: Alert): AlertVersion | undefined {
+function toAlertVersion({ text, phase, beganAt, life, acceptedLabels }: Alert): AlertVersion | undefined {
   if (text === undefined) return undefined;
   // An alert that began counts even if no Alertmanager accepted it. One may have notified people of the previous
   // incident, and still need "resolved" for that.
@@ -186,20 +152,12 @@ function toAlertVersion({
 }
 
 function isUndeliveredPage({ version, accepted }: RecordedAlert): boolean {
-  return (
-    version.isFiring &&
-    version.labels["severity"] === "critical" &&
-    accepted.kind !== "open"
-  );
+  return version.isFiring && version.labels["severity"] === "critical" && accepted.kind !== "open";
 }
 
-function resendDelayMs(
-  { version, accepted }: RecordedAlert,
-  realtimeMs: number,
-): number {
+function resendDelayMs({ version, accepted }: RecordedAlert, realtimeMs: number): number {
   // Keep resending a recently resolved alert, because Alertmanager may restart before it has sent its notification.
-  const isRecent =
-    realtimeMs - (version.endsAtMs ?? realtimeMs) <= 2 * RESEND_INTERVAL_MS;
+  const isRecent = realtimeMs - (version.endsAtMs ?? realtimeMs) <= 2 * RESEND_INTERVAL_MS;
   const isOwed = version.isAwaited && accepted.kind !== "resolved";
   return isRecent || isOwed ? RESEND_INTERVAL_MS : CHECK_INTERVAL_MS;
 }

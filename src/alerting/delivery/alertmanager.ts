@@ -4,10 +4,7 @@ import type { AlertRoutes } from "../rules/routes.ts";
 import type { AlertmanagerStatus } from "../../api/status.ts";
 import type { AlertmanagerConfig } from "../../config/receivers/receivers-file.ts";
 import { errorText } from "../../text.ts";
-import {
-  type AlertmanagerApi,
-  createAlertmanagerApi,
-} from "./alertmanager-api.ts";
+import { type AlertmanagerApi, createAlertmanagerApi } from "./alertmanager-api.ts";
 import {
   type AcceptedState,
   type AlertVersion,
@@ -35,9 +32,7 @@ const ALERT_DROPPED_ERROR =
   "accepted the alert but dropped it: check its flag --alerts.per-alertname-limit, and do not use a load balancer";
 
 export interface Alertmanager
-  extends
-    ConfiguredReceiver<AlertmanagerConfig>,
-    Pick<AlertmanagerApi, "saved" | "restore"> {
+  extends ConfiguredReceiver<AlertmanagerConfig>, Pick<AlertmanagerApi, "saved" | "restore"> {
   /** The requests for alerts that have changed start in this tick. */
   readonly update: (alerts: readonly Alert[], routes: AlertRoutes) => void;
   readonly details: () => AlertmanagerStatus;
@@ -50,30 +45,20 @@ export interface AlertmanagerDeps extends ReceiverDeps {
 
 type AlertOutcome = DeliveryOutcome & { readonly accepted?: AcceptedState };
 
-export function startAlertmanager(
-  config: AlertmanagerConfig,
-  deps: AlertmanagerDeps,
-): Alertmanager {
+export function startAlertmanager(config: AlertmanagerConfig, deps: AlertmanagerDeps): Alertmanager {
   const { now, onAccepted } = deps;
   const endpoint = createReceiverEndpoint("alertmanager", config, deps);
   let { relabelRules = [] } = config;
   const api = createAlertmanagerApi(endpoint, deps, () => relabelRules);
   let recorded: AlertmanagerRecord = new Map();
   const dispatcher = startDispatcher(
-    {
-      due: () => dueAlerts(undropped(), now().realtimeMs),
-      send,
-      record,
-      longestRetryMs: MAX_RETRY_DELAY_MS,
-    },
+    { due: () => dueAlerts(undropped(), now().realtimeMs), send, record, longestRetryMs: MAX_RETRY_DELAY_MS },
     endpoint,
     () => now().monotonicMs,
   );
 
   function undropped(): AlertmanagerRecord {
-    return new Map(
-      [...recorded].filter(([, { version }]) => !api.drops(version.labels)),
-    );
+    return new Map([...recorded].filter(([, { version }]) => !api.drops(version.labels)));
   }
 
   async function send(alert: DueAlert): Promise<AlertOutcome> {
@@ -95,10 +80,7 @@ export function startAlertmanager(
   }
 
   /** Whether Alertmanager may have notified somebody of an alert that is not firing now. */
-  async function mayHaveNotified({
-    version,
-    accepted,
-  }: DueAlert): Promise<boolean> {
+  async function mayHaveNotified({ version, accepted }: DueAlert): Promise<boolean> {
     const { labels, isAwaited, endsAtMs = 0 } = version;
     // A previous exporter process may have sent the alert.
     if (await api.hasAlert(labels)) return true;
@@ -108,11 +90,7 @@ export function startAlertmanager(
     if (accepted.kind === "resolved") {
       if (now().realtimeMs - endsAtMs >= RESEND_RESOLVED_FOR_MS) return false;
       const { processName } = accepted;
-      if (
-        processName !== undefined &&
-        processName === (await api.processName())
-      )
-        return false;
+      if (processName !== undefined && processName === (await api.processName())) return false;
     }
     // While other nodes have this alert open, sending "resolved" would make Alertmanager repeat their notification.
     return !(await api.hasAlert(labels, "node_name"));
@@ -120,8 +98,7 @@ export function startAlertmanager(
 
   async function post(version: AlertVersion): Promise<AcceptedState> {
     await api.post(version);
-    if (version.endsAtMs !== undefined)
-      return { kind: "resolved", processName: await api.processName() };
+    if (version.endsAtMs !== undefined) return { kind: "resolved", processName: await api.processName() };
     await assertNotDropped(version);
     return { kind: "open" };
   }
@@ -134,11 +111,7 @@ export function startAlertmanager(
 
   function record(alert: DueAlert, { accepted, reason }: AlertOutcome): void {
     const endedAtMs = now().monotonicMs;
-    recorded = recordAttempt(recorded, alert, {
-      accepted,
-      error: reason,
-      endedAtMs,
-    });
+    recorded = recordAttempt(recorded, alert, { accepted, error: reason, endedAtMs });
     endpoint.report(worstError(undropped()));
     if (accepted?.kind === "open") onAccepted(alert.key, alert.version.labels);
   }
@@ -163,9 +136,7 @@ export function startAlertmanager(
     },
     test(notification) {
       const isPage = notification.labels["severity"] === "critical";
-      const endsAtMs =
-        notification.startsAtMs +
-        (isPage ? CRITICAL_TEST_DURATION_MS : WARNING_TEST_DURATION_MS);
+      const endsAtMs = notification.startsAtMs + (isPage ? CRITICAL_TEST_DURATION_MS : WARNING_TEST_DURATION_MS);
       const posted = api.post({ ...notification, endsAtMs });
       return endpoint.count(posted.then(() => assertNotDropped(notification)));
     },

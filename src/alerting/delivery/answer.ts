@@ -2,10 +2,7 @@
 // can read the status, so it never quotes an answer, which can repeat the secret part of a URL.
 import { STATUS_CODES } from "node:http";
 import { type HttpResponse, isSuccess } from "../../net/client.ts";
-import {
-  type RequestErrorCode,
-  toRequestError,
-} from "../../net/request-error.ts";
+import { type RequestErrorCode, toRequestError } from "../../net/request-error.ts";
 
 /** The receiver has refused the request, and will do so again until its settings or the exporter's are changed. */
 export class RejectedError extends Error {}
@@ -20,14 +17,10 @@ export type RefusalExplainer = (response: HttpResponse) => string | undefined;
  * Throws unless the receiver accepted the request: a `RejectedError`, an `UnconfirmedError`, or a plain error for a temporary
  * failure.
  */
-export function assertAccepted(
-  response: HttpResponse,
-  explainRefusal: RefusalExplainer,
-): void {
+export function assertAccepted(response: HttpResponse, explainRefusal: RefusalExplainer): void {
   const specific = explainRefusal(response);
   if (specific === undefined && isSuccess(response)) return;
-  const reason =
-    specific ?? `${statusText(response)}: ${httpStatusAdvice(response)}`;
+  const reason = specific ?? `${statusText(response)}: ${httpStatusAdvice(response)}`;
   const { status } = response;
   // After a gateway timeout (504, or Cloudflare's 524), the request was passed on and may have arrived.
   if (status === 504 || status === 524) throw new UnconfirmedError(reason);
@@ -42,9 +35,7 @@ export function statusText({ status }: HttpResponse): string {
 /** Advice for a response that is no success, from any kind of receiver. */
 export function httpStatusAdvice({ status, text }: HttpResponse): string {
   // Go, nginx and Apache each word the error about plain HTTP on a TLS port differently.
-  if (
-    /HTTP request (?:was sent )?to (?:an )?HTTPS|speaking plain HTTP/.test(text)
-  )
+  if (/HTTP request (?:was sent )?to (?:an )?HTTPS|speaking plain HTTP/.test(text))
     return "this port expects TLS, so use https://";
   if (status >= 300 && status < 400)
     return "use the URL that it redirects to, which often has https://; if that is a login page, exempt this path from the login";
@@ -78,26 +69,21 @@ const CHECK_ADDRESS_ADVICE = "check the host and the port in the URL";
 const CHECK_NETWORK_ADVICE = `${CHECK_ADDRESS_ADVICE}, and this node's routes and firewall`;
 
 /** Advice for each reason why no response came, or undefined where nothing is known that would help. */
-export const adviceByNetworkError: Readonly<
-  Record<RequestErrorCode, string | undefined>
-> = {
+export const adviceByNetworkError: Readonly<Record<RequestErrorCode, string | undefined>> = {
   "unknown-host": "check the host in the URL, and this node's name servers",
   refused: `${CHECK_ADDRESS_ADVICE}, and that the receiver is running`,
   unreachable: CHECK_NETWORK_ADVICE,
   timeout: CHECK_NETWORK_ADVICE,
   "no-permission": "check this node's firewall and SELinux or AppArmor policy",
-  closed:
-    "see the receiver's log; its port may need https:// or a client certificate",
+  closed: "see the receiver's log; its port may need https:// or a client certificate",
   "not-http": `${CHECK_ADDRESS_ADVICE}, and whether that port needs https://`,
   "not-tls": "this port does not use TLS, so use another port or http://",
   "unknown-ca":
     "set tls_config.ca_file in the receiver's entry to the certificate of its CA, or to its own if that is self-signed",
-  "wrong-name":
-    "use a name from the certificate in the URL, or set tls_config.server_name",
+  "wrong-name": "use a name from the certificate in the URL, or set tls_config.server_name",
   expired: "renew the receiver's certificate, or correct this node's clock",
   tls: "compare tls_config with the receiver's TLS settings; it may need a client certificate",
-  proxy:
-    "check the login in proxy_url, and that the proxy allows this host and port",
+  proxy: "check the login in proxy_url, and that the proxy allows this host and port",
   redirect: "correct the redirect, or use the URL of the receiver itself",
   "too-large": CHECK_ADDRESS_ADVICE,
   "no-socket": undefined,

@@ -27,10 +27,7 @@ export interface DueRequest {
 }
 
 /** The functions that each kind of receiver gives to the dispatcher. */
-interface ReceiverCallbacks<
-  Item extends DueRequest,
-  Result extends DeliveryOutcome,
-> {
+interface ReceiverCallbacks<Item extends DueRequest, Result extends DeliveryOutcome> {
   readonly due: () => readonly Item[];
   /** Makes one attempt, and never rejects. */
   readonly send: (item: Item) => Promise<Result>;
@@ -61,16 +58,12 @@ interface RetryState {
   readonly nextAttemptMs: number;
 }
 
-export function startDispatcher<
-  Item extends DueRequest,
-  Result extends DeliveryOutcome,
->(
+export function startDispatcher<Item extends DueRequest, Result extends DeliveryOutcome>(
   integration: ReceiverCallbacks<Item, Result>,
   endpoint: Pick<ReceiverEndpoint, "waitMs" | "forgetError" | "target">,
   nowMs: () => number,
 ): Dispatcher {
-  const { isWorking = () => true, longestRetryMs = MAX_RETRY_DELAY_MS } =
-    integration;
+  const { isWorking = () => true, longestRetryMs = MAX_RETRY_DELAY_MS } = integration;
   const inFlight = new Map<Promise<void>, Item>();
   let deliveries = new Map<string, RetryState>();
   let timer: NodeJS.Timeout | undefined;
@@ -89,8 +82,7 @@ export function startDispatcher<
       return [];
     });
     clearTimeout(timer);
-    if (delaysMs.length > 0)
-      timer = setTimeout(wake, Math.ceil(Math.min(...delaysMs)));
+    if (delaysMs.length > 0) timer = setTimeout(wake, Math.ceil(Math.min(...delaysMs)));
     if (hasFailedInOutage && items.length === 0 && isWorking()) {
       hasFailedInOutage = false;
       endpoint.forgetError();
@@ -113,19 +105,12 @@ export function startDispatcher<
     // A new page gets the quick retries again, however often the requests before it have failed.
     const hasBegun = isFiring && known?.isFiring === false;
     const failures = hasBegun ? 0 : (known?.failures ?? 0);
-    return {
-      version,
-      isFiring,
-      failures,
-      nextAttemptMs: nowMs() + groupWaitMs,
-    };
+    return { version, isFiring, failures, nextAttemptMs: nowMs() + groupWaitMs };
   }
 
   /** Whether the request can start now, without waiting for one that is in flight. */
   function canStart({ key, isFiring = false }: Item): boolean {
-    return [...inFlight.values()].every(
-      (other) => other.key !== key || (isFiring && other.isFiring !== true),
-    );
+    return [...inFlight.values()].every((other) => other.key !== key || (isFiring && other.isFiring !== true));
   }
 
   /** How long the item must wait even for the last attempt at shutdown. */
@@ -138,8 +123,7 @@ export function startDispatcher<
     const version = versionOf(item);
     const request = integration.send(item).then((result) => {
       inFlight.delete(request);
-      if (result.reason !== undefined)
-        hasFailedInOutage = !wasWorking && isTransientFailure(result);
+      if (result.reason !== undefined) hasFailedInOutage = !wasWorking && isTransientFailure(result);
       integration.record(item, result);
       backOff({ key: item.key, version }, result);
       wake();
@@ -147,10 +131,7 @@ export function startDispatcher<
     inFlight.set(request, item);
   }
 
-  function backOff(
-    { key, version }: DueRequest,
-    { kind }: DeliveryOutcome,
-  ): void {
+  function backOff({ key, version }: DueRequest, { kind }: DeliveryOutcome): void {
     const delivery = deliveries.get(key);
     // Ignore the outcome if the content has changed since this attempt began: it says nothing about the new version.
     if (!delivery || !isDeepStrictEqual(delivery.version, version)) return;
@@ -161,16 +142,9 @@ export function startDispatcher<
     const delayMs =
       kind === "rejected"
         ? REJECTED_RETRY_DELAY_MS
-        : Math.min(
-            FIRST_RETRY_DELAY_MS * 2 ** delivery.failures,
-            longestRetryMs,
-          );
+        : Math.min(FIRST_RETRY_DELAY_MS * 2 ** delivery.failures, longestRetryMs);
     const failures = delivery.failures + 1;
-    deliveries.set(key, {
-      ...delivery,
-      failures,
-      nextAttemptMs: nowMs() + delayMs,
-    });
+    deliveries.set(key, { ...delivery, failures, nextAttemptMs: nowMs() + delayMs });
   }
 
   function cancel(): void {
@@ -184,8 +158,7 @@ export function startDispatcher<
     async close() {
       const items = isClosed ? [] : integration.due();
       cancel();
-      for (const item of items)
-        if (canStart(item) && holdMs(item) <= 0) start(item);
+      for (const item of items) if (canStart(item) && holdMs(item) <= 0) start(item);
       await Promise.all(inFlight.keys());
     },
   };

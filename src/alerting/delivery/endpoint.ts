@@ -2,24 +2,11 @@
 import { createHash } from "node:crypto";
 import { isDeepStrictEqual } from "node:util";
 import type { ReceiverStatus } from "../../api/status.ts";
-import type {
-  EndpointConfig,
-  ReceiverTarget,
-} from "../../config/receivers/endpoint-config.ts";
-import {
-  type HttpRequest,
-  type HttpResponse,
-  isSuccess,
-} from "../../net/client.ts";
+import type { EndpointConfig, ReceiverTarget } from "../../config/receivers/endpoint-config.ts";
+import { type HttpRequest, type HttpResponse, isSuccess } from "../../net/client.ts";
 import { withBoundedWait } from "../../runtime/background.ts";
 import { errorText } from "../../text.ts";
-import {
-  assertAccepted,
-  type RefusalExplainer,
-  RejectedError,
-  noResponseError,
-  UnconfirmedError,
-} from "./answer.ts";
+import { assertAccepted, type RefusalExplainer, RejectedError, noResponseError, UnconfirmedError } from "./answer.ts";
 import { createReceiverLog } from "./receiver-log.ts";
 import type { ReceiverDeps, ReceiverKind } from "./receiver.ts";
 
@@ -39,10 +26,7 @@ export type DeliveryWarning = string | undefined;
 export type DeliveryOutcome =
   | { readonly kind: "accepted"; readonly reason?: DeliveryWarning }
   /** The kind is "rejected" if the attempt threw a `RejectedError`, and "unconfirmed" if it threw an `UnconfirmedError`. */
-  | {
-      readonly kind: "failed" | "rejected" | "unconfirmed";
-      readonly reason: string;
-    };
+  | { readonly kind: "failed" | "rejected" | "unconfirmed"; readonly reason: string };
 
 export interface ReceiverEndpoint<To extends ReceiverTarget = ReceiverTarget> {
   /** Identifies the current URL without revealing it. The same on every node. */
@@ -56,10 +40,7 @@ export interface ReceiverEndpoint<To extends ReceiverTarget = ReceiverTarget> {
   /** Reads the files of the receiver again, so that a renewed secret needs no restart. */
   readonly reload: () => Promise<To>;
   /** Sends a request, and rejects unless the receiver accepts it. */
-  readonly request: (
-    request: HttpRequest,
-    objection: RefusalExplainer,
-  ) => Promise<HttpResponse>;
+  readonly request: (request: HttpRequest, objection: RefusalExplainer) => Promise<HttpResponse>;
   /** Counts an attempt to deliver as sent or failed. */
   readonly count: <Result>(attempt: Promise<Result>) => Promise<Result>;
   /** Logs an error and shows it in the status. null reports that the receiver works. */
@@ -67,9 +48,7 @@ export interface ReceiverEndpoint<To extends ReceiverTarget = ReceiverTarget> {
   /** Stops showing an error that no longer says anything about the receiver. */
   readonly forgetError: () => void;
   /** One whole attempt: reloads, sends, counts and reports. Never rejects. */
-  readonly deliver: (
-    send: (target: To) => Promise<DeliveryWarning>,
-  ) => Promise<DeliveryOutcome>;
+  readonly deliver: (send: (target: To) => Promise<DeliveryWarning>) => Promise<DeliveryOutcome>;
   /** How much longer `Retry-After` applies. */
   readonly waitMs: () => number;
   readonly status: () => Omit<ReceiverStatus, "pending">;
@@ -99,8 +78,7 @@ export function createReceiverEndpoint<To extends ReceiverTarget>(
   });
 
   function use(next: To): void {
-    if (!isDeepStrictEqual(next.client, target.client))
-      send = createClient(next, network);
+    if (!isDeepStrictEqual(next.client, target.client)) send = createClient(next, network);
     target = next;
   }
 
@@ -160,11 +138,9 @@ export function createReceiverEndpoint<To extends ReceiverTarget>(
         wasSent = true;
         request.onSent?.();
       };
-      const response = await send({ ...request, onSent }).catch(
-        (failure: unknown) => {
-          throw noResponseError(failure, wasSent);
-        },
-      );
+      const response = await send({ ...request, onSent }).catch((failure: unknown) => {
+        throw noResponseError(failure, wasSent);
+      });
       if (!isSuccess(response)) noteRetryAfter(response);
       assertAccepted(response, objection);
       return response;
@@ -196,9 +172,7 @@ function failureKind(failure: unknown): "failed" | "rejected" | "unconfirmed" {
 }
 
 /** Throws unless the message was accepted without a caveat, as `test-alert` requires. */
-export function assertAcceptedWithoutWarning({
-  reason,
-}: DeliveryOutcome): void {
+export function assertAcceptedWithoutWarning({ reason }: DeliveryOutcome): void {
   if (reason !== undefined) throw new Error(reason);
 }
 

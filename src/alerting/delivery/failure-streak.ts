@@ -20,8 +20,7 @@ export function extendFailureStreak(
   { kind }: DeliveryOutcome,
   startedMs: number,
 ): FailureStreak {
-  const isContinued =
-    before !== undefined && startedMs - before.lastMs <= MAX_ATTEMPT_GAP_MS;
+  const isContinued = before !== undefined && startedMs - before.lastMs <= MAX_ATTEMPT_GAP_MS;
   return {
     firstMs: isContinued ? before.firstMs : startedMs,
     lastMs: startedMs,
@@ -35,9 +34,5 @@ export function hasReceiverRecovered(
   sentByPeers: readonly SentMessage[],
 ): boolean {
   const since = sentByPeers.filter(({ atMs }) => atMs > lastMs);
-  return (
-    since.length > 0 &&
-    (hasReachedReceiver ||
-      since.every(({ atMs }) => atMs - firstMs >= PEER_TAKEOVER_MS))
-  );
+  return since.length > 0 && (hasReachedReceiver || since.every(({ atMs }) => atMs - firstMs >= PEER_TAKEOVER_MS));
 }

@@ -5,11 +5,7 @@ import { findingDefinitionOf } from "../../state/health/table.ts";
 import type { HttpResponse } from "../../net/client.ts";
 import type { CurrentQuorum } from "../../state/quorum/current.ts";
 import { startDispatcher } from "./dispatcher.ts";
-import {
-  assertAcceptedWithoutWarning,
-  createReceiverEndpoint,
-  type DeliveryOutcome,
-} from "./endpoint.ts";
+import { assertAcceptedWithoutWarning, createReceiverEndpoint, type DeliveryOutcome } from "./endpoint.ts";
 import type { ConfiguredReceiver, ReceiverDeps } from "./receiver.ts";
 
 const INTERVAL_MS = 60_000;
@@ -26,10 +22,7 @@ export interface HeartbeatDeps extends ReceiverDeps {
   readonly isMute: () => boolean;
 }
 
-export function startHeartbeat(
-  config: EndpointConfig,
-  deps: HeartbeatDeps,
-): Heartbeat {
+export function startHeartbeat(config: EndpointConfig, deps: HeartbeatDeps): Heartbeat {
   const endpoint = createReceiverEndpoint("heartbeat", config, deps);
   const nowMs = () => deps.now().monotonicMs;
   let nextMs = -Infinity;
@@ -39,11 +32,8 @@ export function startHeartbeat(
       due() {
         // Always schedule the next heartbeat, so that its timer runs without another update. Whether the cluster works is
         // checked only once the heartbeat is due.
-        const isDue =
-          nowMs() < nextMs || reasonToSkipHeartbeat(deps) === undefined;
-        return isDue
-          ? [{ key: "heartbeat", notBeforeMs: nextMs, atMs: nowMs() }]
-          : [];
+        const isDue = nowMs() < nextMs || reasonToSkipHeartbeat(deps) === undefined;
+        return isDue ? [{ key: "heartbeat", notBeforeMs: nextMs, atMs: nowMs() }] : [];
       },
       send: ping,
       record({ atMs }, { kind }) {
@@ -57,10 +47,7 @@ export function startHeartbeat(
 
   function ping(): Promise<DeliveryOutcome> {
     return endpoint.deliver(async ({ url }) => {
-      await endpoint.request(
-        { method: "GET", url, isBodyOptional: true },
-        explainRefusal,
-      );
+      await endpoint.request({ method: "GET", url, isBodyOptional: true }, explainRefusal);
       return undefined;
     });
   }
@@ -99,8 +86,7 @@ function reasonToSkipHeartbeat(deps: HeartbeatDeps): string | undefined {
   const quorum = deps.quorum();
   if (quorum === undefined) return "corosync does not answer";
   const [outage] = outageFindings(quorum);
-  if (outage !== undefined)
-    return `the cluster does not work here: ${findingDefinitionOf(outage).headline}`;
+  if (outage !== undefined) return `the cluster does not work here: ${findingDefinitionOf(outage).headline}`;
   // A membership change is no outage yet, but it may turn out to cost quorum.
   return quorum.isSyncing ? "membership is changing" : undefined;
 }

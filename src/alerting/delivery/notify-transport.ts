@@ -1,9 +1,6 @@
 // One attempt to get a message to a `--notify.url`, by HTTP or by mail. notify.ts decides what is sent, and when.
 import type { Notification } from "../rules/alert.ts";
-import type {
-  NotifierConfig,
-  NotifyTarget,
-} from "../../config/receivers/notify-config.ts";
+import type { NotifierConfig, NotifyTarget } from "../../config/receivers/notify-config.ts";
 import type { WebService } from "../../config/receivers/services.ts";
 import { loadOnce } from "../../config/files/load-once.ts";
 import { discordRequest, discordErrorAdvice } from "../formats/discord.ts";
@@ -29,10 +26,7 @@ import type { MailOptions } from "./smtp.ts";
 interface NotifyTransport extends Pick<Receiver, "test"> {
   readonly endpoint: ReceiverEndpoint<NotifyTarget>;
   /** Makes one attempt, and never rejects. For mail, it can take minutes. */
-  readonly send: (
-    message: NotifyMessage,
-    options?: SendOptions,
-  ) => Promise<SendOutcome>;
+  readonly send: (message: NotifyMessage, options?: SendOptions) => Promise<SendOutcome>;
 }
 
 export interface SendOptions {
@@ -66,46 +60,27 @@ const TEST_MAIL_TIMEOUT_MS = 25_000;
 
 const loadSmtp = loadOnce(() => import("./smtp.ts"));
 
-export function createNotifyTransport(
-  config: NotifierConfig,
-  deps: ReceiverDeps,
-): NotifyTransport {
+export function createNotifyTransport(config: NotifierConfig, deps: ReceiverDeps): NotifyTransport {
   const endpoint = createReceiverEndpoint<NotifyTarget>("notify", config, deps);
   // The disk can be stuck during an incident, so the module is loaded now. A failure shows with the first mail.
   if (config.service === "mail") loadSmtp().catch(() => undefined);
 
-  async function send(
-    message: NotifyMessage,
-    options: MailOptions = {},
-  ): Promise<SendOutcome> {
+  async function send(message: NotifyMessage, options: MailOptions = {}): Promise<SendOutcome> {
     let deferred: readonly string[] = [];
-    const outcome = await endpoint.deliver(
-      async (target): Promise<DeliveryWarning> => {
-        if (target.service === "mail") {
-          const { sendMail } = await loadSmtp();
-          const receipt = await sendMail(
-            target,
-            formatMail(message),
-            deps.network,
-            options,
-          );
-          deferred = receipt.deferred;
-          return receipt.caveat;
-        }
-        const format = formatsByService[target.service];
-        const post = format.post(message, target.url);
-        await endpoint.request(
-          {
-            ...post,
-            method: "POST",
-            onSent: options.onSent,
-            isBodyOptional: true,
-          },
-          (response) => explainRefusal(response, format),
-        );
-        return undefined;
-      },
-    );
+    const outcome = await endpoint.deliver(async (target): Promise<DeliveryWarning> => {
+      if (target.service === "mail") {
+        const { sendMail } = await loadSmtp();
+        const receipt = await sendMail(target, formatMail(message), deps.network, options);
+        deferred = receipt.deferred;
+        return receipt.caveat;
+      }
+      const format = formatsByService[target.service];
+      const post = format.post(message, target.url);
+      await endpoint.request({ ...post, method: "POST", onSent: options.onSent, isBodyOptional: true }, (response) =>
+        explainRefusal(response, format),
+      );
+      return undefined;
+    });
     return deferred.length > 0 ? { ...outcome, deferred } : outcome;
   }
 
@@ -114,17 +89,12 @@ export function createNotifyTransport(
     send,
     async test(notification) {
       const message = testMessage(notification, deps.generatorUrl());
-      assertAcceptedWithoutWarning(
-        await send(message, { timeoutMs: TEST_MAIL_TIMEOUT_MS }),
-      );
+      assertAcceptedWithoutWarning(await send(message, { timeoutMs: TEST_MAIL_TIMEOUT_MS }));
     },
   };
 }
 
-function explainRefusal(
-  response: HttpResponse,
-  format: WebServiceFormat,
-): string | undefined {
+function explainRefusal(response: HttpResponse, format: WebServiceFormat): string | undefined {
   if (!isSuccess(response)) {
     const remedy = format.remedy(response);
     return remedy && `${statusText(response)}: ${remedy}`;
@@ -135,10 +105,7 @@ function explainRefusal(
     : undefined;
 }
 
-function testMessage(
-  { labels, annotations }: Notification,
-  link: string,
-): NotifyMessage {
+function testMessage({ labels, annotations }: Notification, link: string): NotifyMessage {
   const { cluster_name, node_name, severity } = labels;
   return {
     title: [cluster_name, `test from ${node_name}`].filter(Boolean).join(": "),

@@ -1,16 +1,7 @@
 // Delivers to one `--notify.url` the messages that messages/due.ts finds due, unless another node does.
-import {
-  type TrackedProblem,
-  type ReceiverReport,
-  type MessageTopic,
-  messageTopics,
-} from "../../api/messages.ts";
+import { type TrackedProblem, type ReceiverReport, type MessageTopic, messageTopics } from "../../api/messages.ts";
 import type { NotifierConfig } from "../../config/receivers/notify-config.ts";
-import {
-  type DueMessage,
-  dueMessage,
-  isMessageStillAccurate,
-} from "../messages/due.ts";
+import { type DueMessage, dueMessage, isMessageStillAccurate } from "../messages/due.ts";
 import {
   mergeRestoredLog,
   emptyMessageLog,
@@ -21,35 +12,16 @@ import {
   shiftLogTimes,
   updateMessageLog,
 } from "../messages/log.ts";
-import {
-  updateFailureStartTimes,
-  noFailureStartTimes,
-} from "../messages/onsets.ts";
-import {
-  restoreMessageLog,
-  type SavedMessageLog,
-  saveMessageLog,
-} from "../messages/saved.ts";
+import { updateFailureStartTimes, noFailureStartTimes } from "../messages/onsets.ts";
+import { restoreMessageLog, type SavedMessageLog, saveMessageLog } from "../messages/saved.ts";
 import type { ClusterView } from "../messages/view.ts";
 import type { Warning } from "../messages/warnings.ts";
 import { type DueRequest, startDispatcher } from "./dispatcher.ts";
 import type { ReceiverEndpoint } from "./endpoint.ts";
-import {
-  extendFailureStreak,
-  type FailureStreak,
-  hasReceiverRecovered,
-} from "./failure-streak.ts";
-import {
-  createNotifyTransport,
-  type SendOptions,
-  type SendOutcome,
-} from "./notify-transport.ts";
+import { extendFailureStreak, type FailureStreak, hasReceiverRecovered } from "./failure-streak.ts";
+import { createNotifyTransport, type SendOptions, type SendOutcome } from "./notify-transport.ts";
 import type { ConfiguredReceiver, ReceiverDeps } from "./receiver.ts";
-import {
-  type PeerReportsFetcher,
-  createSendLock,
-  staggeredSendDelayMs,
-} from "./send-lock.ts";
+import { type PeerReportsFetcher, createSendLock, staggeredSendDelayMs } from "./send-lock.ts";
 
 /** A peer's answer is used for this long. If it has held back a message, that message is then tried again. */
 const PEER_ANSWER_TTL_MS = 10_000;
@@ -95,10 +67,7 @@ interface DueTopicRequest extends DueRequest {
   readonly deferral?: DeferredMail;
 }
 
-export function startNotifyReceiver(
-  config: NotifierConfig,
-  deps: NotifyDeps,
-): NotifyReceiver {
+export function startNotifyReceiver(config: NotifierConfig, deps: NotifyDeps): NotifyReceiver {
   const { now, askPeer, generatorUrl, onChange } = deps;
   const nowMs = () => now().monotonicMs;
   const transport = createNotifyTransport(config, deps);
@@ -113,18 +82,9 @@ export function startNotifyReceiver(
   let streak: FailureStreak | undefined;
   let isClosed = false;
 
-  const sendLock = createSendLock({
-    ask,
-    isDue: (topic) => dueNow(topic) !== undefined,
-    nowMs,
-  });
+  const sendLock = createSendLock({ ask, isDue: (topic) => dueNow(topic) !== undefined, nowMs });
   const dispatcher = startDispatcher(
-    {
-      due,
-      send,
-      record: onChange,
-      isWorking: () => view?.isWorking === true,
-    },
+    { due, send, record: onChange, isWorking: () => view?.isWorking === true },
     endpoint,
     nowMs,
   );
@@ -132,20 +92,14 @@ export function startNotifyReceiver(
   function messageOf(topic: MessageTopic): DueMessage | undefined {
     // A shutdown leaves no time to agree with the peers on who sends. Messages that are not urgent are left to them, or
     // to the next process.
-    if (view === undefined || (isClosed && topic !== "outage"))
-      return undefined;
-    const recent = [...answers.values()].filter(
-      ({ askedAtMs }) => nowMs() - askedAtMs < PEER_ANSWER_TTL_MS,
-    );
+    if (view === undefined || (isClosed && topic !== "outage")) return undefined;
+    const recent = [...answers.values()].filter(({ askedAtMs }) => nowMs() - askedAtMs < PEER_ANSWER_TTL_MS);
     return dueMessage(topic, {
       view,
       warnings,
       log,
       peerProblems: recent.flatMap(({ problems }) => problems),
-      sending: [
-        ...sendLock.sending(),
-        ...recent.flatMap(({ sending }) => sending),
-      ],
+      sending: [...sendLock.sending(), ...recent.flatMap(({ sending }) => sending)],
       nowMs: nowMs(),
     });
   }
@@ -168,23 +122,13 @@ export function startNotifyReceiver(
       }
       if (deferral !== undefined && !isClosed) {
         const key = `deferred ${topic}`;
-        items.push({
-          key,
-          topic,
-          view,
-          deferral,
-          groupWaitMs: RETRY_DEFERRED_MS,
-        });
+        items.push({ key, topic, view, deferral, groupWaitMs: RETRY_DEFERRED_MS });
       }
       return items;
     });
   }
 
-  async function send({
-    topic,
-    view,
-    deferral,
-  }: DueTopicRequest): Promise<SendOutcome> {
+  async function send({ topic, view, deferral }: DueTopicRequest): Promise<SendOutcome> {
     if (deferral !== undefined) return sendDeferred(topic, deferral);
     // Peers know a receiver by its URL, so a renewed `url_file` has to be read before they are asked.
     await endpoint.reload();
@@ -212,18 +156,12 @@ export function startNotifyReceiver(
    * Sends the due message, and records the delivery while the topic is still listed in `sending`. A peer thus always sees
    * either that this node is sending or that it has sent.
    */
-  async function sendDue(
-    topic: MessageTopic,
-    onSent: () => void,
-  ): Promise<SendOutcome> {
+  async function sendDue(topic: MessageTopic, onSent: () => void): Promise<SendOutcome> {
     const message = dueNow(topic);
     if (message === undefined) return { kind: "accepted" };
     const startedMs = nowMs();
     const outcome = await post(message, { onSent });
-    streak =
-      outcome.kind === "accepted"
-        ? undefined
-        : extendFailureStreak(streak, outcome, startedMs);
+    streak = outcome.kind === "accepted" ? undefined : extendFailureStreak(streak, outcome, startedMs);
     switch (outcome.kind) {
       case "accepted":
         log = recordDelivered(log, message.entries, nowMs());
@@ -239,30 +177,22 @@ export function startNotifyReceiver(
     return outcome;
   }
 
-  async function sendDeferred(
-    topic: MessageTopic,
-    deferral: DeferredMail,
-  ): Promise<SendOutcome> {
+  async function sendDeferred(topic: MessageTopic, deferral: DeferredMail): Promise<SendOutcome> {
     const { message, recipients, count } = deferral;
     const outcome = await post(message, { recipients });
     const left = outcome.kind === "failed" ? recipients : outcome.deferred;
-    if (deferrals.get(topic) === deferral)
-      defer(topic, { message, recipients: left ?? [], count: count + 1 });
+    if (deferrals.get(topic) === deferral) defer(topic, { message, recipients: left ?? [], count: count + 1 });
     // Report success whatever the outcome, so that the dispatcher retries at the fixed interval instead of backing off.
     return { kind: "accepted" };
   }
 
   function defer(topic: MessageTopic, deferral: DeferredMail): void {
     const isGivenUp = topic !== "outage" && deferral.count > MAX_DEFERRALS;
-    if (deferral.recipients.length > 0 && !isGivenUp)
-      deferrals.set(topic, deferral);
+    if (deferral.recipients.length > 0 && !isGivenUp) deferrals.set(topic, deferral);
     else deferrals.delete(topic);
   }
 
-  function post(
-    { text, priority }: DueMessage,
-    options: SendOptions,
-  ): Promise<SendOutcome> {
+  function post({ text, priority }: DueMessage, options: SendOptions): Promise<SendOutcome> {
     const link = generatorUrl() || undefined;
     return transport.send({ ...text, priority, link }, options);
   }
@@ -286,15 +216,10 @@ export function startNotifyReceiver(
       // Read `url_file` again at each new problem, even if this node never sends: peers look up its log by the current
       // URL.
       if (log.problems.length > problemsBefore) void endpoint.reload();
-      for (const [topic, { message }] of deferrals)
-        if (!isMessageStillAccurate(message, log)) deferrals.delete(topic);
+      for (const [topic, { message }] of deferrals) if (!isMessageStillAccurate(message, log)) deferrals.delete(topic);
       dispatcher.wake();
     },
-    report: () => ({
-      receiver: endpoint.id(),
-      sending: sendLock.sending(),
-      ...exportMessageLog(log, nowMs()),
-    }),
+    report: () => ({ receiver: endpoint.id(), sending: sendLock.sending(), ...exportMessageLog(log, nowMs()) }),
     saved: () => saveMessageLog(log, now()),
     restore(saved) {
       log = mergeRestoredLog(log, restoreMessageLog(saved, now()));

@@ -1,14 +1,7 @@
 // Tracks which messages one webhook has been sent, and which are still to be sent, as plain JSON that the journal keeps.
 // Firing alerts are not queued but taken from the current ones, so that no retry reports what is no longer true.
 import * as v from "valibot";
-import {
-  type Alert,
-  peersStillAway,
-  isOpen,
-  shouldBeAnnounced,
-  alertKey,
-  type Notification,
-} from "../rules/alert.ts";
+import { type Alert, peersStillAway, isOpen, shouldBeAnnounced, alertKey, type Notification } from "../rules/alert.ts";
 import { routeOfAlert, type AlertRoutes } from "../rules/routes.ts";
 import { labelsSchema, epochMsSchema } from "../rules/saved.ts";
 import type { Parsed } from "../../api/schema.ts";
@@ -16,8 +9,7 @@ import type { Instant } from "../../instant.ts";
 
 /** If more resolved messages than this are waiting, the oldest are dropped. The manual states the number. */
 const MAX_RESOLVED_MESSAGES = 32;
-const LATE_DELIVERY_NOTE =
-  "This incident is already over. It could not be reported while it lasted.";
+const LATE_DELIVERY_NOTE = "This incident is already over. It could not be reported while it lasted.";
 
 const announcedAlertSchema = v.object({
   key: v.string(),
@@ -46,10 +38,7 @@ export const outboxSchema = v.object({
   /** The keys of open alerts that may have arrived, although no response has confirmed it. */
   attempted: v.fallback(v.array(v.string()), []),
   /** Resolved messages that are still to be sent, oldest first. */
-  resolved: v.fallback(
-    v.pipe(v.array(resolvedMessageSchema), v.maxLength(MAX_RESOLVED_MESSAGES)),
-    [],
-  ),
+  resolved: v.fallback(v.pipe(v.array(resolvedMessageSchema), v.maxLength(MAX_RESOLVED_MESSAGES)), []),
 });
 
 export type Outbox = Parsed<typeof outboxSchema>;
@@ -60,27 +49,19 @@ export interface WebhookMessage extends Notification {
   readonly key: string;
 }
 
-export const emptyOutbox: Outbox = {
-  announced: [],
-  attempted: [],
-  resolved: [],
-};
+export const emptyOutbox: Outbox = { announced: [], attempted: [], resolved: [] };
 
 /**
  * Adds the outbox from the journal. Entries that were recorded before the journal was read are newer, and take
  * precedence.
  */
 export function mergeOutboxes(present: Outbox, saved: Outbox): Outbox {
-  const ownKeys = [...present.announced, ...present.resolved].map(
-    ({ key }) => key,
-  );
+  const ownKeys = [...present.announced, ...present.resolved].map(({ key }) => key);
   const isOther = ({ key }: { readonly key: string }) => !ownKeys.includes(key);
   return {
     announced: [...saved.announced.filter(isOther), ...present.announced],
     attempted: [...new Set([...saved.attempted, ...present.attempted])],
-    resolved: [...saved.resolved.filter(isOther), ...present.resolved].slice(
-      -MAX_RESOLVED_MESSAGES,
-    ),
+    resolved: [...saved.resolved.filter(isOther), ...present.resolved].slice(-MAX_RESOLVED_MESSAGES),
   };
 }
 
@@ -101,9 +82,7 @@ export function dueMessages(
     if (!isDue || text === undefined) return [];
     return [{ ...text, key: alertKey(alert), startsAtMs, endsAtMs: undefined }];
   });
-  const ends = outbox.resolved.filter(({ key }) =>
-    isStillResolved(key, alerts),
-  );
+  const ends = outbox.resolved.filter(({ key }) => isStillResolved(key, alerts));
   return [...firing, ...ends];
 }
 
@@ -111,9 +90,7 @@ export function dueMessages(
 function isStillResolved(key: string, alerts: readonly Alert[]): boolean {
   const [name, ...peerIds] = key.split("/");
   if (name === "test") return true;
-  const active = alerts.filter(
-    (alert) => isOpen(alert) || alert.phase.kind === "pending",
-  );
+  const active = alerts.filter((alert) => isOpen(alert) || alert.phase.kind === "pending");
   const awayIds = active.flatMap(peersStillAway).map(({ nodeId }) => nodeId);
   const hasFailedAgain =
     active.some((alert) => alertKey(alert) === key) ||
@@ -123,20 +100,11 @@ function isStillResolved(key: string, alerts: readonly Alert[]): boolean {
 
 /** The condition of CorosyncQuorumLost is gone only while the cluster works on this node. */
 export function isClusterWorking(alerts: readonly Alert[]): boolean {
-  return alerts.every(
-    ({ name, condition }) =>
-      name !== "CorosyncQuorumLost" || condition === "gone",
-  );
+  return alerts.every(({ name, condition }) => name !== "CorosyncQuorumLost" || condition === "gone");
 }
 
-export function findAnnouncedAlert(
-  alert: Alert,
-  { announced }: Outbox,
-): Outbox["announced"][number] | undefined {
-  return announced.find(
-    ({ key, startsAtMs }) =>
-      key === alertKey(alert) && startsAtMs === alert.openedAtMs,
-  );
+export function findAnnouncedAlert(alert: Alert, { announced }: Outbox): Outbox["announced"][number] | undefined {
+  return announced.find(({ key, startsAtMs }) => key === alertKey(alert) && startsAtMs === alert.openedAtMs);
 }
 
 export function markAttempted(outbox: Outbox, { key }: WebhookMessage): Outbox {
@@ -145,24 +113,16 @@ export function markAttempted(outbox: Outbox, { key }: WebhookMessage): Outbox {
 
 /** Whether a message with this key has been attempted or is queued, and is not confirmed yet. */
 export function isAwaitingAnswer(key: string, outbox: Outbox): boolean {
-  return (
-    outbox.attempted.includes(key) ||
-    outbox.resolved.some((each) => each.key === key)
-  );
+  return outbox.attempted.includes(key) || outbox.resolved.some((each) => each.key === key);
 }
 
 /** Records that a message needs no further attempt. */
-export function markMessageDone(
-  { announced, attempted, resolved }: Outbox,
-  message: WebhookMessage,
-): Outbox {
+export function markMessageDone({ announced, attempted, resolved }: Outbox, message: WebhookMessage): Outbox {
   const { key, startsAtMs, endsAtMs, labels } = message;
   if (endsAtMs !== undefined) {
     return {
       // A new page does not wait for the previous resolved message, which may therefore have arrived after it.
-      announced: announced.map((each) =>
-        each.key === key ? { ...each, isInDoubt: true } : each,
-      ),
+      announced: announced.map((each) => (each.key === key ? { ...each, isInDoubt: true } : each)),
       attempted,
       resolved: resolved.filter((each) => each !== message),
     };
@@ -176,21 +136,15 @@ export function markMessageDone(
 }
 
 /** Returns the message about an alert that has just resolved, or undefined if this webhook needs none. */
-export function resolvedMessage(
-  outbox: Outbox,
-  alert: Alert,
-  routes: AlertRoutes,
-): ResolvedMessage | undefined {
+export function resolvedMessage(outbox: Outbox, alert: Alert, routes: AlertRoutes): ResolvedMessage | undefined {
   const { text, phase } = alert;
   const { toWebhooks, coveredBy } = routeOfAlert(alert, routes);
   if (text === undefined || phase.kind !== "resolved") return undefined;
   const { labels, annotations } = text;
   const { endsAtMs } = phase;
   const announcement = findAnnouncedAlert(alert, outbox);
-  if (announcement !== undefined)
-    return { ...announcement, annotations, endsAtMs };
-  const isCovered =
-    coveredBy !== undefined && !outbox.attempted.includes(alertKey(alert));
+  if (announcement !== undefined) return { ...announcement, annotations, endsAtMs };
+  const isCovered = coveredBy !== undefined && !outbox.attempted.includes(alertKey(alert));
   if (!toWebhooks || isCovered) return undefined;
   const description = `${LATE_DELIVERY_NOTE} ${annotations.description}`;
   return {
@@ -203,30 +157,19 @@ export function resolvedMessage(
 }
 
 /** Replaces an earlier message about the same alert, so that a long outage does not end in a flood. */
-export function enqueueResolvedMessage(
-  outbox: Outbox,
-  message: ResolvedMessage,
-): Outbox {
+export function enqueueResolvedMessage(outbox: Outbox, message: ResolvedMessage): Outbox {
   const resolved = [...withoutKey(message.key, outbox.resolved), message];
   return { ...outbox, resolved: resolved.slice(-MAX_RESOLVED_MESSAGES) };
 }
 
 /** Forgets that alerts were sent once they are no longer open. */
-export function pruneClosedAlerts(
-  outbox: Outbox,
-  alerts: readonly Alert[],
-): Outbox {
+export function pruneClosedAlerts(outbox: Outbox, alerts: readonly Alert[]): Outbox {
   const openKeys = alerts.filter(isOpen).map(alertKey);
-  const announced = outbox.announced.filter(({ key }) =>
-    openKeys.includes(key),
-  );
+  const announced = outbox.announced.filter(({ key }) => openKeys.includes(key));
   const attempted = outbox.attempted.filter((key) => openKeys.includes(key));
   return { ...outbox, announced, attempted };
 }
 
-function withoutKey<Entry extends { readonly key: string }>(
-  key: string,
-  entries: readonly Entry[],
-): readonly Entry[] {
+function withoutKey<Entry extends { readonly key: string }>(key: string, entries: readonly Entry[]): readonly Entry[] {
   return entries.filter((entry) => entry.key !== key);
 }

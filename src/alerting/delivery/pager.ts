@@ -2,11 +2,7 @@
 import { setTimeout as sleep } from "node:timers/promises";
 import type { Labels } from "../rules/alert.ts";
 import { type CauseExplainer, failSafeExplainer } from "../rules/explainer.ts";
-import {
-  markAlertAccepted,
-  emptyEvaluation,
-  evaluateAlerts,
-} from "../rules/evaluation.ts";
+import { markAlertAccepted, emptyEvaluation, evaluateAlerts } from "../rules/evaluation.ts";
 import { mergeEvaluations, saveEvaluation } from "../rules/saved.ts";
 import { nodeLabels, testAlertText } from "../rules/text.ts";
 import type { ReceiverReport } from "../../api/messages.ts";
@@ -15,11 +11,7 @@ import type { TestResult } from "../../api/test-alert.ts";
 import type { ReceiversConfig } from "../../config/receivers/receivers-file.ts";
 import type { ReceiverTarget } from "../../config/receivers/endpoint-config.ts";
 import { buildClusterView } from "../messages/view.ts";
-import {
-  type WarningCandidate,
-  updateWarnings,
-  noWarnings,
-} from "../messages/warnings.ts";
+import { type WarningCandidate, updateWarnings, noWarnings } from "../messages/warnings.ts";
 import type { Change } from "../../state/quorum/change.ts";
 import { currentQuorumState } from "../../state/quorum/current.ts";
 import { receiverFindings } from "../../state/health/exporter-findings.ts";
@@ -98,13 +90,9 @@ export interface Pager {
 const CLOSE_TIMEOUT_MS = 2_000;
 /** The heartbeat stops once all receivers have failed for this long, which is longer than the restart of one takes. */
 const STOP_HEARTBEAT_AFTER_MS = 1_200_000;
-const NAMES_UNKNOWN_ERROR =
-  "not sent, because corosync has not reported the names of cluster and node yet";
+const NAMES_UNKNOWN_ERROR = "not sent, because corosync has not reported the names of cluster and node yet";
 
-export function createPager(
-  firstConfig: ReceiversConfig,
-  deps: PagerDeps,
-): Pager {
+export function createPager(firstConfig: ReceiversConfig, deps: PagerDeps): Pager {
   const { now, onChange, setupFindings = () => [] } = deps;
   const { askStatus = () => Promise.reject(new Error("no peers")) } = deps;
   const nowMs = () => now().monotonicMs;
@@ -129,30 +117,17 @@ export function createPager(
   const statuses = () =>
     receivers().map((each): ReceiverStatus => {
       const status = each.status();
-      return {
-        ...status,
-        error: status.error ?? deps.whyUnreachable?.(each.target()) ?? null,
-      };
+      return { ...status, error: status.error ?? deps.whyUnreachable?.(each.target()) ?? null };
     });
   /** Since when every receiver that pages has had an error. */
   let failingSinceMs: number | undefined;
   const peerWatch = createPeerWatch({ askStatus, nowMs });
   const reachesPeers = () => peerWatch.answeringIds().length > 0;
-  const standIn = createWebhookStandIn({
-    askStatus,
-    nowMs,
-    reachesPeers,
-    onNeeded: evaluateAgain,
-  });
+  const standIn = createWebhookStandIn({ askStatus, nowMs, reachesPeers, onNeeded: evaluateAgain });
 
   function configure(config: ReceiversConfig): void {
     ({ externalLabels } = config);
-    running = configureReceivers(running, config, {
-      ...deps,
-      onAccepted,
-      quorum,
-      isMute,
-    });
+    running = configureReceivers(running, config, { ...deps, onAccepted, quorum, isMute });
   }
 
   function evaluateAgain(): void {
@@ -161,8 +136,7 @@ export function createPager(
 
   function update(changes: readonly Change[], state: State): void {
     latestState = state;
-    const { alertmanagers, webhooks, notifiers, heartbeats, unlisted } =
-      running;
+    const { alertmanagers, webhooks, notifiers, heartbeats, unlisted } = running;
     const before = evaluation;
     const updated = evaluateAlerts(before, {
       changes,
@@ -179,10 +153,7 @@ export function createPager(
     const hasChanged = alerts !== before.alerts || routes !== before.routes;
     if (hasChanged) updateAlertmanagers();
     for (const each of webhooks) each.update(alerts, routes, updated.resolved);
-    running = {
-      ...running,
-      unlisted: queueResolvedMessages(unlisted, updated.resolved, evaluation),
-    };
+    running = { ...running, unlisted: queueResolvedMessages(unlisted, updated.resolved, evaluation) };
     if (notifiers.length > 0) updateMessages(changes, state);
     // Peers need no monitoring if all alerts go to Alertmanagers, because then Prometheus notices a dead exporter.
     if (webhooks.length + notifiers.length > 0) watchPeers(state);
@@ -191,19 +162,11 @@ export function createPager(
   }
 
   function updateAlertmanagers(): void {
-    for (const each of running.alertmanagers)
-      each.update(evaluation.alerts, evaluation.routes);
+    for (const each of running.alertmanagers) each.update(evaluation.alerts, evaluation.routes);
   }
 
   function updateMessages(changes: readonly Change[], state: State): void {
-    const view = buildClusterView({
-      ...evaluation,
-      changes,
-      state,
-      quorum: quorum(),
-      now: now(),
-      externalLabels,
-    });
+    const view = buildClusterView({ ...evaluation, changes, state, quorum: quorum(), now: now(), externalLabels });
     if (view === undefined) return;
     warnings = updateWarnings(warnings, state, view.quorum, now(), concerns);
     for (const each of running.notifiers) each.update(view, warnings.present);
@@ -212,8 +175,7 @@ export function createPager(
   function watchPeers({ infos, known }: State): void {
     const ownId = infos[0]?.nodeId;
     peerWatch.update(ownId, quorum());
-    if (running.webhooks.length > 0)
-      standIn.update(evaluation, ownId, known.members ?? []);
+    if (running.webhooks.length > 0) standIn.update(evaluation, ownId, known.members ?? []);
   }
 
   function concerns(): readonly WarningCandidate[] {
@@ -230,8 +192,7 @@ export function createPager(
     const isFailing = paging.every(({ error }) => error !== null);
     failingSinceMs = isFailing ? (failingSinceMs ?? nowMs()) : undefined;
     return (
-      nowMs() - (failingSinceMs ?? Infinity) >= STOP_HEARTBEAT_AFTER_MS &&
-      paging.some(({ pending }) => pending > 0)
+      nowMs() - (failingSinceMs ?? Infinity) >= STOP_HEARTBEAT_AFTER_MS && paging.some(({ pending }) => pending > 0)
     );
   }
 
@@ -241,20 +202,13 @@ export function createPager(
     if (evaluation !== before) onChange();
   }
 
-  async function test(
-    receiver: Receiver,
-    severity: Severity,
-  ): Promise<TestResult> {
+  async function test(receiver: Receiver, severity: Severity): Promise<TestResult> {
     const { kind, name } = receiver.status();
     const result = { url: name, kind, severity };
     const labels = latestState && nodeLabels(latestState, externalLabels);
     if (labels === undefined) return { ...result, error: NAMES_UNKNOWN_ERROR };
     try {
-      await receiver.test({
-        ...testAlertText(labels, severity),
-        startsAtMs: now().realtimeMs,
-        endsAtMs: undefined,
-      });
+      await receiver.test({ ...testAlertText(labels, severity), startsAtMs: now().realtimeMs, endsAtMs: undefined });
       return result;
     } catch (error) {
       return { ...result, error: errorText(error) };
@@ -286,16 +240,10 @@ export function createPager(
     alertmanagers: () => running.alertmanagers.map((each) => each.details()),
     receivers: statuses,
     targets: () => receivers().map((each) => each.target()),
-    findings: () =>
-      concerns().flatMap(({ finding, peerName }) =>
-        peerName === undefined ? finding : [],
-      ),
-    watchesPeers: () =>
-      reachesPeers() &&
-      statuses().some(({ kind, error }) => kind === "notify" && error === null),
+    findings: () => concerns().flatMap(({ finding, peerName }) => (peerName === undefined ? finding : [])),
+    watchesPeers: () => reachesPeers() && statuses().some(({ kind, error }) => kind === "notify" && error === null),
     missed: () => evaluation.missed,
-    test: (severity) =>
-      Promise.all(receivers().map((each) => test(each, severity))),
+    test: (severity) => Promise.all(receivers().map((each) => test(each, severity))),
     async close() {
       await Promise.race([
         Promise.all(receivers().map((each) => each.close())),

@@ -4,11 +4,7 @@
 import type { StatusDocument } from "../../api/status.ts";
 import { silentExporterFindings } from "../../state/health/exporter-findings.ts";
 import { hasCode } from "../../state/health/table.ts";
-import {
-  type CurrentQuorum,
-  isMember,
-  type SeenNode,
-} from "../../state/quorum/current.ts";
+import { type CurrentQuorum, isMember, type SeenNode } from "../../state/quorum/current.ts";
 import { errorText } from "../../text.ts";
 import type { WarningCandidate } from "../messages/warnings.ts";
 
@@ -28,20 +24,14 @@ const FORGET_PEER_AFTER_MS = 7 * 86_400_000;
 /** At most this many findings of a peer are used, because they have to fit into one message. */
 const MAX_FINDINGS = 8;
 
-export type PeerStatus = Pick<
-  StatusDocument,
-  "up" | "findings" | "receivers" | "watchesPeers"
->;
+export type PeerStatus = Pick<StatusDocument, "up" | "findings" | "receivers" | "watchesPeers">;
 
 /** Rejects with the reason if the exporter of that node cannot be queried. */
 export type PeerStatusFetcher = (nodeId: number) => Promise<PeerStatus>;
 
 interface PeerWatch {
   /** Call after each batch of events. Requests the status of one peer if the interval has passed. */
-  readonly update: (
-    ownId: number | undefined,
-    quorum: CurrentQuorum | undefined,
-  ) => void;
+  readonly update: (ownId: number | undefined, quorum: CurrentQuorum | undefined) => void;
   /**
    * Findings about silent exporters, and the findings that watched exporters report about themselves, which have a
    * `peerName`.
@@ -60,17 +50,9 @@ export interface PeerWatchDeps {
 
 type LastQueryResult =
   | { readonly kind: "answered"; readonly status: PeerStatus }
-  | {
-      readonly kind: "silent";
-      readonly sinceMs: number;
-      readonly forMs: number;
-      readonly reason: string;
-    };
+  | { readonly kind: "silent"; readonly sinceMs: number; readonly forMs: number; readonly reason: string };
 
-export function createPeerWatch({
-  askStatus,
-  nowMs,
-}: PeerWatchDeps): PeerWatch {
+export function createPeerWatch({ askStatus, nowMs }: PeerWatchDeps): PeerWatch {
   const askedAtMs = new Map<number, number>();
   const answers = new Map<number, LastQueryResult>();
   let answeringIds = new Set<number>();
@@ -94,9 +76,7 @@ export function createPeerWatch({
    */
   function nextPeer(): SeenNode | undefined {
     const known = longestUnasked(watched());
-    const unknown = longestUnasked(
-      successors.filter(({ nodeId }) => !answeringIds.has(nodeId)),
-    );
+    const unknown = longestUnasked(successors.filter(({ nodeId }) => !answeringIds.has(nodeId)));
     const peer = wasLastUnknown ? (known ?? unknown) : (unknown ?? known);
     wasLastUnknown = peer === unknown;
     return peer;
@@ -129,14 +109,7 @@ export function createPeerWatch({
         return [];
       case "answered":
         return answer.status.findings
-          .filter((each) =>
-            hasCode(
-              each,
-              "config-invalid",
-              "receiver-failing",
-              "certificate-expiring",
-            ),
-          )
+          .filter((each) => hasCode(each, "config-invalid", "receiver-failing", "certificate-expiring"))
           .slice(0, MAX_FINDINGS)
           .map((finding) => ({ finding, peerName: name }));
       case "silent": {
@@ -156,12 +129,7 @@ export function createPeerWatch({
 
   return {
     update(ownId, quorum) {
-      if (
-        nowMs() < nextQuestionMs ||
-        ownId === undefined ||
-        quorum?.quorate !== true
-      )
-        return;
+      if (nowMs() < nextQuestionMs || ownId === undefined || quorum?.quorate !== true) return;
       // What peers answered before an outage of this node says nothing about the time since.
       if (nowMs() - nextQuestionMs > QUERY_INTERVAL_MS) answers.clear();
       nextQuestionMs = nowMs() + QUERY_INTERVAL_MS;
@@ -189,10 +157,6 @@ export function createPeerWatch({
   };
 }
 
-function deleteOtherNodeIds(
-  nodes: readonly SeenNode[],
-  byId: Set<number> | Map<number, unknown>,
-): void {
-  for (const id of byId.keys())
-    if (!nodes.some(({ nodeId }) => nodeId === id)) byId.delete(id);
+function deleteOtherNodeIds(nodes: readonly SeenNode[], byId: Set<number> | Map<number, unknown>): void {
+  for (const id of byId.keys()) if (!nodes.some(({ nodeId }) => nodeId === id)) byId.delete(id);
 }

@@ -5,22 +5,10 @@ import type { ReceiverKind } from "./receiver.ts";
 const MAX_LOGGED_REASONS = 5;
 
 const logMessagesByKind = {
-  alertmanager: {
-    failed: "Cannot send alerts to Alertmanager",
-    recovered: "Alertmanager accepts alerts again",
-  },
-  webhook: {
-    failed: "Cannot send alerts to the webhook",
-    recovered: "The webhook accepts alerts again",
-  },
-  notify: {
-    failed: "Cannot send the notification",
-    recovered: "Notifications are delivered again",
-  },
-  heartbeat: {
-    failed: "Cannot send the heartbeat",
-    recovered: "The heartbeat is delivered again",
-  },
+  alertmanager: { failed: "Cannot send alerts to Alertmanager", recovered: "Alertmanager accepts alerts again" },
+  webhook: { failed: "Cannot send alerts to the webhook", recovered: "The webhook accepts alerts again" },
+  notify: { failed: "Cannot send the notification", recovered: "Notifications are delivered again" },
+  heartbeat: { failed: "Cannot send the heartbeat", recovered: "The heartbeat is delivered again" },
 } as const;
 
 interface ReceiverLog {
@@ -37,8 +25,7 @@ export function createReceiverLog(log: Log, kind: ReceiverKind): ReceiverLog {
       log.warn({ [kind]: name, reason }, logMessagesByKind[kind].failed);
     },
     recovered(name) {
-      if (reasons.size > 0)
-        log.info({ [kind]: name }, logMessagesByKind[kind].recovered);
+      if (reasons.size > 0) log.info({ [kind]: name }, logMessagesByKind[kind].recovered);
       reasons.clear();
     },
   };

@@ -35,8 +35,5 @@ export interface ReceiverDeps {
   /** URL of this exporter. */
   readonly generatorUrl: () => string;
   readonly network: Network;
-  readonly createClient: (
-    source: HasClientConfig,
-    network: Network,
-  ) => HttpSender;
+  readonly createClient: (source: HasClientConfig, network: Network) => HttpSender;
 }

@@ -26,16 +26,9 @@ export interface ReceiverRecords {
 
 type ReceiverIds = Readonly<Record<keyof ReceiverRecords, readonly string[]>>;
 
-export const noReceiverRecords: ReceiverRecords = {
-  webhooks: {},
-  alertmanagers: {},
-  messages: {},
-};
+export const noReceiverRecords: ReceiverRecords = { webhooks: {}, alertmanagers: {}, messages: {} };
 
-export function mergeReceiverRecords(
-  older: ReceiverRecords,
-  newer: ReceiverRecords,
-): ReceiverRecords {
+export function mergeReceiverRecords(older: ReceiverRecords, newer: ReceiverRecords): ReceiverRecords {
   return {
     webhooks: { ...older.webhooks, ...newer.webhooks },
     alertmanagers: { ...older.alertmanagers, ...newer.alertmanagers },
@@ -54,16 +47,8 @@ export function unconfiguredReceiverRecords(
       listed.webhooks,
       ({ announced, resolved }) => announced.length + resolved.length > 0,
     ),
-    alertmanagers: openUnconfiguredRecords(
-      alertmanagers,
-      listed.alertmanagers,
-      (open) => Object.keys(open).length > 0,
-    ),
-    messages: openUnconfiguredRecords(
-      messages,
-      listed.messages,
-      ({ problems }) => problems.length > 0,
-    ),
+    alertmanagers: openUnconfiguredRecords(alertmanagers, listed.alertmanagers, (open) => Object.keys(open).length > 0),
+    messages: openUnconfiguredRecords(messages, listed.messages, ({ problems }) => problems.length > 0),
   };
 }
 
@@ -72,9 +57,7 @@ function openUnconfiguredRecords<Value>(
   listedIds: readonly string[],
   isOpen: (record: Value) => boolean,
 ): ByReceiverId<Value> {
-  const kept = Object.entries(records).filter(
-    ([id, record]) => !listedIds.includes(id) && isOpen(record),
-  );
+  const kept = Object.entries(records).filter(([id, record]) => !listedIds.includes(id) && isOpen(record));
   return Object.fromEntries(kept.slice(-MAX_UNCONFIGURED_RECORDS));
 }
 
@@ -92,10 +75,7 @@ export function queueResolvedMessages(
     const ends = resolved
       .filter((alert) => findAnnouncedAlert(alert, outbox) !== undefined)
       .flatMap((alert) => resolvedMessage(outbox, alert, routes) ?? []);
-    return [
-      id,
-      pruneClosedAlerts(ends.reduce(enqueueResolvedMessage, outbox), alerts),
-    ] as const;
+    return [id, pruneClosedAlerts(ends.reduce(enqueueResolvedMessage, outbox), alerts)] as const;
   });
   return { ...records, webhooks: Object.fromEntries(outboxes) };
 }

@@ -22,9 +22,7 @@ export interface Relabelling {
 }
 
 /** @param rules returns the current rules, which a reload can replace */
-export function createRelabelling(
-  rules: () => readonly RelabelRule[],
-): Relabelling {
+export function createRelabelling(rules: () => readonly RelabelRule[]): Relabelling {
   let pinned = new Map<string, Labels>();
 
   function labelsOf(own: Labels): Labels | undefined {
@@ -37,11 +35,7 @@ export function createRelabelling(
     // Find the labels that the rules derive from this one by changing it, and seeing which others change.
     const before = relabel(own, rules()) ?? {};
     const after = relabel({ ...own, [name]: "?" }, rules()) ?? before;
-    return Object.fromEntries(
-      Object.entries(labels).filter(
-        ([each]) => each !== name && before[each] === after[each],
-      ),
-    );
+    return Object.fromEntries(Object.entries(labels).filter(([each]) => each !== name && before[each] === after[each]));
   }
 
   return {

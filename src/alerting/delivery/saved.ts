@@ -38,11 +38,7 @@ const savedDeliverySchema = v.fallback(
   { webhooks: {}, alertmanagers: {}, messages: {}, answeringPeerIds: [] },
 );
 
-export function restorePager(
-  saved: unknown,
-  { isStale }: RestoreOptions,
-  now: Instant,
-): RestoredPager {
+export function restorePager(saved: unknown, { isStale }: RestoreOptions, now: Instant): RestoredPager {
   const parts = v.parse(savedDeliverySchema, saved);
   const restored: RestoredPager = {
     evaluation: restoreEvaluation(saved, now),
@@ -74,19 +70,14 @@ function parseValidRecords<Value>(
  */
 function keepOnlySentAlerts(restored: RestoredPager): RestoredPager {
   const { evaluation, records } = restored;
-  const sentKeys = Object.values(records.webhooks).flatMap(
-    ({ announced, attempted }) => [
-      ...announced.map(({ key }) => key),
-      ...attempted,
-    ],
-  );
+  const sentKeys = Object.values(records.webhooks).flatMap(({ announced, attempted }) => [
+    ...announced.map(({ key }) => key),
+    ...attempted,
+  ]);
   const alerts = evaluation.alerts.filter(
-    (alert) =>
-      alert.acceptedLabels !== undefined || sentKeys.includes(alertKey(alert)),
+    (alert) => alert.acceptedLabels !== undefined || sentKeys.includes(alertKey(alert)),
   );
-  const outboxes = Object.entries(records.webhooks).map(
-    ([id, outbox]) => [id, markAllForResend(outbox)] as const,
-  );
+  const outboxes = Object.entries(records.webhooks).map(([id, outbox]) => [id, markAllForResend(outbox)] as const);
   return {
     ...restored,
     evaluation: { ...evaluation, alerts },
@@ -95,9 +86,6 @@ function keepOnlySentAlerts(restored: RestoredPager): RestoredPager {
 }
 
 function markAllForResend(outbox: Outbox): Outbox {
-  const announced = outbox.announced.map((each) => ({
-    ...each,
-    isInDoubt: true,
-  }));
+  const announced = outbox.announced.map((each) => ({ ...each, isInDoubt: true }));
   return { ...outbox, announced };
 }

@@ -53,9 +53,7 @@ const ASK_LOWER_ID_AGAIN_MS = 1_000;
 const SEND_CLAIM_TIMEOUT_MS = 5_000;
 
 /** Never rejects. Resolves with no reports if the node cannot be queried. */
-export type PeerReportsFetcher = (
-  nodeId: number,
-) => Promise<readonly ReceiverReport[]>;
+export type PeerReportsFetcher = (nodeId: number) => Promise<readonly ReceiverReport[]>;
 
 interface SendLockDeps {
   /** Resolves with the topics that a peer is about to send, and with none if it does not answer. */
@@ -80,14 +78,9 @@ export interface SendLock {
  * How long to wait before trying to take the lock; lower node IDs go first. This only saves requests between the nodes:
  * the lock alone prevents duplicates.
  */
-export function staggeredSendDelayMs(
-  topic: MessageTopic,
-  { self, nodes }: ClusterView,
-): number {
+export function staggeredSendDelayMs(topic: MessageTopic, { self, nodes }: ClusterView): number {
   const { groupWaitMs, stepMs, maxSteps } = timingForTopic(topic);
-  const ahead = nodes.filter(
-    ({ nodeId, isMember }) => isMember && nodeId < self.nodeId,
-  );
+  const ahead = nodes.filter(({ nodeId, isMember }) => isMember && nodeId < self.nodeId);
   return groupWaitMs + stepMs * Math.min(ahead.length, maxSteps);
 }
 
@@ -95,10 +88,7 @@ export function createSendLock({ ask, isDue, nowMs }: SendLockDeps): SendLock {
   /** The topics that this node intends to send, each with the time until which peers are shown that. */
   const claims = new Map<MessageTopic, number>();
 
-  async function waitForTurn(
-    topic: MessageTopic,
-    view: ClusterView,
-  ): Promise<void> {
+  async function waitForTurn(topic: MessageTopic, view: ClusterView): Promise<void> {
     const { self, nodes } = view;
     const peers = nodes.filter(({ nodeId }) => nodeId !== self.nodeId);
     const { answerMs, followUpAnswerMs, giveWayMs } = timingForTopic(topic);
@@ -119,9 +109,7 @@ export function createSendLock({ ask, isDue, nowMs }: SendLockDeps): SendLock {
       claims.set(topic, Infinity);
       const askedAtMs = nowMs();
       const timeoutMs = asked === peers ? answerMs : followUpAnswerMs;
-      const answers = await Promise.all(
-        asked.map((peer) => isSending(peer, timeoutMs)),
-      );
+      const answers = await Promise.all(asked.map((peer) => isSending(peer, timeoutMs)));
       const rivals = asked.filter((_, index) => answers[index]);
       if (rivals.length === 0) return;
       if (rivals.some(isAhead)) {
@@ -144,10 +132,7 @@ export function createSendLock({ ask, isDue, nowMs }: SendLockDeps): SendLock {
         claims.delete(topic);
       }
     },
-    sending: () =>
-      [...claims].flatMap(([topic, untilMs]) =>
-        nowMs() < untilMs ? [topic] : [],
-      ),
+    sending: () => [...claims].flatMap(([topic, untilMs]) => (nowMs() < untilMs ? [topic] : [])),
   };
 }
 

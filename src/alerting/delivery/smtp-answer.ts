@@ -1,17 +1,9 @@
 // What the replies of a mail server mean, and what to do about them. Their text is never quoted, because it can repeat
 // the login.
 import * as v from "valibot";
-import {
-  type RequestErrorCode,
-  toRequestError,
-} from "../../net/request-error.ts";
+import { type RequestErrorCode, toRequestError } from "../../net/request-error.ts";
 import { errorCodeOf } from "../../text.ts";
-import {
-  adviceByNetworkError,
-  RejectedError,
-  UnconfirmedError,
-  appendAdvice,
-} from "./answer.ts";
+import { adviceByNetworkError, RejectedError, UnconfirmedError, appendAdvice } from "./answer.ts";
 
 /**
  * How far an attempt has come. "greeting" includes TLS, "envelope" the login, and "sent" means that the mail has left.
@@ -40,19 +32,14 @@ type SmtpReply = v.InferOutput<typeof replySchema>;
 const socketErrorSchema = v.object({ originalCode: v.string() });
 
 /** @param refusals nodemailer's errors for the recipients that were refused */
-export function mailReceipt(
-  refusals: readonly unknown[],
-  recipients: number,
-): MailReceipt {
+export function mailReceipt(refusals: readonly unknown[], recipients: number): MailReceipt {
   const replies = v.parse(v.array(replySchema), refusals);
   const worst = replies.find(isPermanentFailure) ?? replies[0];
   return {
     caveat:
       worst &&
       `refused ${replies.length} of ${recipients} recipients with ${worst.responseCode}: ${smtpReplyAdvice(worst)}`,
-    deferred: replies
-      .filter((reply) => !isPermanentFailure(reply))
-      .flatMap(({ recipient }) => recipient ?? []),
+    deferred: replies.filter((reply) => !isPermanentFailure(reply)).flatMap(({ recipient }) => recipient ?? []),
   };
 }
 
@@ -61,15 +48,11 @@ export function toDeliveryError(error: unknown, stage: SmtpStage): Error {
   const { success, output: reply } = v.safeParse(replySchema, error);
   if (success && reply.responseCode >= 400) {
     const reason = `answered ${reply.responseCode}: ${smtpReplyAdvice(reply)}`;
-    return isPermanentFailure(reply)
-      ? new RejectedError(reason)
-      : new Error(reason);
+    return isPermanentFailure(reply) ? new RejectedError(reason) : new Error(reason);
   }
   // Without a reply, nodemailer itself has refused the login.
   if (!success && errorCodeOf(error) === "EAUTH")
-    return new RejectedError(
-      "the login is incomplete: set both user and password",
-    );
+    return new RejectedError("the login is incomplete: set both user and password");
   const reason = success
     ? "the response is not valid SMTP: check the port in the URL, which is usually 25 or 587"
     : connectionFailureText(error, stage);
@@ -81,16 +64,12 @@ function isPermanentFailure({ responseCode }: SmtpReply): boolean {
 }
 
 function connectionFailureText(error: unknown, stage: SmtpStage): string {
-  if (v.is(socketErrorSchema, error))
-    Object.assign(error, { code: error.originalCode });
+  if (v.is(socketErrorSchema, error)) Object.assign(error, { code: error.originalCode });
   const { code, message } = toRequestError(error);
   return appendAdvice(message, connectionErrorAdvice(code, stage));
 }
 
-function connectionErrorAdvice(
-  code: RequestErrorCode,
-  stage: SmtpStage,
-): string | undefined {
+function connectionErrorAdvice(code: RequestErrorCode, stage: SmtpStage): string | undefined {
   if (code === "not-tls")
     return "this port does not start with TLS, so use smtp://, which switches to TLS if the server offers it";
   const isSilence = code === "timeout" || code === "closed" || code === "other";
@@ -100,8 +79,7 @@ function connectionErrorAdvice(
     : "see the mail server's log";
 }
 
-const CHECK_SENDER_ADVICE =
-  'set "from" in the URL to an address that this node or login may use';
+const CHECK_SENDER_ADVICE = 'set "from" in the URL to an address that this node or login may use';
 
 /**
  * Picks advice mainly by the failed command and words in the reply, because servers agree only on the first digit of a
@@ -110,32 +88,20 @@ const CHECK_SENDER_ADVICE =
 function smtpReplyAdvice(reply: SmtpReply): string {
   const { command, response, responseCode } = reply;
   const [verb] = command.split(" ");
-  if (verb === "STARTTLS")
-    return "a login needs TLS, so try port 587 or smtps://, or repair STARTTLS on the server";
-  if (responseCode === 530)
-    return "the server needs a login and TLS: add USER:PASSWORD@ before the host";
+  if (verb === "STARTTLS") return "a login needs TLS, so try port 587 or smtps://, or repair STARTTLS on the server";
+  if (responseCode === 530) return "the server needs a login and TLS: add USER:PASSWORD@ before the host";
   if (/gr[ae]ylist/i.test(response))
     return "the server delays mail from new senders: exempt this node from greylisting";
   // Check the text before command and code: Postfix refuses a host, a sender or relaying only at RCPT TO, sometimes with
   // 4xx.
   if (/\b(?:helo|ehlo) (?:command|name)/i.test(response))
     return "the server refuses this host's name: give the host a fully qualified name, or add a login";
-  if (
-    /client host|blocked using|(?:block|black) ?list|\b(?:dnsbl|rbl|spamhaus)\b/i.test(
-      response,
-    )
-  )
+  if (/client host|blocked using|(?:block|black) ?list|\b(?:dnsbl|rbl|spamhaus)\b/i.test(response))
     return "the server refuses this host: allow its address there, or send through a relay with a login";
-  if (verb === "RCPT" && /\bsender\b/i.test(response))
-    return CHECK_SENDER_ADVICE;
-  if (
-    /\brelay(?:ing)? (?:access )?(?:denied|not)|(?:unable|not permitted) to relay/i.test(
-      response,
-    )
-  )
+  if (verb === "RCPT" && /\bsender\b/i.test(response)) return CHECK_SENDER_ADVICE;
+  if (/\brelay(?:ing)? (?:access )?(?:denied|not)|(?:unable|not permitted) to relay/i.test(response))
     return "the server does not relay for this node: add a login, or allow the node's address there";
-  if (!isPermanentFailure(reply))
-    return "the server asks to try again later; if this lasts, see its log";
+  if (!isPermanentFailure(reply)) return "the server asks to try again later; if this lasts, see its log";
   switch (verb) {
     case "AUTH":
       return "check the login; many providers need an app password, or SMTP AUTH to be enabled for the account";

@@ -10,12 +10,7 @@ import { hostOf, openConnection } from "../../net/connection.ts";
 import { withDeadline } from "../../net/deadline.ts";
 import { type Network, loadSecureContext } from "../../net/network.ts";
 import type { Mail } from "../formats/mail.ts";
-import {
-  type MailReceipt,
-  mailReceipt,
-  toDeliveryError,
-  type SmtpStage,
-} from "./smtp-answer.ts";
+import { type MailReceipt, mailReceipt, toDeliveryError, type SmtpStage } from "./smtp-answer.ts";
 
 /** Servers delay their greeting when they are busy, or to put off spammers. RFC 5321 allows this long. */
 const GREETING_TIMEOUT_MS = 5 * 60_000;
@@ -52,11 +47,7 @@ export async function sendMail(
   target: MailTarget,
   mail: Mail,
   network: Network,
-  {
-    onSent,
-    recipients = target.to,
-    timeoutMs = SESSION_TIMEOUT_MS,
-  }: MailOptions = {},
+  { onSent, recipients = target.to, timeoutMs = SESSION_TIMEOUT_MS }: MailOptions = {},
 ): Promise<MailReceipt> {
   const { client } = target;
   const login = smtpLogin(target);
@@ -103,19 +94,13 @@ export async function sendMail(
       connection,
     });
     try {
-      await withDeadline(greetingMs, signal, (stop) =>
-        runSmtpStep(smtp, stop, (done) => smtp.connect(done)),
-      );
+      await withDeadline(greetingMs, signal, (stop) => runSmtpStep(smtp, stop, (done) => smtp.connect(done)));
       stage = "envelope";
       // A relay that trusts this node's address may offer no login.
       if (login !== undefined && smtp.allowsAuth)
-        await runSmtpStep(smtp, signal, (done) =>
-          smtp.login({ ...login }, done),
-        );
-      const sent = await runSmtpStep<SMTPConnection.SentMessageInfo>(
-        smtp,
-        signal,
-        (done) => smtp.send(message.getEnvelope(), Readable.from(data()), done),
+        await runSmtpStep(smtp, signal, (done) => smtp.login({ ...login }, done));
+      const sent = await runSmtpStep<SMTPConnection.SentMessageInfo>(smtp, signal, (done) =>
+        smtp.send(message.getEnvelope(), Readable.from(data()), done),
       );
       await sendQuit(smtp);
       return mailReceipt(sent?.rejectedErrors ?? [], recipients.length);
@@ -171,10 +156,7 @@ function runSmtpStep<Result>(
   });
 }
 
-function smtpServerOptions(
-  target: MailTarget,
-  login: SmtpLogin | undefined,
-): SmtpServerOptions {
+function smtpServerOptions(target: MailTarget, login: SmtpLogin | undefined): SmtpServerOptions {
   const url = new URL(target.url);
   const host = hostOf(url);
   const secure = url.protocol === "smtps:";
@@ -191,8 +173,7 @@ function smtpServerOptions(
 
 /** The login from the URL or from `basic_auth`, which is kept as an HTTP header. */
 function smtpLogin({ url, client }: MailTarget): SmtpLogin | undefined {
-  const header =
-    authHeaderFromUrl(new URL(url)) ?? client.headers["Authorization"]?.[0];
+  const header = authHeaderFromUrl(new URL(url)) ?? client.headers["Authorization"]?.[0];
   if (!header?.startsWith("Basic ")) return undefined;
   const login = Buffer.from(header.slice("Basic ".length), "base64");
   const [user = "", ...pass] = login.toString().split(":");
@@ -201,7 +182,5 @@ function smtpLogin({ url, client }: MailTarget): SmtpLogin | undefined {
 
 /** Mail providers refuse a sender other than the address of the account. */
 function defaultSender(login: SmtpLogin | undefined): string {
-  return login?.user.includes("@")
-    ? login.user
-    : `votequorum-exporter@${hostname()}`;
+  return login?.user.includes("@") ? login.user : `votequorum-exporter@${hostname()}`;
 }

@@ -11,11 +11,7 @@ const CHECK_INTERVAL_MS = 30_000;
 
 interface WebhookStandIn {
   /** Call after each evaluation of the rules. */
-  readonly update: (
-    evaluation: AlertEvaluation,
-    ownId: number | undefined,
-    memberIds: readonly number[],
-  ) => void;
+  readonly update: (evaluation: AlertEvaluation, ownId: number | undefined, memberIds: readonly number[]) => void;
   readonly isNeeded: () => boolean;
 }
 
@@ -26,12 +22,7 @@ interface WebhookStandInDeps extends PeerWatchDeps {
   readonly onNeeded: () => void;
 }
 
-export function createWebhookStandIn({
-  askStatus,
-  nowMs,
-  reachesPeers,
-  onNeeded,
-}: WebhookStandInDeps): WebhookStandIn {
+export function createWebhookStandIn({ askStatus, nowMs, reachesPeers, onNeeded }: WebhookStandInDeps): WebhookStandIn {
   /** When to check the other members next, or undefined while no page is left to other nodes. */
   let nextCheckMs: number | undefined;
   let isNeeded = false;
@@ -43,10 +34,7 @@ export function createWebhookStandIn({
     );
   }
 
-  async function check(
-    ownId: number,
-    memberIds: readonly number[],
-  ): Promise<void> {
+  async function check(ownId: number, memberIds: readonly number[]): Promise<void> {
     // If exporters cannot query each other, all of them would send the page. So only the member with the highest ID does.
     if (!reachesPeers() && memberIds.some((nodeId) => nodeId > ownId)) return;
     const lowerIds = memberIds.filter((nodeId) => nodeId < ownId);
@@ -58,10 +46,7 @@ export function createWebhookStandIn({
   return {
     update({ alerts, routes }, ownId, memberIds) {
       const isLeftToOthers = alerts.some(
-        (alert) =>
-          isCriticalAlert(alert.name) &&
-          isOpen(alert) &&
-          !routeOfAlert(alert, routes).toWebhooks,
+        (alert) => isCriticalAlert(alert.name) && isOpen(alert) && !routeOfAlert(alert, routes).toWebhooks,
       );
       if (!isLeftToOthers || ownId === undefined) {
         nextCheckMs = undefined;

@@ -10,10 +10,7 @@ const FNV_PRIME = 0x100000001b3n;
 const LABEL_SEPARATOR_BYTE = 0xff;
 
 /** @param exporterUrl stands in for the URLs of both Prometheus and Alertmanager */
-export function webhookBody(
-  notification: Notification,
-  exporterUrl: string,
-): string {
+export function webhookBody(notification: Notification, exporterUrl: string): string {
   const { annotations, startsAtMs, endsAtMs } = notification;
   const labels = webhookLabels(notification.labels);
   const status = endsAtMs === undefined ? "firing" : "resolved";
@@ -52,9 +49,7 @@ function webhookLabels(labels: Labels): Labels {
 }
 
 function groupKey(labels: Labels): string {
-  const pairs = Object.entries(labels).map(
-    ([name, value]) => `${name}=${JSON.stringify(value)}`,
-  );
+  const pairs = Object.entries(labels).map(([name, value]) => `${name}=${JSON.stringify(value)}`);
   return `{}:{${pairs.join(", ")}}`;
 }
 

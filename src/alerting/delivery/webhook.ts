@@ -48,11 +48,7 @@ export interface Webhook extends ConfiguredReceiver<WebhookConfig> {
   readonly id: () => string;
   readonly savedId: ReceiverEndpoint["savedId"];
   /** Call after each evaluation of the rules. @param resolved the alerts that it has resolved */
-  readonly update: (
-    alerts: readonly Alert[],
-    routes: AlertRoutes,
-    resolved: readonly Alert[],
-  ) => void;
+  readonly update: (alerts: readonly Alert[], routes: AlertRoutes, resolved: readonly Alert[]) => void;
   readonly saved: () => Outbox;
   /** Call before the first `update`. */
   readonly restore: (saved: Outbox) => void;
@@ -68,10 +64,7 @@ interface DueWebhookRequest extends DueRequest {
   readonly message: WebhookMessage;
 }
 
-export function startWebhook(
-  config: WebhookConfig,
-  deps: WebhookDeps,
-): Webhook {
+export function startWebhook(config: WebhookConfig, deps: WebhookDeps): Webhook {
   const { now, generatorUrl, onChange } = deps;
   const endpoint = createReceiverEndpoint("webhook", config, deps);
   /** The resolved messages for test alerts that are still firing. */
@@ -81,18 +74,13 @@ export function startWebhook(
   let routes: AlertRoutes = new Map();
   let { sendResolved } = config;
   /** The unconfirmed attempts for the last message about each alert, by its key. */
-  const unconfirmedByKey = new Map<
-    string,
-    UnconfirmedAttempts & { readonly version: string }
-  >();
+  const unconfirmedByKey = new Map<string, UnconfirmedAttempts & { readonly version: string }>();
   const dispatcher = startDispatcher(
     {
       due,
       send: ({ message }) =>
         endpoint.deliver(async ({ url }) => {
-          await post(url, message, () =>
-            saveOutbox(markAttempted(outbox, message)),
-          );
+          await post(url, message, () => saveOutbox(markAttempted(outbox, message)));
           return undefined;
         }),
       record,
@@ -112,34 +100,21 @@ export function startWebhook(
         message,
         isFiring: endsAtMs === undefined,
         groupWaitMs: WAIT_FOR_DETAILS_MS,
-        notBeforeMs: nextResendTimeMs(
-          unconfirmedOf(key, version),
-          urgencyOf(message),
-        ),
+        notBeforeMs: nextResendTimeMs(unconfirmedOf(key, version), urgencyOf(message)),
       };
     });
   }
 
-  function unconfirmedOf(
-    key: string,
-    version: string,
-  ): UnconfirmedAttempts | undefined {
+  function unconfirmedOf(key: string, version: string): UnconfirmedAttempts | undefined {
     const unconfirmed = unconfirmedByKey.get(key);
     return unconfirmed?.version === version ? unconfirmed : undefined;
   }
 
-  function record(
-    { key, version, message }: DueWebhookRequest,
-    { kind }: DeliveryOutcome,
-  ): void {
+  function record({ key, version, message }: DueWebhookRequest, { kind }: DeliveryOutcome): void {
     if (kind === "failed" || kind === "rejected") return;
     const unconfirmed =
       kind === "unconfirmed"
-        ? addUnconfirmedAttempt(
-            unconfirmedOf(key, version),
-            urgencyOf(message),
-            now().monotonicMs,
-          )
+        ? addUnconfirmedAttempt(unconfirmedOf(key, version), urgencyOf(message), now().monotonicMs)
         : undefined;
     if (unconfirmed === undefined) {
       unconfirmedByKey.delete(key);
@@ -148,8 +123,7 @@ export function startWebhook(
   }
 
   function queue(message: ResolvedMessage | undefined): void {
-    if (message !== undefined && sendResolved)
-      outbox = enqueueResolvedMessage(outbox, message);
+    if (message !== undefined && sendResolved) outbox = enqueueResolvedMessage(outbox, message);
   }
 
   function saveOutbox(next: Outbox): void {
@@ -157,29 +131,18 @@ export function startWebhook(
     onChange();
   }
 
-  async function post(
-    url: string,
-    notification: Notification,
-    onSent?: () => void,
-  ): Promise<void> {
+  async function post(url: string, notification: Notification, onSent?: () => void): Promise<void> {
     const body = webhookBody(notification, generatorUrl());
-    await endpoint.request(
-      { method: "POST", url, body, onSent, isBodyOptional: true },
-      (response) => {
-        const misfit =
-          response.status === 400 ? webhookFormatWarning(url) : undefined;
-        return misfit && `${statusText(response)}: ${misfit}`;
-      },
-    );
+    await endpoint.request({ method: "POST", url, body, onSent, isBodyOptional: true }, (response) => {
+      const misfit = response.status === 400 ? webhookFormatWarning(url) : undefined;
+      return misfit && `${statusText(response)}: ${misfit}`;
+    });
   }
 
   function endTestLater(notification: Notification): void {
     const key = `test/${notification.labels["severity"]}`;
     const end = { ...notification, key, endsAtMs: now().realtimeMs };
-    const timer = setTimeout(
-      () => endTest(timer, end),
-      TEST_ALERT_DURATION_MS,
-    ).unref();
+    const timer = setTimeout(() => endTest(timer, end), TEST_ALERT_DURATION_MS).unref();
     tests.set(timer, end);
     onChange();
   }
@@ -203,20 +166,15 @@ export function startWebhook(
     update(latestAlerts, latestRoutes, resolved) {
       alerts = latestAlerts;
       routes = latestRoutes;
-      for (const alert of resolved)
-        queue(resolvedMessage(outbox, alert, routes));
+      for (const alert of resolved) queue(resolvedMessage(outbox, alert, routes));
       outbox = pruneClosedAlerts(outbox, alerts);
-      for (const key of unconfirmedByKey.keys())
-        if (!isAwaitingAnswer(key, outbox)) unconfirmedByKey.delete(key);
+      for (const key of unconfirmedByKey.keys()) if (!isAwaitingAnswer(key, outbox)) unconfirmedByKey.delete(key);
       dispatcher.wake();
     },
     // Also save "resolved" for running test alerts, so that the next process sends it if this one is killed.
     saved: () => [...tests.values()].reduce(enqueueResolvedMessage, outbox),
     restore(saved) {
-      outbox = mergeOutboxes(
-        outbox,
-        sendResolved ? saved : { ...saved, resolved: [] },
-      );
+      outbox = mergeOutboxes(outbox, sendResolved ? saved : { ...saved, resolved: [] });
     },
     reload: endpoint.reload,
     status: () => ({ ...endpoint.status(), pending: due().length }),
@@ -238,7 +196,5 @@ export function startWebhook(
 }
 
 function urgencyOf({ labels, endsAtMs }: Notification): MessageUrgency {
-  return {
-    isUrgent: endsAtMs === undefined && labels["severity"] === "critical",
-  };
+  return { isUrgent: endsAtMs === undefined && labels["severity"] === "critical" };
 }

@@ -21,11 +21,7 @@ const headersByPriority: Readonly<Record<MessagePriority, MailHeaders>> = {
   urgent: highPriorityHeaders,
   high: highPriorityHeaders,
   normal: {},
-  quiet: {
-    Importance: "Low",
-    "X-Priority": "5 (Lowest)",
-    "X-MSMail-Priority": "Low",
-  },
+  quiet: { Importance: "Low", "X-Priority": "5 (Lowest)", "X-MSMail-Priority": "Low" },
 };
 
 export function formatMail(message: NotifyMessage): Mail {

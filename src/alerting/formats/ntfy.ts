@@ -1,25 +1,12 @@
 // https://docs.ntfy.sh/publish/
 import type { NotifyMessage, MessagePriority } from "../messages/message.ts";
-import {
-  sanitizedBody,
-  truncateToBytes,
-  sanitizedTitle,
-} from "./plain-text.ts";
-import {
-  findJsonInteger,
-  type PostRequest,
-  type ErrorResponse,
-} from "./post.ts";
+import { sanitizedBody, truncateToBytes, sanitizedTitle } from "./plain-text.ts";
+import { findJsonInteger, type PostRequest, type ErrorResponse } from "./post.ts";
 
 /** ntfy turns a message of 4,096 bytes or more into an attachment. */
 const MAX_BYTES = 4_095;
 
-const priorities: Readonly<Record<MessagePriority, string>> = {
-  urgent: "5",
-  high: "4",
-  normal: "3",
-  quiet: "2",
-};
+const priorities: Readonly<Record<MessagePriority, string>> = { urgent: "5", high: "4", normal: "3", quiet: "2" };
 
 export function ntfyRequest(message: NotifyMessage, url: string): PostRequest {
   const topic = new URL(url);
@@ -44,12 +31,10 @@ export function ntfyRequest(message: NotifyMessage, url: string): PostRequest {
  */
 export function ntfyErrorAdvice(refusal: ErrorResponse): string | undefined {
   const code = findJsonInteger(refusal, "code") ?? "";
-  if (code === "40101")
-    return "ntfy does not know this login: check USER:PASSWORD@ or :TOKEN@ before the host";
+  if (code === "40101") return "ntfy does not know this login: check USER:PASSWORD@ or :TOKEN@ before the host";
   if (code === "40301")
     return 'this topic needs write access: add :TOKEN@ before the host, or grant it with "ntfy access"';
-  if (code === "40010")
-    return "ntfy reserves this name for its own pages: choose another topic";
+  if (code === "40010") return "ntfy reserves this name for its own pages: choose another topic";
   if (/^400\d\d$/.test(code))
     return `ntfy's error ${code}: check the topic, and remove parameters such as email or call that the server does not support`;
   if (/^429\d\d$/.test(code))

@@ -15,10 +15,7 @@ export interface ErrorResponse {
 }
 
 /** The whole number in a field of a JSON body, at any depth. */
-export function findJsonInteger(
-  { text }: ErrorResponse,
-  name: string,
-): string | undefined {
+export function findJsonInteger({ text }: ErrorResponse, name: string): string | undefined {
   return new RegExp(`"${name}":\\s*(-?\\d{1,19})\\b`).exec(text)?.[1];
 }
 

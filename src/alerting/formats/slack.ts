@@ -2,13 +2,7 @@
 // The message is all in `text`, because the services that imitate Slack's webhooks have no blocks.
 import { discordErrorAdvice, withDiscordApiVersion } from "./discord.ts";
 import type { NotifyMessage } from "../messages/message.ts";
-import {
-  sanitizedBody,
-  joinLines,
-  truncateToBytes,
-  sanitizedTitle,
-  withoutMentions,
-} from "./plain-text.ts";
+import { sanitizedBody, joinLines, truncateToBytes, sanitizedTitle, withoutMentions } from "./plain-text.ts";
 import type { PostRequest, ErrorResponse } from "./post.ts";
 
 /** Even if every character of a message this long is escaped, it stays below Slack's 40,000 characters. */
@@ -23,9 +17,7 @@ const TEXT_ONLY_URL_PATTERN =
 
 export function slackRequest(message: NotifyMessage, url: string): PostRequest {
   // Unlike Slack, Mattermost notifies everybody of a plain @channel.
-  const words = withoutMentions(
-    joinLines(sanitizedTitle(message), sanitizedBody(message)),
-  );
+  const words = withoutMentions(joinLines(sanitizedTitle(message), sanitizedBody(message)));
   const text = truncateToBytes(joinLines(words, message.link), MAX_BYTES);
   const body = TEXT_ONLY_URL_PATTERN.test(url)
     ? { text: defuseGoogleChatTags(text) }
@@ -35,18 +27,9 @@ export function slackRequest(message: NotifyMessage, url: string): PostRequest {
 }
 
 /** Advice, by a word in the answer of Slack or Mattermost. The first match counts. */
-const adviceByErrorPattern: readonly (readonly [
-  word: RegExp,
-  remedy: string,
-])[] = [
-  [
-    /\bchannel_is_archived\b/,
-    "the channel is archived: create a webhook for another one",
-  ],
-  [
-    /\bchannel_not_found\b/,
-    "the channel no longer exists: create a webhook for another one",
-  ],
+const adviceByErrorPattern: readonly (readonly [word: RegExp, remedy: string])[] = [
+  [/\bchannel_is_archived\b/, "the channel is archived: create a webhook for another one"],
+  [/\bchannel_not_found\b/, "the channel no longer exists: create a webhook for another one"],
   [
     /\b(?:action_prohibited|posting_to_general_channel_denied)\b/,
     "posting to this channel is restricted: ask an administrator, or create a webhook for another one",
@@ -55,10 +38,7 @@ const adviceByErrorPattern: readonly (readonly [
     /\b(?:no_service|no_service_id|no_team|team_disabled|no_active_hooks|invalid_token)\b|incoming_webhook\.invalid\./,
     "the webhook is unknown or was removed: copy its whole URL again, or create a new one",
   ],
-  [
-    /incoming_webhook\.disabled\./,
-    "enable incoming webhooks in Mattermost's System Console",
-  ],
+  [/incoming_webhook\.disabled\./, "enable incoming webhooks in Mattermost's System Console"],
   // Newer versions of Mattermost answer with this whatever the reason.
   [
     /incoming_webhook\.general\./,
@@ -73,10 +53,7 @@ export function slackErrorAdvice(refusal: ErrorResponse): string | undefined {
 
 /** Slack reads <…> as a link or a mention, even in plain text. */
 function escapeSlackText(text: string): string {
-  return text
-    .replaceAll("&", "&amp;")
-    .replaceAll("<", "&lt;")
-    .replaceAll(">", "&gt;");
+  return text.replaceAll("&", "&amp;").replaceAll("<", "&lt;").replaceAll(">", "&gt;");
 }
 
 /** Google Chat reads <users/all> as a mention and has no escapes, so a zero-width space breaks it up. */

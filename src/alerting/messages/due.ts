@@ -1,28 +1,11 @@
 // Decides which messages are due for a receiver. None is queued: each is written from what is true when it is sent.
-import type {
-  MessageLog,
-  TrackedProblem,
-  ProblemKind,
-  SentMessage,
-  MessageTopic,
-} from "../../api/messages.ts";
+import type { MessageLog, TrackedProblem, ProblemKind, SentMessage, MessageTopic } from "../../api/messages.ts";
 import { hasFlag } from "../../state/quorum/flags.ts";
 import type { MessagePriority } from "./message.ts";
 import { FLAP_WINDOW_MS, isFlapping } from "../rules/flapping.ts";
 import { nextResendTimeMs } from "../rules/repeats.ts";
-import {
-  findLogEntry,
-  isOutageOrFaultTopic,
-  wasAllClearSent,
-  hasFiringProblem,
-} from "./log.ts";
-import {
-  allClearText,
-  flappingText,
-  problemText,
-  type MessageText,
-  warningText,
-} from "./text.ts";
+import { findLogEntry, isOutageOrFaultTopic, wasAllClearSent, hasFiringProblem } from "./log.ts";
+import { allClearText, flappingText, problemText, type MessageText, warningText } from "./text.ts";
 import { isHealthy, type ClusterView } from "./view.ts";
 import { WARN_AFTER_MS, type Warning } from "./warnings.ts";
 
@@ -63,10 +46,7 @@ const topicByProblemKind: Readonly<Record<ProblemKind, MessageTopic>> = {
   qdevice: "fault",
 };
 
-export function dueMessage(
-  topic: MessageTopic,
-  input: MessageInput,
-): DueMessage | undefined {
+export function dueMessage(topic: MessageTopic, input: MessageInput): DueMessage | undefined {
   switch (topic) {
     case "outage":
       return outageMessage(input);
@@ -80,10 +60,7 @@ export function dueMessage(
 }
 
 /** Whether a message that was written earlier could still be sent. */
-export function isMessageStillAccurate(
-  { entries }: DueMessage,
-  log: MessageLog,
-): boolean {
+export function isMessageStillAccurate({ entries }: DueMessage, log: MessageLog): boolean {
   return entries.some(({ topic }) => isOutageOrFaultTopic(topic))
     ? entries.some(({ subject }) => hasFiringProblem(subject, log))
     : !entries.some(({ subject }) => hasFiringProblem(subject, log));
@@ -97,9 +74,7 @@ function outageMessage(input: MessageInput): DueMessage | undefined {
     ({ kind, subject }) => kind === "stuck" || subject === view.self.subject,
   );
   if (own === undefined) return undefined;
-  const alike = [...log.problems, ...peerProblems].filter(
-    ({ kind, phase }) => kind === own.kind && phase === "firing",
-  );
+  const alike = [...log.problems, ...peerProblems].filter(({ kind, phase }) => kind === own.kind && phase === "firing");
   // A message that was sent before this node went down is about another outage, so it does not delay this one.
   const groupEndsMs = log.sent
     .filter(({ topic }) => topic === "outage")
@@ -108,10 +83,7 @@ function outageMessage(input: MessageInput): DueMessage | undefined {
   return {
     text: problemText(own, alike, view),
     priority: "urgent",
-    notBeforeMs: Math.max(
-      earliestResendTimeMs("outage", [own], log),
-      ...groupEndsMs,
-    ),
+    notBeforeMs: Math.max(earliestResendTimeMs("outage", [own], log), ...groupEndsMs),
     entries: sentLogEntries("outage", alike, input),
   };
 }
@@ -122,8 +94,7 @@ function faultMessage(input: MessageInput): DueMessage | undefined {
   // away do the others report that it is down and that they have quorum.
   const news = unannouncedProblems("fault", log).filter(
     ({ subject, phaseSinceMs }) =>
-      findLogEntry(log.sent, subject, "outage") === undefined ||
-      nowMs - phaseSinceMs >= FLAP_WINDOW_MS,
+      findLogEntry(log.sent, subject, "outage") === undefined || nowMs - phaseSinceMs >= FLAP_WINDOW_MS,
   );
   const [first] = news;
   if (first === undefined) return undefined;
@@ -143,8 +114,7 @@ function faultMessage(input: MessageInput): DueMessage | undefined {
 function flappingMessage(input: MessageInput): DueMessage | undefined {
   const { view, log } = input;
   const untold = log.problems.filter(
-    ({ phase, count, wasAnnounced }) =>
-      phase === "recovering" && isFlapping(count) && !wasAnnounced,
+    ({ phase, count, wasAnnounced }) => phase === "recovering" && isFlapping(count) && !wasAnnounced,
   );
   if (untold.length === 0) return undefined;
   return {
@@ -157,23 +127,18 @@ function flappingMessage(input: MessageInput): DueMessage | undefined {
 
 function allClearMessage(input: MessageInput): DueMessage | undefined {
   const { view, log, peerProblems, sending } = input;
-  if (!view.isSteady || !log.problems.some(({ phase }) => phase === "over"))
-    return undefined;
+  if (!view.isSteady || !log.problems.some(({ phase }) => phase === "over")) return undefined;
   // With two_node, send no all-clear while the other node is missing. Both sides of a split have quorum, so each would
   // clear the other's message about it.
   const isTwoNode = hasFlag(view.quorum?.flags ?? 0, "two_node");
   if (isTwoNode && view.absent.length > 0) return undefined;
-  const ofPeers = peerProblems.filter(
-    (problem) => !wasAllClearSent(problem, log),
-  );
+  const ofPeers = peerProblems.filter((problem) => !wasAllClearSent(problem, log));
   const known = [...log.problems, ...ofPeers];
   // Delay the all-clear while a node is recovering, or that node would suppress its next failure as a duplicate.
   if (known.some(({ phase }) => phase === "recovering")) return undefined;
   // An announcement that is still on its way to a slow receiver must not arrive after its all-clear.
   if (sending.some(isOutageOrFaultTopic)) return undefined;
-  const lasting = known.filter(
-    ({ subject, phase }) => phase === "firing" || !isHealthy(subject, view),
-  );
+  const lasting = known.filter(({ subject, phase }) => phase === "firing" || !isHealthy(subject, view));
   const isOver = ({ subject, phase }: TrackedProblem) =>
     phase === "over" && !lasting.some((each) => each.subject === subject);
   const own = log.problems.filter(isOver);
@@ -190,8 +155,7 @@ function allClearMessage(input: MessageInput): DueMessage | undefined {
 function warningMessage(input: MessageInput): DueMessage | undefined {
   const { view, warnings, log, nowMs } = input;
   if (warnings.length === 0 || !view.isWorking) return undefined;
-  if ((faultMessage(input) ?? allClearMessage(input)) !== undefined)
-    return undefined;
+  if ((faultMessage(input) ?? allClearMessage(input)) !== undefined) return undefined;
   // Most incidents also cause late tokens, dead links and failed requests. To avoid warnings about those, the warning
   // delay restarts whenever a problem changes phase or a message about one is sent.
   const lastNewsMs = Math.max(
@@ -212,15 +176,10 @@ function warningMessage(input: MessageInput): DueMessage | undefined {
   };
 }
 
-function unannouncedProblems(
-  topic: MessageTopic,
-  log: MessageLog,
-): readonly TrackedProblem[] {
+function unannouncedProblems(topic: MessageTopic, log: MessageLog): readonly TrackedProblem[] {
   return log.problems.filter(
     ({ subject, kind, phase }) =>
-      phase === "firing" &&
-      topicByProblemKind[kind] === topic &&
-      findLogEntry(log.sent, subject, topic) === undefined,
+      phase === "firing" && topicByProblemKind[kind] === topic && findLogEntry(log.sent, subject, topic) === undefined,
   );
 }
 
@@ -230,16 +189,10 @@ type ItemsWithSubject = readonly { readonly subject: string }[];
  * When the message may be sent after attempts that got no answer. It is not delayed if it reports anything that those
  * attempts did not.
  */
-function earliestResendTimeMs(
-  topic: MessageTopic,
-  news: ItemsWithSubject,
-  log: MessageLog,
-): number {
+function earliestResendTimeMs(topic: MessageTopic, news: ItemsWithSubject, log: MessageLog): number {
   return Math.min(
     ...news.map(({ subject }) =>
-      nextResendTimeMs(findLogEntry(log.unconfirmed, subject, topic), {
-        isUrgent: topic === "outage",
-      }),
+      nextResendTimeMs(findLogEntry(log.unconfirmed, subject, topic), { isUrgent: topic === "outage" }),
     ),
   );
 }
@@ -249,10 +202,5 @@ function sentLogEntries(
   subjects: ItemsWithSubject,
   { nowMs }: MessageInput,
 ): readonly SentMessage[] {
-  return subjects.map(({ subject }) => ({
-    subject,
-    topic,
-    atMs: nowMs,
-    serial: 1,
-  }));
+  return subjects.map(({ subject }) => ({ subject, topic, atMs: nowMs, serial: 1 }));
 }

@@ -18,11 +18,7 @@ const WARNING_REPEAT_INTERVAL_MS = 86_400_000;
 
 type LogEntry = Pick<SentMessage, "subject" | "topic" | "atMs">;
 
-export const emptyMessageLog: MessageLog = {
-  problems: [],
-  sent: [],
-  unconfirmed: [],
-};
+export const emptyMessageLog: MessageLog = { problems: [], sent: [], unconfirmed: [] };
 
 export function updateMessageLog(
   before: MessageLog,
@@ -32,14 +28,8 @@ export function updateMessageLog(
 ): MessageLog {
   // Prune old entries first. Otherwise the entry for an earlier failure, whose all-clear may have been sent, would stay
   // and suppress the message about a new one.
-  const log =
-    view.isClone === true
-      ? emptyMessageLog
-      : pruneExpiredEntries(before, nowMs);
-  return {
-    ...log,
-    problems: updateProblems(log.problems, view, onsets, nowMs),
-  };
+  const log = view.isClone === true ? emptyMessageLog : pruneExpiredEntries(before, nowMs);
+  return { ...log, problems: updateProblems(log.problems, view, onsets, nowMs) };
 }
 
 /** Adds the entries of a peer. */
@@ -49,25 +39,16 @@ export function mergeMessageLog(
   nowMs: number,
 ): MessageLog {
   const sent = latestPerSubjectAndTopic([...log.sent, ...(theirs.sent ?? [])]);
-  const unconfirmed = latestPerSubjectAndTopic([
-    ...log.unconfirmed,
-    ...(theirs.unconfirmed ?? []),
-  ]);
+  const unconfirmed = latestPerSubjectAndTopic([...log.unconfirmed, ...(theirs.unconfirmed ?? [])]);
   return pruneExpiredEntries({ ...log, sent, unconfirmed }, nowMs);
 }
 
 /** @param entries dated when the message was written */
-export function recordDelivered(
-  log: MessageLog,
-  entries: readonly SentMessage[],
-  nowMs: number,
-): MessageLog {
+export function recordDelivered(log: MessageLog, entries: readonly SentMessage[], nowMs: number): MessageLog {
   // If the problem came back while its all-clear was in flight, the all-clear may have arrived after the new failure
   // message. Record the all-clear with the current time, so that the failure message is sent again.
   const sent = entries.map((entry) =>
-    entry.topic === "all-clear" && hasFiringProblem(entry.subject, log)
-      ? { ...entry, atMs: nowMs }
-      : entry,
+    entry.topic === "all-clear" && hasFiringProblem(entry.subject, log) ? { ...entry, atMs: nowMs } : entry,
   );
   return mergeMessageLog(log, { sent }, nowMs);
 }
@@ -76,11 +57,7 @@ export function recordDelivered(
  * Records an attempt that got no answer, but may have arrived. All nodes share the count of attempts, so that the retries
  * do not multiply with the number of nodes.
  */
-export function recordUnconfirmed(
-  log: MessageLog,
-  entries: readonly SentMessage[],
-  nowMs: number,
-): MessageLog {
+export function recordUnconfirmed(log: MessageLog, entries: readonly SentMessage[], nowMs: number): MessageLog {
   return entries.reduce((result, entry) => {
     const { subject, topic } = entry;
     const doubt = addUnconfirmedAttempt(
@@ -90,11 +67,7 @@ export function recordUnconfirmed(
     );
     return doubt === undefined
       ? recordDelivered(result, [entry], nowMs)
-      : mergeMessageLog(
-          result,
-          { unconfirmed: [{ subject, topic, ...doubt }] },
-          nowMs,
-        );
+      : mergeMessageLog(result, { unconfirmed: [{ subject, topic, ...doubt }] }, nowMs);
   }, log);
 }
 
@@ -103,9 +76,7 @@ export function findLogEntry<Entry extends LogEntry>(
   subject: string,
   topic: MessageTopic,
 ): Entry | undefined {
-  return entries.find(
-    (each) => each.subject === subject && each.topic === topic,
-  );
+  return entries.find((each) => each.subject === subject && each.topic === topic);
 }
 
 /** Whether an all-clear has to follow a message of this topic. */
@@ -113,25 +84,13 @@ export function isOutageOrFaultTopic(topic: string): boolean {
   return topic === "outage" || topic === "fault";
 }
 
-export function hasFiringProblem(
-  subject: string,
-  { problems }: MessageLog,
-): boolean {
-  return problems.some(
-    (each) => each.subject === subject && each.phase === "firing",
-  );
+export function hasFiringProblem(subject: string, { problems }: MessageLog): boolean {
+  return problems.some((each) => each.subject === subject && each.phase === "firing");
 }
 
-export function wasAllClearSent(
-  problem: TrackedProblem,
-  { sent }: MessageLog,
-): boolean {
+export function wasAllClearSent(problem: TrackedProblem, { sent }: MessageLog): boolean {
   const allClear = findLogEntry(sent, problem.subject, "all-clear");
-  return (
-    problem.phase !== "firing" &&
-    allClear !== undefined &&
-    allClear.atMs > problem.lastSeenMs
-  );
+  return problem.phase !== "firing" && allClear !== undefined && allClear.atMs > problem.lastSeenMs;
 }
 
 /** The log for peers and the journal, with times relative to now. */
@@ -143,11 +102,7 @@ export function exportMessageLog(log: MessageLog, nowMs: number): MessageLog {
  * Continues from what a previous process exported.
  * @param gapMs how long ago that was, by a clock that may have been set since
  */
-export function resumeMessageLog(
-  saved: MessageLog,
-  gapMs: number,
-  nowMs: number,
-): MessageLog {
+export function resumeMessageLog(saved: MessageLog, gapMs: number, nowMs: number): MessageLog {
   const log = shiftLogTimes(saved, nowMs - Math.max(0, gapMs));
   const isKept = ({ topic }: LogEntry) => {
     if (topic === "warning") return true;
@@ -157,9 +112,7 @@ export function resumeMessageLog(
     return topic === "all-clear" || gapMs < FLAP_WINDOW_MS;
   };
   return {
-    problems: log.problems.map((problem) =>
-      afterObservationGap(problem, nowMs),
-    ),
+    problems: log.problems.map((problem) => afterObservationGap(problem, nowMs)),
     sent: log.sent.filter(isKept),
     unconfirmed: log.unconfirmed.filter(isKept),
   };
@@ -168,19 +121,12 @@ export function resumeMessageLog(
 /**
  * Adds the log from the journal. Problems that were recorded before the journal was read are newer, and take precedence.
  */
-export function mergeRestoredLog(
-  log: MessageLog,
-  restored: MessageLog,
-): MessageLog {
-  const isOther = ({ subject }: TrackedProblem) =>
-    !log.problems.some((each) => each.subject === subject);
+export function mergeRestoredLog(log: MessageLog, restored: MessageLog): MessageLog {
+  const isOther = ({ subject }: TrackedProblem) => !log.problems.some((each) => each.subject === subject);
   return {
     problems: [...restored.problems.filter(isOther), ...log.problems],
     sent: latestPerSubjectAndTopic([...restored.sent, ...log.sent]),
-    unconfirmed: latestPerSubjectAndTopic([
-      ...restored.unconfirmed,
-      ...log.unconfirmed,
-    ]),
+    unconfirmed: latestPerSubjectAndTopic([...restored.unconfirmed, ...log.unconfirmed]),
   };
 }
 
@@ -194,43 +140,28 @@ export function shiftLogTimes(log: MessageLog, byMs: number): MessageLog {
       beganMs: problem.beganMs === null ? null : problem.beganMs + byMs,
     })),
     sent: log.sent.map((each) => ({ ...each, atMs: each.atMs + byMs })),
-    unconfirmed: log.unconfirmed.map((each) => ({
-      ...each,
-      atMs: each.atMs + byMs,
-    })),
+    unconfirmed: log.unconfirmed.map((each) => ({ ...each, atMs: each.atMs + byMs })),
   };
 }
 
 /** The newest entry for each subject and topic, oldest first. */
-function latestPerSubjectAndTopic<Kept extends LogEntry>(
-  entries: readonly Kept[],
-): readonly Kept[] {
+function latestPerSubjectAndTopic<Kept extends LogEntry>(entries: readonly Kept[]): readonly Kept[] {
   const newestFirst = [...entries].sort((a, b) => a.atMs - b.atMs).reverse();
-  return newestFirst
-    .filter(
-      (each) => findLogEntry(newestFirst, each.subject, each.topic) === each,
-    )
-    .reverse();
+  return newestFirst.filter((each) => findLogEntry(newestFirst, each.subject, each.topic) === each).reverse();
 }
 
 function pruneExpiredEntries(log: MessageLog, nowMs: number): MessageLog {
   const sent = log.sent.filter((entry) => isEntryUnexpired(entry, log, nowMs));
   const unconfirmed = log.unconfirmed.filter(
-    (entry) =>
-      isEntryUnexpired(entry, log, nowMs) && stillNeedsDelivery(entry, log),
+    (entry) => isEntryUnexpired(entry, log, nowMs) && stillNeedsDelivery(entry, log),
   );
   const isAnnounced = ({ subject }: TrackedProblem) =>
     log.sent.some(
-      (each) =>
-        each.subject === subject &&
-        isOutageOrFaultTopic(each.topic) &&
-        !isFollowedByAllClear(each, log),
+      (each) => each.subject === subject && isOutageOrFaultTopic(each.topic) && !isFollowedByAllClear(each, log),
     );
   const problems = log.problems
     .filter((problem) => !wasAllClearSent(problem, log))
-    .map((problem) =>
-      isAnnounced(problem) ? { ...problem, wasAnnounced: true } : problem,
-    );
+    .map((problem) => (isAnnounced(problem) ? { ...problem, wasAnnounced: true } : problem));
   return {
     problems: problems.slice(-MAX_MESSAGE_LOG_ENTRIES),
     sent: sent.slice(-MAX_MESSAGE_LOG_ENTRIES),
@@ -242,11 +173,7 @@ function pruneExpiredEntries(log: MessageLog, nowMs: number): MessageLog {
  * Whether to keep a log entry. The entry of a failure message suppresses duplicates, and has to expire because another
  * node may send the all-clear unnoticed. Keeping it for `FLAP_WINDOW_MS` is safe, because no all-clear comes sooner.
  */
-function isEntryUnexpired(
-  entry: LogEntry,
-  log: MessageLog,
-  nowMs: number,
-): boolean {
+function isEntryUnexpired(entry: LogEntry, log: MessageLog, nowMs: number): boolean {
   const { subject, topic, atMs } = entry;
   // An all-clear never expires, because a node can return much later with the problem still open in its journal.
   if (topic === "all-clear") return true;
@@ -257,26 +184,16 @@ function isEntryUnexpired(
   // An "outage" entry expires soon after its problem stops firing, because a duplicate is better than a lost urgent
   // message. A "fault" entry stays until this node has seen the problem end.
   return topic === "outage"
-    ? problem.phase === "firing" ||
-        nowMs - Math.max(atMs, problem.lastSeenMs) < FLAP_WINDOW_MS
+    ? problem.phase === "firing" || nowMs - Math.max(atMs, problem.lastSeenMs) < FLAP_WINDOW_MS
     : problem.phase !== "over";
 }
 
-function isFollowedByAllClear(
-  { subject, atMs }: LogEntry,
-  { sent }: MessageLog,
-): boolean {
+function isFollowedByAllClear({ subject, atMs }: LogEntry, { sent }: MessageLog): boolean {
   return (findLogEntry(sent, subject, "all-clear")?.atMs ?? -Infinity) > atMs;
 }
 
 /** Whether the message of an unconfirmed attempt has neither been delivered since, nor been overtaken by events. */
-function stillNeedsDelivery(
-  { subject, topic, atMs }: LogEntry,
-  log: MessageLog,
-): boolean {
-  if (topic !== "all-clear")
-    return findLogEntry(log.sent, subject, topic) === undefined;
-  return log.problems.some(
-    (each) => each.subject === subject && each.lastSeenMs < atMs,
-  );
+function stillNeedsDelivery({ subject, topic, atMs }: LogEntry, log: MessageLog): boolean {
+  if (topic !== "all-clear") return findLogEntry(log.sent, subject, topic) === undefined;
+  return log.problems.some((each) => each.subject === subject && each.lastSeenMs < atMs);
 }

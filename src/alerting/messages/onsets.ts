@@ -24,25 +24,19 @@ export function updateFailureStartTimes(
     // Start tracking only once the member list is current. After a hang, corosync shows its old members at first.
     if (onset === undefined && !isCurrent) continue;
     if (sight === "in order") onsets.set(subject, "none");
-    else if (sight === "out of order" && onset !== undefined)
-      onsets.set(subject, onset === "none" ? nowMs : onset);
+    else if (sight === "out of order" && onset !== undefined) onsets.set(subject, onset === "none" ? nowMs : onset);
   }
   return onsets;
 }
 
-export function observedHealthOf(
-  subject: string,
-  view: ClusterView,
-): "in order" | "out of order" | "unknown" {
+export function observedHealthOf(subject: string, view: ClusterView): "in order" | "out of order" | "unknown" {
   const { quorum, self } = view;
-  if (quorum === undefined)
-    return subject === self.subject ? "out of order" : "unknown";
+  if (quorum === undefined) return subject === self.subject ? "out of order" : "unknown";
   if (subject === "membership") {
     const isChanging = quorum.isSyncing || quorum.blockedSince !== undefined;
     return isChanging ? "out of order" : "in order";
   }
   // A node without quorum cannot tell whether the nodes that it misses are working on the other side of the partition.
-  if (isAbsent(subject, view))
-    return quorum.quorate ? "out of order" : "unknown";
+  if (isAbsent(subject, view)) return quorum.quorate ? "out of order" : "unknown";
   return quorum.quorate || subject === "qdevice" ? "in order" : "out of order";
 }

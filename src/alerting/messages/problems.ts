@@ -19,25 +19,17 @@ export function updateProblems(
     const known = bySubject.get(symptom.subject) ?? newProblem(symptom, nowMs);
     bySubject.set(symptom.subject, applySymptom(known, symptom, onsets, nowMs));
   }
-  return [...bySubject.values()].map((problem) =>
-    updateRecovery(recordCleanStops(problem, view), view, nowMs),
-  );
+  return [...bySubject.values()].map((problem) => updateRecovery(recordCleanStops(problem, view), view, nowMs));
 }
 
 /** Marks the phase of a problem as unclear, and an ongoing duration as unknown, after a time without observations. */
-export function afterObservationGap(
-  problem: TrackedProblem,
-  nowMs: number,
-): TrackedProblem {
+export function afterObservationGap(problem: TrackedProblem, nowMs: number): TrackedProblem {
   if (problem.phase === "over") return problem;
   const lastedMs = problem.beganMs === null ? problem.lastedMs : null;
   return { ...withPhase(problem, "unclear", nowMs), lastedMs };
 }
 
-function newProblem(
-  { subject, name, kind }: Symptom,
-  nowMs: number,
-): TrackedProblem {
+function newProblem({ subject, name, kind }: Symptom, nowMs: number): TrackedProblem {
   return {
     subject,
     name,
@@ -82,31 +74,19 @@ function applySymptom(
  * Records which nodes were stopped cleanly while this node has no quorum. In a cluster shutdown, only the node that is
  * left without quorum sees all of those stops.
  */
-function recordCleanStops(
-  problem: TrackedProblem,
-  view: ClusterView,
-): TrackedProblem {
+function recordCleanStops(problem: TrackedProblem, view: ClusterView): TrackedProblem {
   const { subject, kind, beganMs, stopped = [] } = problem;
-  const isInOutage =
-    subject === view.self.subject && kind === "no-quorum" && beganMs !== null;
+  const isInOutage = subject === view.self.subject && kind === "no-quorum" && beganMs !== null;
   return isInOutage && view.stopped.length > 0
     ? { ...problem, stopped: [...new Set([...stopped, ...view.stopped])] }
     : problem;
 }
 
-function updateRecovery(
-  problem: TrackedProblem,
-  view: ClusterView,
-  nowMs: number,
-): TrackedProblem {
+function updateRecovery(problem: TrackedProblem, view: ClusterView, nowMs: number): TrackedProblem {
   const { subject, kind, beganMs, lastedMs } = problem;
   if (view.symptoms.some((each) => each.subject === subject)) return problem;
   if (view.quorum === undefined) return afterObservationGap(problem, nowMs);
-  const next = withPhase(
-    problem,
-    phaseWithoutSymptom(problem, view, nowMs),
-    nowMs,
-  );
+  const next = withPhase(problem, phaseWithoutSymptom(problem, view, nowMs), nowMs);
   const health = observedHealthOf(subject, view);
   if (health === "unknown") return afterObservationGap(next, nowMs);
   // If the quorum device fails again during the incident, count that at once, although its alert waits another 10
@@ -115,12 +95,7 @@ function updateRecovery(
     return { ...next, beganMs: nowMs, count: problem.count + 1 };
   // The duration of a problem ends with its own cause, even if the cluster does not work yet for another reason.
   if (health === "out of order") return next;
-  return {
-    ...next,
-    beganMs: null,
-    lastedMs:
-      lastedMs === null ? null : lastedMs + (nowMs - (beganMs ?? nowMs)),
-  };
+  return { ...next, beganMs: null, lastedMs: lastedMs === null ? null : lastedMs + (nowMs - (beganMs ?? nowMs)) };
 }
 
 function phaseWithoutSymptom(
@@ -129,18 +104,10 @@ function phaseWithoutSymptom(
   nowMs: number,
 ): TrackedProblem["phase"] {
   if (!isHealthy(subject, view)) return "unclear";
-  const isCalm =
-    phase === "over" ||
-    (phase === "recovering" && nowMs - phaseSinceMs >= FLAP_WINDOW_MS);
+  const isCalm = phase === "over" || (phase === "recovering" && nowMs - phaseSinceMs >= FLAP_WINDOW_MS);
   return isCalm ? "over" : "recovering";
 }
 
-function withPhase(
-  problem: TrackedProblem,
-  phase: TrackedProblem["phase"],
-  nowMs: number,
-): TrackedProblem {
-  return problem.phase === phase
-    ? problem
-    : { ...problem, phase, phaseSinceMs: nowMs };
+function withPhase(problem: TrackedProblem, phase: TrackedProblem["phase"], nowMs: number): TrackedProblem {
+  return problem.phase === phase ? problem : { ...problem, phase, phaseSinceMs: nowMs };
 }

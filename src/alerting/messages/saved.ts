@@ -15,16 +15,10 @@ export const savedMessageLogSchema = v.object({
 });
 
 export function saveMessageLog(log: MessageLog, now: Instant): SavedMessageLog {
-  return {
-    ...exportMessageLog(log, now.monotonicMs),
-    savedAtMs: now.realtimeMs,
-  };
+  return { ...exportMessageLog(log, now.monotonicMs), savedAtMs: now.realtimeMs };
 }
 
-export function restoreMessageLog(
-  log: SavedMessageLog | undefined,
-  now: Instant,
-): MessageLog {
+export function restoreMessageLog(log: SavedMessageLog | undefined, now: Instant): MessageLog {
   if (log === undefined) return emptyMessageLog;
   return resumeMessageLog(log, now.realtimeMs - log.savedAtMs, now.monotonicMs);
 }

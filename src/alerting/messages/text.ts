@@ -1,9 +1,5 @@
 // The words of the messages. A lock screen may show only the title, so it names cluster, node and what happened.
-import {
-  type TrackedProblem,
-  type ProblemKind,
-  problemKinds,
-} from "../../api/messages.ts";
+import { type TrackedProblem, type ProblemKind, problemKinds } from "../../api/messages.ts";
 import { type Group, groupBy } from "../../groups.ts";
 import { findingText } from "../../state/health/finding.ts";
 import { findingDefinitionOf } from "../../state/health/table.ts";
@@ -37,10 +33,7 @@ const MAX_NAMES_IN_TITLE = 3;
 
 const WAS_AWAY_PHRASE = { one: "was away", many: "were away" };
 const IS_BACK_PHRASE = { one: "is back", many: "are back" };
-const WAS_STOPPED_PHRASE = {
-  one: "was stopped cleanly",
-  many: "were stopped cleanly",
-};
+const WAS_STOPPED_PHRASE = { one: "was stopped cleanly", many: "were stopped cleanly" };
 const WAS_RESET_PHRASE = { one: "was reset", many: "were reset" };
 
 const phrasesByProblemKind: Readonly<Record<ProblemKind, ProblemPhrases>> = {
@@ -64,29 +57,13 @@ const phrasesByProblemKind: Readonly<Record<ProblemKind, ProblemPhrases>> = {
     past: WAS_AWAY_PHRASE,
     again: IS_BACK_PHRASE,
   },
-  reset: {
-    now: WAS_RESET_PHRASE,
-    past: WAS_RESET_PHRASE,
-    again: IS_BACK_PHRASE,
-  },
-  stuck: {
-    now: { one: "is stuck" },
-    past: { one: "was stuck" },
-    again: { one: "works again" },
-  },
-  qdevice: {
-    now: { one: "is not voting" },
-    past: { one: "did not vote" },
-    again: { one: "votes again" },
-  },
+  reset: { now: WAS_RESET_PHRASE, past: WAS_RESET_PHRASE, again: IS_BACK_PHRASE },
+  stuck: { now: { one: "is stuck" }, past: { one: "was stuck" }, again: { one: "works again" } },
+  qdevice: { now: { one: "is not voting" }, past: { one: "did not vote" }, again: { one: "votes again" } },
 };
 
 /** @param alike all problems of the kind of `first`, as any node has seen them */
-export function problemText(
-  first: TrackedProblem,
-  alike: readonly TrackedProblem[],
-  view: ClusterView,
-): MessageText {
+export function problemText(first: TrackedProblem, alike: readonly TrackedProblem[], view: ClusterView): MessageText {
   const { kind } = first;
   const problems = mergeProblemsBySubject(alike);
   const title =
@@ -100,10 +77,7 @@ export function problemText(
   ]);
 }
 
-export function flappingText(
-  flapping: readonly TrackedProblem[],
-  view: ClusterView,
-): MessageText {
+export function flappingText(flapping: readonly TrackedProblem[], view: ClusterView): MessageText {
   const problems = mergeProblemsBySubject(flapping.map(withOverallKind));
   const failing = { one: "keeps failing", many: "keep failing" };
   return buildMessageText(view, headline(problems, failing, view), [
@@ -125,53 +99,31 @@ export function allClearText(
     .map(({ name, kind }) => `${name} ${phrasesByProblemKind[kind].now.one}`);
   const isWhole = missing.length === 0 && remaining.length === 0;
   const isLate = !problems.some(({ wasAnnounced }) => wasAnnounced);
-  return buildMessageText(
-    view,
-    allClearTitle(problems, { isWhole, isLate }, view),
-    [
-      ...cleanStopLine(over, view),
-      ...historySentences(problems, view),
-      ...(missing.length > 0 ? [`Still missing: ${missing.join(", ")}.`] : []),
-      ...(remaining.length > 0 ? [`Not over: ${listText(remaining)}.`] : []),
-      ...(isLate
-        ? [isWhole ? `This is already over. ${RUN_WHY_ADVICE}` : RUN_WHY_ADVICE]
-        : []),
-    ],
-  );
+  return buildMessageText(view, allClearTitle(problems, { isWhole, isLate }, view), [
+    ...cleanStopLine(over, view),
+    ...historySentences(problems, view),
+    ...(missing.length > 0 ? [`Still missing: ${missing.join(", ")}.`] : []),
+    ...(remaining.length > 0 ? [`Not over: ${listText(remaining)}.`] : []),
+    ...(isLate ? [isWhole ? `This is already over. ${RUN_WHY_ADVICE}` : RUN_WHY_ADVICE] : []),
+  ]);
 }
 
-export function warningText(
-  first: Warning,
-  warnings: readonly Warning[],
-  view: ClusterView,
-): MessageText {
+export function warningText(first: Warning, warnings: readonly Warning[], view: ClusterView): MessageText {
   return buildMessageText(view, findingDefinitionOf(first.finding).headline, [
-    ...warnings.map(
-      ({ finding, peerName = view.self.name }) =>
-        `On ${peerName}: ${findingText(finding)}`,
-    ),
+    ...warnings.map(({ finding, peerName = view.self.name }) => `On ${peerName}: ${findingText(finding)}`),
     `The cluster has quorum. ${RUN_DOCTOR_ADVICE}`,
   ]);
 }
 
 /** Returns a line that lists all affected nodes, if the title has no room for them. */
-function affectedNodesLine(
-  problems: readonly TrackedProblem[],
-  view: ClusterView,
-): readonly string[] {
-  const isShortened =
-    problems.length > MAX_NAMES_IN_TITLE && !isEveryNode(problems, view);
+function affectedNodesLine(problems: readonly TrackedProblem[], view: ClusterView): readonly string[] {
+  const isShortened = problems.length > MAX_NAMES_IN_TITLE && !isEveryNode(problems, view);
   return isShortened ? [`Affected: ${listNames(problems)}.`] : [];
 }
 
 /** Which nodes were stopped while others had no quorum. */
-function cleanStopLine(
-  problems: readonly TrackedProblem[],
-  view: ClusterView,
-): readonly string[] {
-  const nodes = view.nodes.filter(({ subject }) =>
-    problems.some(({ stopped }) => stopped?.includes(subject)),
-  );
+function cleanStopLine(problems: readonly TrackedProblem[], view: ClusterView): readonly string[] {
+  const nodes = view.nodes.filter(({ subject }) => problems.some(({ stopped }) => stopped?.includes(subject)));
   if (nodes.length === 0) return [];
   return isEveryNode(nodes, view)
     ? ["All nodes were down after a clean stop."]
@@ -182,27 +134,16 @@ function cleanStopLine(
  * Describes a quorum loss. Nodes that stopped cleanly are named as such. Other missing nodes are only called unreachable,
  * because they may be down or cut off.
  */
-function quorumLossSentences(
-  who: string,
-  votes: string,
-  view: ClusterView,
-): readonly string[] {
+function quorumLossSentences(who: string, votes: string, view: ClusterView): readonly string[] {
   const missing = view.nodes.filter(({ isMember }) => !isMember);
-  const stopped = missing.filter(({ subject }) =>
-    view.stopped.includes(subject),
-  );
+  const stopped = missing.filter(({ subject }) => view.stopped.includes(subject));
   const silent = missing.filter((node) => !stopped.includes(node));
-  const lacksQdeviceVote =
-    view.absent.includes("qdevice") && view.quorum?.qdevice.castsVote === false;
+  const lacksQdeviceVote = view.absent.includes("qdevice") && view.quorum?.qdevice.castsVote === false;
   return [
     silent.length > 0
       ? `${who} cannot reach ${listNames(silent)}, has ${votes}, and may be fenced.`
       : `${who} has ${votes} and may be fenced.`,
-    ...(stopped.length > 0
-      ? [
-          `${listNames(stopped)} ${singularOrPlural(WAS_STOPPED_PHRASE, stopped)}.`,
-        ]
-      : []),
+    ...(stopped.length > 0 ? [`${listNames(stopped)} ${singularOrPlural(WAS_STOPPED_PHRASE, stopped)}.`] : []),
     ...(lacksQdeviceVote ? ["The vote of the quorum device is missing."] : []),
   ];
 }
@@ -223,9 +164,7 @@ function problemDetailSentences(
   const missing = absent.length > 0 ? [`Missing: ${absent.join(", ")}.`] : [];
   const status = [
     `The cluster has quorum with ${votes}.`,
-    ...(quorum.nodeFailuresTolerated === 0
-      ? ["The next failure stops it."]
-      : []),
+    ...(quorum.nodeFailuresTolerated === 0 ? ["The next failure stops it."] : []),
     ...missing,
   ];
   const isAlone = problems.length === 1;
@@ -236,36 +175,23 @@ function problemDetailSentences(
     case "no-quorum":
       return quorumLossSentences(isAlone ? "It" : self.name, votes, view);
     case "stuck":
-      return [
-        `Cluster services on ${self.name} are blocked although corosync reports quorum, and nodes may be reset.`,
-      ];
+      return [`Cluster services on ${self.name} are blocked although corosync reports quorum, and nodes may be reset.`];
     case "vanished":
     case "reset":
       return [
-        ...(wereWatched
-          ? [`${isAlone ? "It" : "They"} left without a clean stop.`]
-          : []),
+        ...(wereWatched ? [`${isAlone ? "It" : "They"} left without a clean stop.`] : []),
         ...status,
         ...(hasFlag(quorum.flags, "two_node")
-          ? [
-              "With two_node, a node that is only cut off keeps quorum too: make sure that it is off or fenced.",
-            ]
+          ? ["With two_node, a node that is only cut off keeps quorum too: make sure that it is off or fenced."]
           : []),
       ];
     case "absent":
     case "qdevice":
-      return [
-        `This has lasted for at least ${durationText(Math.min(...problems.map(problemAgeMs)))}.`,
-        ...status,
-      ];
+      return [`This has lasted for at least ${durationText(Math.min(...problems.map(problemAgeMs)))}.`, ...status];
   }
 }
 
-function problemAgeMs({
-  beganMs,
-  lastSeenMs,
-  lastedMs,
-}: TrackedProblem): number {
+function problemAgeMs({ beganMs, lastSeenMs, lastedMs }: TrackedProblem): number {
   const ms = lastSeenMs - (beganMs ?? lastSeenMs);
   // Cap the age if this process did not see the problem begin, because the wall clock may have been set since.
   return lastedMs === null ? Math.min(ms, ABSENCE_ALERT_DELAY_MS) : ms;
@@ -276,30 +202,23 @@ function allClearTitle(
   { isWhole, isLate }: { readonly isWhole: boolean; readonly isLate: boolean },
   view: ClusterView,
 ): string {
-  const isListed = (problem: TrackedProblem) =>
-    !isRemovedFromConfig(problem, view);
+  const isListed = (problem: TrackedProblem) => !isRemovedFromConfig(problem, view);
   const listed = problems.filter(isListed);
-  const kind = problemKinds.find((each) =>
-    listed.some((problem) => problem.kind === each),
-  );
+  const kind = problemKinds.find((each) => listed.some((problem) => problem.kind === each));
   if (kind === undefined) {
     const removed = { one: "was removed", many: "were removed" };
     return headline(problems, removed, view);
   }
   const { past, again } = phrasesByProblemKind[kind];
   const ofKind = listed.filter((problem) => problem.kind === kind);
-  if (isLate)
-    return `${headline(ofKind, past, view)} and ${singularOrPlural(again, ofKind)}`;
+  if (isLate) return `${headline(ofKind, past, view)} and ${singularOrPlural(again, ofKind)}`;
   const nodes = listed.filter(isNodeProblem);
   if (nodes.length === 0) return headline(ofKind, again, view);
   return headline(isWhole ? view.nodes : nodes, again, view);
 }
 
 /** Writes one sentence for each group of subjects to which the same thing happened. */
-function historySentences(
-  problems: readonly TrackedProblem[],
-  view: ClusterView,
-): readonly string[] {
+function historySentences(problems: readonly TrackedProblem[], view: ClusterView): readonly string[] {
   const groups = groupBy(problems, (problem) =>
     [
       phrasesByProblemKind[problem.kind].past.one,
@@ -313,17 +232,12 @@ function historySentences(
     const [first] = group;
     const { kind, wasReset } = first;
     const clauses = [
-      singularOrPlural(phrasesByProblemKind[kind].past, group) +
-        durationAndCountText(group),
-      ...(wasReset && kind !== "reset"
-        ? [singularOrPlural(WAS_RESET_PHRASE, group)]
-        : []),
+      singularOrPlural(phrasesByProblemKind[kind].past, group) + durationAndCountText(group),
+      ...(wasReset && kind !== "reset" ? [singularOrPlural(WAS_RESET_PHRASE, group)] : []),
       ...(isRemovedFromConfig(first, view) ? ["left the configuration"] : []),
     ];
     const sentence = `${listNames(group)} ${listText(clauses)}.`;
-    return isNodeProblem(first)
-      ? sentence
-      : sentence.charAt(0).toUpperCase() + sentence.slice(1);
+    return isNodeProblem(first) ? sentence : sentence.charAt(0).toUpperCase() + sentence.slice(1);
   });
 }
 
@@ -347,19 +261,14 @@ function withOverallKind(problem: TrackedProblem): TrackedProblem {
  * Merges the reports of several nodes about the same problem, with the count and duration from the node that saw the most
  * of it. The result is sorted by node ID.
  */
-function mergeProblemsBySubject(
-  problems: readonly TrackedProblem[],
-): readonly TrackedProblem[] {
+function mergeProblemsBySubject(problems: readonly TrackedProblem[]): readonly TrackedProblem[] {
   return [...groupBy(problems, ({ subject }) => subject).values()]
     .map((group) => ({
       ...group.reduce((a, b) => (byMostObserved(a, b) <= 0 ? a : b)),
       wasReset: group.some(({ wasReset }) => wasReset),
       wasAnnounced: group.some(({ wasAnnounced }) => wasAnnounced),
     }))
-    .sort(
-      (a, b) =>
-        a.subject.length - b.subject.length || (a.subject < b.subject ? -1 : 1),
-    );
+    .sort((a, b) => a.subject.length - b.subject.length || (a.subject < b.subject ? -1 : 1));
 }
 
 function byMostObserved(a: TrackedProblem, b: TrackedProblem): number {
@@ -372,58 +281,33 @@ function byMostObserved(a: TrackedProblem, b: TrackedProblem): number {
 
 type NamedSubject = Pick<TrackedProblem, "subject" | "name">;
 
-function headline(
-  subjects: readonly NamedSubject[],
-  predicate: VerbPhrase,
-  view: ClusterView,
-): string {
+function headline(subjects: readonly NamedSubject[], predicate: VerbPhrase, view: ClusterView): string {
   return `${namesInTitle(subjects, view)} ${singularOrPlural(predicate, subjects)}`;
 }
 
-function namesInTitle(
-  subjects: readonly NamedSubject[],
-  view: ClusterView,
-): string {
+function namesInTitle(subjects: readonly NamedSubject[], view: ClusterView): string {
   const names = subjects.map(({ name }) => name);
-  if (isEveryNode(subjects, view))
-    return names.length === 2 ? "both nodes" : `all ${names.length} nodes`;
+  if (isEveryNode(subjects, view)) return names.length === 2 ? "both nodes" : `all ${names.length} nodes`;
   if (names.length <= MAX_NAMES_IN_TITLE) return listText(names);
   const shown = names.slice(0, MAX_NAMES_IN_TITLE - 1);
   return listText([...shown, `${names.length - shown.length} more nodes`]);
 }
 
-function singularOrPlural(
-  { one, many = one }: VerbPhrase,
-  subjects: readonly NamedSubject[],
-): string {
+function singularOrPlural({ one, many = one }: VerbPhrase, subjects: readonly NamedSubject[]): string {
   return subjects.length === 1 ? one : many;
 }
 
-function isEveryNode(
-  subjects: readonly NamedSubject[],
-  { nodes }: ClusterView,
-): boolean {
-  return (
-    nodes.length > 1 &&
-    nodes.every((node) =>
-      subjects.some(({ subject }) => subject === node.subject),
-    )
-  );
+function isEveryNode(subjects: readonly NamedSubject[], { nodes }: ClusterView): boolean {
+  return nodes.length > 1 && nodes.every((node) => subjects.some(({ subject }) => subject === node.subject));
 }
 
 function isNodeProblem({ kind }: TrackedProblem): boolean {
   return kind !== "stuck" && kind !== "qdevice";
 }
 
-function isRemovedFromConfig(
-  problem: TrackedProblem,
-  { nodes, quorum }: ClusterView,
-): boolean {
+function isRemovedFromConfig(problem: TrackedProblem, { nodes, quorum }: ClusterView): boolean {
   if (problem.kind === "qdevice") return quorum?.qdevice.isRegistered === false;
-  return (
-    isNodeProblem(problem) &&
-    !nodes.some(({ subject }) => subject === problem.subject)
-  );
+  return isNodeProblem(problem) && !nodes.some(({ subject }) => subject === problem.subject);
 }
 
 function missingNodeNames({ nodes }: ClusterView): readonly string[] {
@@ -431,13 +315,6 @@ function missingNodeNames({ nodes }: ClusterView): readonly string[] {
 }
 
 /** Builds title and body without control characters, so that a line break in a name cannot add a line. */
-function buildMessageText(
-  view: ClusterView,
-  title: string,
-  lines: readonly string[],
-): MessageText {
-  return {
-    title: printable(`${view.clusterName}: ${title}`),
-    body: lines.map(printable).join("\n"),
-  };
+function buildMessageText(view: ClusterView, title: string, lines: readonly string[]): MessageText {
+  return { title: printable(`${view.clusterName}: ${title}`), body: lines.map(printable).join("\n") };
 }

@@ -1,12 +1,7 @@
 // Converts the alerts of this node into symptoms, each about one subject: a node, the membership or the quorum device.
 // "node3 has lost quorum" on one side of a partition and "node3 has vanished" on the other both have the subject
 // "node/3", which is how nodes recognize each other's messages.
-import {
-  type Alert,
-  peersStillAway,
-  isOpen,
-  type Labels,
-} from "../rules/alert.ts";
+import { type Alert, peersStillAway, isOpen, type Labels } from "../rules/alert.ts";
 import type { ClusterAvailability } from "../rules/availability.ts";
 import { isCorosyncFlapping } from "../rules/corosync-failures.ts";
 import type { NodeDepartures } from "../rules/departures.ts";
@@ -69,18 +64,12 @@ export interface ClusterView {
   readonly symptoms: readonly Symptom[];
 }
 
-export interface ClusterViewNode extends Pick<
-  TrackedProblem,
-  "subject" | "name"
-> {
+export interface ClusterViewNode extends Pick<TrackedProblem, "subject" | "name"> {
   readonly nodeId: number;
   readonly isMember: boolean;
 }
 
-export interface Symptom extends Pick<
-  TrackedProblem,
-  "subject" | "name" | "kind"
-> {
+export interface Symptom extends Pick<TrackedProblem, "subject" | "name" | "kind"> {
   /** When the symptom began, on the monotonic clock. It is undefined for one that was over by the time it was noticed. */
   readonly firingSinceMs: number | undefined;
 }
@@ -90,20 +79,13 @@ type ViewWithoutSymptoms = Omit<ClusterView, "symptoms">;
 /** corosync is reported as not answering only after this time, because network trouble can make it late for a poll. */
 const NOT_ANSWERING_AFTER_MS = 30_000;
 
-const MEMBERSHIP_SUBJECT = {
-  subject: "membership",
-  name: "cluster membership",
-};
+const MEMBERSHIP_SUBJECT = { subject: "membership", name: "cluster membership" };
 const QDEVICE_SUBJECT = { subject: "qdevice", name: "the quorum device" };
 
 /** Returns undefined until it is known which node of which cluster this is. */
-export function buildClusterView(
-  sources: ClusterViewSources,
-): ClusterView | undefined {
+export function buildClusterView(sources: ClusterViewSources): ClusterView | undefined {
   const { alerts, availability, departures, state, quorum, now } = sources;
-  const clusterName = nodeLabels(state, sources.externalLabels)?.[
-    "cluster_name"
-  ];
+  const clusterName = nodeLabels(state, sources.externalLabels)?.["cluster_name"];
   const ownId = state.infos[0]?.nodeId ?? state.config?.ownNodeId;
   if (ownId === undefined || clusterName === undefined) return undefined;
   const memberIds = confirmedMemberIds(sources);
@@ -122,26 +104,15 @@ export function buildClusterView(
     nodes,
     quorum,
     isWorking: availability.isWorking,
-    isSteady:
-      availability.condition === "gone" &&
-      now.monotonicMs - departures.joinedAtMs >= FLAP_WINDOW_MS,
-    hasJustResumed:
-      now.monotonicMs - availability.failures.endedAtMs <
-      NOT_ANSWERING_AFTER_MS,
+    isSteady: availability.condition === "gone" && now.monotonicMs - departures.joinedAtMs >= FLAP_WINDOW_MS,
+    hasJustResumed: now.monotonicMs - availability.failures.endedAtMs < NOT_ANSWERING_AFTER_MS,
     corosyncFailures: availability.failures.inARow,
     downSinceMs: availability.downSince?.monotonicMs,
-    absent: [
-      ...missing,
-      ...(anyMemberLacksQdevice(state) ? [QDEVICE_SUBJECT] : []),
-    ].map(({ subject }) => subject),
-    stopped: cleanlyStoppedNodeIds(ownId, sources).map(
-      (id) => nodeOf(id).subject,
-    ),
+    absent: [...missing, ...(anyMemberLacksQdevice(state) ? [QDEVICE_SUBJECT] : [])].map(({ subject }) => subject),
+    stopped: cleanlyStoppedNodeIds(ownId, sources).map((id) => nodeOf(id).subject),
     isClone: sources.changes.some(revealsClonedHost),
   };
-  const symptoms = alerts
-    .filter(isOpen)
-    .flatMap((alert) => symptomsOf(alert, view, sources));
+  const symptoms = alerts.filter(isOpen).flatMap((alert) => symptomsOf(alert, view, sources));
   return { ...view, symptoms };
 }
 
@@ -156,16 +127,11 @@ export function isAbsent(subject: string, view: ClusterView): boolean {
   const { absent, nodes, quorum } = view;
   // Without a node list, a restarted corosync has forgotten a node that is away, but still expects its vote.
   const isForgotten =
-    subject.startsWith("node/") &&
-    (quorum?.unknownVotes ?? 0) > 0 &&
-    !nodes.some((node) => node.subject === subject);
+    subject.startsWith("node/") && (quorum?.unknownVotes ?? 0) > 0 && !nodes.some((node) => node.subject === subject);
   return isForgotten || absent.includes(subject);
 }
 
-function cleanlyStoppedNodeIds(
-  ownId: number,
-  { departures, changes }: ClusterViewSources,
-): readonly number[] {
+function cleanlyStoppedNodeIds(ownId: number, { departures, changes }: ClusterViewSources): readonly number[] {
   const hasStopped = changes.some(
     (change) =>
       (change.kind === "host-booted" && change.wasStopped) ||
@@ -178,27 +144,18 @@ function cleanlyStoppedNodeIds(
  * Returns the nodes that both corosync's callback and the last poll list as members. They learn of a change at different
  * times.
  */
-function confirmedMemberIds({
-  state,
-  quorum,
-}: ClusterViewSources): readonly number[] {
+function confirmedMemberIds({ state, quorum }: ClusterViewSources): readonly number[] {
   return (quorum?.nodes ?? [])
     .filter(isMember)
     .map(({ nodeId }) => nodeId)
     .filter((nodeId) => state.known.members?.includes(nodeId));
 }
 
-function symptomsOf(
-  alert: Alert,
-  view: ViewWithoutSymptoms,
-  sources: ClusterViewSources,
-): readonly Symptom[] {
+function symptomsOf(alert: Alert, view: ViewWithoutSymptoms, sources: ClusterViewSources): readonly Symptom[] {
   const { changes } = sources;
   const hasQuorum = view.quorum?.quorate === true;
   const away = view.nodes.filter(
-    (node) =>
-      !node.isMember &&
-      peersStillAway(alert).some(({ nodeId }) => nodeId === node.nodeId),
+    (node) => !node.isMember && peersStillAway(alert).some(({ nodeId }) => nodeId === node.nodeId),
   );
   switch (alert.name) {
     case "CorosyncQuorumLost":
@@ -210,21 +167,14 @@ function symptomsOf(
     case "CorosyncNodeReset":
       return changes.some(isHostReset) ? [pastSymptom("reset", view)] : [];
     case "CorosyncPeerVanished": {
-      const stoppedIds = [
-        ...(alert.stoppedIds ?? []),
-        ...sources.departures.stoppedIds,
-      ];
-      const vanished = away.filter(
-        ({ nodeId }) => !stoppedIds.includes(nodeId),
-      );
+      const stoppedIds = [...(alert.stoppedIds ?? []), ...sources.departures.stoppedIds];
+      const vanished = away.filter(({ nodeId }) => !stoppedIds.includes(nodeId));
       return hasQuorum ? firingSymptoms(alert, "vanished", vanished) : [];
     }
     case "CorosyncNodeLost":
       return hasQuorum ? firingSymptoms(alert, "absent", away) : [];
     case "CorosyncQdeviceNotVoting":
-      return hasQuorum
-        ? firingSymptoms(alert, "qdevice", [QDEVICE_SUBJECT])
-        : [];
+      return hasQuorum ? firingSymptoms(alert, "qdevice", [QDEVICE_SUBJECT]) : [];
   }
 }
 
@@ -241,27 +191,18 @@ function outageSymptoms(
   if (quorum === undefined) {
     const answeredAt = state.polledAt ?? availability.downSince ?? now;
     const isSilent =
-      now.monotonicMs - answeredAt.monotonicMs >= NOT_ANSWERING_AFTER_MS ||
-      isCorosyncFlapping(availability.failures);
-    return isSilent
-      ? firingSymptoms(since(answeredAt), "not-answering", [self])
-      : [];
+      now.monotonicMs - answeredAt.monotonicMs >= NOT_ANSWERING_AFTER_MS || isCorosyncFlapping(availability.failures);
+    return isSilent ? firingSymptoms(since(answeredAt), "not-answering", [self]) : [];
   }
   // If the node has enough votes, and only an unfinished sync keeps it from quorum, report it as stuck.
-  const isOnlyStuck =
-    quorum.blockedSince !== undefined && hasFlag(quorum.flags, "quorate");
+  const isOnlyStuck = quorum.blockedSince !== undefined && hasFlag(quorum.flags, "quorate");
   if (!quorum.quorate && !isOnlyStuck) {
     // Nodes that are joining in a sync may never have been without quorum, so they are not named.
-    const partition =
-      state.sync === "running" ? [self] : nodes.filter((node) => node.isMember);
+    const partition = state.sync === "running" ? [self] : nodes.filter((node) => node.isMember);
     return firingSymptoms(alert, "no-quorum", partition);
   }
-  const isStuck =
-    quorum.blockedSince !== undefined ||
-    (availability.isLasting && !hasJustResumed);
-  return isStuck
-    ? firingSymptoms(since(quorum.blockedSince), "stuck", [MEMBERSHIP_SUBJECT])
-    : [];
+  const isStuck = quorum.blockedSince !== undefined || (availability.isLasting && !hasJustResumed);
+  return isStuck ? firingSymptoms(since(quorum.blockedSince), "stuck", [MEMBERSHIP_SUBJECT]) : [];
 }
 
 function firingSymptoms(
@@ -270,18 +211,10 @@ function firingSymptoms(
   subjects: readonly Pick<TrackedProblem, "subject" | "name">[],
 ): readonly Symptom[] {
   if (phase.kind !== "firing") return [];
-  return subjects.map(({ subject, name }) => ({
-    subject,
-    name,
-    kind,
-    firingSinceMs: beganAt.monotonicMs,
-  }));
+  return subjects.map(({ subject, name }) => ({ subject, name, kind, firingSinceMs: beganAt.monotonicMs }));
 }
 
-function pastSymptom(
-  kind: ProblemKind,
-  { self }: ViewWithoutSymptoms,
-): Symptom {
+function pastSymptom(kind: ProblemKind, { self }: ViewWithoutSymptoms): Symptom {
   const { subject, name } = self;
   return { subject, name, kind, firingSinceMs: undefined };
 }

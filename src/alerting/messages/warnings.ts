@@ -1,10 +1,7 @@
 // Tracks the findings that are sent as quiet messages if they last: a degraded ring, and problems of the exporters.
 import { detectAllFindings } from "../../state/health/explain.ts";
 import type { Finding } from "../../state/health/finding.ts";
-import {
-  findingDefinitionOf,
-  sortFindingsWorstFirst,
-} from "../../state/health/table.ts";
+import { findingDefinitionOf, sortFindingsWorstFirst } from "../../state/health/table.ts";
 import type { Instant } from "../../instant.ts";
 import type { CurrentQuorum } from "../../state/quorum/current.ts";
 import type { State } from "../../state/quorum/state.ts";
@@ -53,16 +50,12 @@ export function updateWarnings(
   const nowMs = now.monotonicMs;
   if (quorum?.quorate !== true) return noWarnings;
   if (nowMs - before.checkedAtMs < CHECK_INTERVAL_MS) return before;
-  const aboutRing = sortFindingsWorstFirst(
-    detectAllFindings(state, quorum, now),
-  )
+  const aboutRing = sortFindingsWorstFirst(detectAllFindings(state, quorum, now))
     .filter((finding) => findingDefinitionOf(finding).effect === "degraded")
     .map((finding): WarningCandidate => ({ finding }));
   const present = [...aboutRing, ...aboutExporters()].map((concern) => {
     const { subject = `warning/${concern.finding.code}`, peerName } = concern;
-    const known = before.present.find(
-      (each) => each.subject === subject && each.peerName === peerName,
-    );
+    const known = before.present.find((each) => each.subject === subject && each.peerName === peerName);
     return { subject, sinceMs: known?.sinceMs ?? nowMs, ...concern };
   });
   return { present, checkedAtMs: nowMs };

@@ -111,27 +111,15 @@ export function alertKey({ name, peers }: AlertSubject): string {
 }
 
 /** The nodes of the alert that have not come back yet. */
-export function peersStillAway({
-  peers,
-  returnedIds = [],
-}: Alert): readonly PeerNode[] {
+export function peersStillAway({ peers, returnedIds = [] }: Alert): readonly PeerNode[] {
   return peers.filter(({ nodeId }) => !returnedIds.includes(nodeId));
 }
 
 export function idleAlert({ name, peers }: AlertSubject, now: Instant): Alert {
   // Backdate the alert, because this time becomes its `endsAt` when it resolves. That has to be in the past even if
   // Alertmanager's clock is a bit behind.
-  const beganAt = {
-    realtimeMs: now.realtimeMs - RESOLVE_AFTER_MS,
-    monotonicMs: now.monotonicMs - RESOLVE_AFTER_MS,
-  };
-  return {
-    name,
-    peers,
-    phase: { kind: "idle" },
-    openedAtMs: beganAt.realtimeMs,
-    beganAt,
-  };
+  const beganAt = { realtimeMs: now.realtimeMs - RESOLVE_AFTER_MS, monotonicMs: now.monotonicMs - RESOLVE_AFTER_MS };
+  return { name, peers, phase: { kind: "idle" }, openedAtMs: beganAt.realtimeMs, beganAt };
 }
 
 /** Whether the alert has fired and not resolved. */
@@ -150,18 +138,12 @@ export function isOpen({ phase }: Pick<Alert, "phase">): boolean {
 
 /** Whether the alert fires, or has been unconfirmed for longer than a restart explains. */
 export function shouldBeAnnounced(phase: AlertPhase, now: Instant): boolean {
-  return (
-    phase.kind === "firing" ||
-    (phase.kind === "unconfirmed" && hasLasted(phase, UNCONFIRMED_HOLD_MS, now))
-  );
+  return phase.kind === "firing" || (phase.kind === "unconfirmed" && hasLasted(phase, UNCONFIRMED_HOLD_MS, now));
 }
 
 /** Whether the alert resolved so recently that firing again would count towards flapping. */
 export function hasResolvedRecently({ phase }: Alert, now: Instant): boolean {
-  return (
-    phase.kind === "resolved" &&
-    now.realtimeMs - phase.endsAtMs < FLAP_WINDOW_MS
-  );
+  return phase.kind === "resolved" && now.realtimeMs - phase.endsAtMs < FLAP_WINDOW_MS;
 }
 
 /** @param forMs how long the alert stays pending, like `for` in a Prometheus rule */
@@ -173,9 +155,7 @@ export function nextPhase(
 ): AlertPhase {
   if (condition === "unknown") return phase;
   // A flapping alert resolves only after a whole flap window without a failure.
-  const resolveAfterMs = isFlapping(incidentsInARow)
-    ? FLAP_WINDOW_MS
-    : RESOLVE_AFTER_MS;
+  const resolveAfterMs = isFlapping(incidentsInARow) ? FLAP_WINDOW_MS : RESOLVE_AFTER_MS;
   switch (phase.kind) {
     case "idle":
       return condition === "gone" ? resolvedPhase(openedAtMs, now) : phase;
@@ -201,15 +181,10 @@ function nextOpenPhase(
     case "present":
       return { kind: "firing" };
     case "unclear":
-      return phase.kind === "unconfirmed"
-        ? phase
-        : { kind: "unconfirmed", since: now };
+      return phase.kind === "unconfirmed" ? phase : { kind: "unconfirmed", since: now };
     case "gone":
-      if (phase.kind !== "recovering")
-        return { kind: "recovering", since: now };
-      return hasLasted(phase, resolveAfterMs, now)
-        ? resolvedPhase(toCurrentRealtimeMs(phase.since, now), now)
-        : phase;
+      if (phase.kind !== "recovering") return { kind: "recovering", since: now };
+      return hasLasted(phase, resolveAfterMs, now) ? resolvedPhase(toCurrentRealtimeMs(phase.since, now), now) : phase;
   }
 }
 
@@ -226,10 +201,6 @@ function toCurrentRealtimeMs({ monotonicMs }: Instant, now: Instant): number {
   return Math.round(now.realtimeMs - (now.monotonicMs - monotonicMs));
 }
 
-export function hasLasted(
-  { since }: { readonly since: Instant },
-  ms: number,
-  now: Instant,
-): boolean {
+export function hasLasted({ since }: { readonly since: Instant }, ms: number, now: Instant): boolean {
   return now.monotonicMs - since.monotonicMs >= ms;
 }

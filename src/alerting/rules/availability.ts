@@ -1,9 +1,6 @@
 // Tracks whether the cluster works on this node, and for how long it has not, whatever the cause. Alerts resolve and
 // all-clears are sent only while it works.
-import {
-  hasEarlyFailureSigns,
-  outageFindings,
-} from "../../state/health/outages.ts";
+import { hasEarlyFailureSigns, outageFindings } from "../../state/health/outages.ts";
 import type { Instant } from "../../instant.ts";
 import type { CurrentQuorum } from "../../state/quorum/current.ts";
 import type { State } from "../../state/quorum/state.ts";
@@ -56,16 +53,8 @@ export function updateAvailability(
   const failures = updateCorosyncFailures(before.failures, state, now);
   if (quorum ? outageFindings(quorum).length > 0 : hasCorosyncFailed(state)) {
     const { downSince = now } = before;
-    const isLasting =
-      hasLasted({ since: downSince }, LASTING_OUTAGE_MS, now) ||
-      isCorosyncFlapping(failures);
-    return {
-      isWorking: false,
-      downSince,
-      isLasting,
-      condition: "unclear",
-      failures,
-    };
+    const isLasting = hasLasted({ since: downSince }, LASTING_OUTAGE_MS, now) || isCorosyncFlapping(failures);
+    return { isWorking: false, downSince, isLasting, condition: "unclear", failures };
   }
   if (quorum !== undefined) {
     const condition = hasEarlyFailureSigns(quorum) ? "unclear" : "gone";

@@ -16,17 +16,11 @@ export interface CorosyncFailures {
   readonly present?: { readonly sinceMs: number; readonly isCounted: boolean };
 }
 
-export const noCorosyncFailures: CorosyncFailures = {
-  inARow: 0,
-  endedAtMs: -Infinity,
-};
+export const noCorosyncFailures: CorosyncFailures = { inARow: 0, endedAtMs: -Infinity };
 
 /** Whether corosync has crashed or hangs. */
 export function hasCorosyncFailed({ connection }: State): boolean {
-  return (
-    connection.kind === "timeout" ||
-    (connection.kind === "disconnected" && connection.hasPidFile === true)
-  );
+  return connection.kind === "timeout" || (connection.kind === "disconnected" && connection.hasPidFile === true);
 }
 
 export function updateCorosyncFailures(
@@ -34,27 +28,15 @@ export function updateCorosyncFailures(
   state: State,
   { monotonicMs: nowMs }: Instant,
 ): CorosyncFailures {
-  const { sinceMs = nowMs, isCounted: wasCounted = false } =
-    before.present ?? {};
-  if (wasCounted)
-    return hasCorosyncFailed(state)
-      ? before
-      : { inARow: before.inARow, endedAtMs: nowMs };
-  const { inARow, endedAtMs } =
-    sinceMs - before.endedAtMs < FLAP_WINDOW_MS ? before : noCorosyncFailures;
+  const { sinceMs = nowMs, isCounted: wasCounted = false } = before.present ?? {};
+  if (wasCounted) return hasCorosyncFailed(state) ? before : { inARow: before.inARow, endedAtMs: nowMs };
+  const { inARow, endedAtMs } = sinceMs - before.endedAtMs < FLAP_WINDOW_MS ? before : noCorosyncFailures;
   if (!hasCorosyncFailed(state)) return { inARow, endedAtMs };
   const isCounted = nowMs - sinceMs >= LONGEST_CLEAN_EXIT_MS;
-  return {
-    inARow: isCounted ? inARow + 1 : inARow,
-    endedAtMs,
-    present: { sinceMs, isCounted },
-  };
+  return { inARow: isCounted ? inARow + 1 : inARow, endedAtMs, present: { sinceMs, isCounted } };
 }
 
 /** Whether corosync has crashed or hangs now, and has done so often enough in a row to count as flapping. */
-export function isCorosyncFlapping({
-  inARow,
-  present,
-}: CorosyncFailures): boolean {
+export function isCorosyncFlapping({ inARow, present }: CorosyncFailures): boolean {
   return present?.isCounted === true && isFlapping(inARow);
 }

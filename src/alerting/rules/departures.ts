@@ -47,26 +47,14 @@ export function updateDepartures(
   );
   const join = changes.findLast(({ kind }) => kind === "node-joined");
   const joinedAtMs = join?.at.monotonicMs ?? earlier.joinedAtMs;
-  const departures = {
-    life,
-    vanished,
-    stoppedIds,
-    joinedAtMs,
-    isTokenWatched: !isCmapSilent,
-  };
+  const departures = { life, vanished, stoppedIds, joinedAtMs, isTokenWatched: !isCmapSilent };
   // A poll can show that nodes have left before corosync has recalculated quorum. Wait for the membership change to end,
   // or a node that is about to lose quorum would report the others as vanished.
-  const isSettled =
-    sync === "none" && !isGathering && connection.kind === "answering";
-  return isSettled
-    ? { departures: { ...departures, vanished: [] }, vanished }
-    : { departures, vanished: [] };
+  const isSettled = sync === "none" && !isGathering && connection.kind === "answering";
+  return isSettled ? { departures: { ...departures, vanished: [] }, vanished } : { departures, vanished: [] };
 }
 
-function addVanishedPeer(
-  peers: readonly PeerNode[],
-  change: Change,
-): readonly PeerNode[] {
+function addVanishedPeer(peers: readonly PeerNode[], change: Change): readonly PeerNode[] {
   if (change.kind !== "node-left" || change.isTokenLost !== true) return peers;
   const { nodeId, nodeName } = change;
   const others = peers.filter((peer) => peer.nodeId !== nodeId);
@@ -78,8 +66,7 @@ function updateStoppedIds(
   change: Change,
   { isTokenWatched }: NodeDepartures,
 ): readonly number[] {
-  if (change.kind !== "node-left" && change.kind !== "node-joined")
-    return nodeIds;
+  if (change.kind !== "node-left" && change.kind !== "node-joined") return nodeIds;
   const others = nodeIds.filter((nodeId) => nodeId !== change.nodeId);
   const isStopped = change.kind === "node-left" && change.isTokenLost === false;
   return isStopped && isTokenWatched ? [...others, change.nodeId] : others;

@@ -3,25 +3,9 @@ import { isDeepStrictEqual } from "node:util";
 import type { Change } from "../../state/quorum/change.ts";
 import type { Instant } from "../../instant.ts";
 import { currentQuorumState, isMember } from "../../state/quorum/current.ts";
-import {
-  type Alert,
-  hasResolvedRecently,
-  idleAlert,
-  isOpen,
-  alertKey,
-  type Labels,
-  nextPhase,
-} from "./alert.ts";
-import {
-  type NodeDepartures,
-  updateDepartures,
-  noDepartures,
-} from "./departures.ts";
-import {
-  updateAvailability,
-  type ClusterAvailability,
-  unknownAvailability,
-} from "./availability.ts";
+import { type Alert, hasResolvedRecently, idleAlert, isOpen, alertKey, type Labels, nextPhase } from "./alert.ts";
+import { type NodeDepartures, updateDepartures, noDepartures } from "./departures.ts";
+import { updateAvailability, type ClusterAvailability, unknownAvailability } from "./availability.ts";
 import { anyMemberLacksQdevice } from "./qdevice.ts";
 import { updateAlertRoutes, routeOfAlert, type AlertRoutes } from "./routes.ts";
 import {
@@ -44,10 +28,7 @@ export interface AlertEvaluation {
   readonly availability: ClusterAvailability;
 }
 
-interface EvaluationInput
-  extends
-    Omit<AlertFacts, "quorum" | "corosyncFailures">,
-    Pick<RuleInput, "isStandIn"> {
+interface EvaluationInput extends Omit<AlertFacts, "quorum" | "corosyncFailures">, Pick<RuleInput, "isStandIn"> {
   readonly changes: readonly Change[];
   readonly hasAlertmanagers: boolean;
 }
@@ -66,29 +47,15 @@ export const emptyEvaluation: AlertEvaluation = {
   availability: unknownAvailability,
 };
 
-export function evaluateAlerts(
-  before: AlertEvaluation,
-  update: EvaluationInput,
-): EvaluationResult {
+export function evaluateAlerts(before: AlertEvaluation, update: EvaluationInput): EvaluationResult {
   const { changes, state, now } = update;
-  const { departures, vanished } = updateDepartures(
-    before.departures,
-    changes,
-    state,
-  );
+  const { departures, vanished } = updateDepartures(before.departures, changes, state);
   const quorum = currentQuorumState(state, now);
-  const availability = updateAvailability(
-    before.availability,
-    state,
-    quorum,
-    now,
-  );
+  const availability = updateAvailability(before.availability, state, quorum, now);
   // On a cloned host, drop the original's alerts and keep only those about this corosync process. cmap can reveal the
   // clone before votequorum is connected.
   const known = changes.some(revealsClonedHost)
-    ? before.alerts.filter(
-        ({ life }) => life !== undefined && life === state.life,
-      )
+    ? before.alerts.filter(({ life }) => life !== undefined && life === state.life)
     : before.alerts;
   const input = {
     quorum,
@@ -104,25 +71,15 @@ export function evaluateAlerts(
     const evaluation = { ...before, departures, availability };
     return { evaluation, resolved: [] };
   }
-  const observed = observeAllRules(input).map((observation) =>
-    updateAlert(observation, input),
-  );
-  const alerts = isDeepStrictEqual(observed, before.alerts)
-    ? before.alerts
-    : observed;
+  const observed = observeAllRules(input).map((observation) => updateAlert(observation, input));
+  const alerts = isDeepStrictEqual(observed, before.alerts) ? before.alerts : observed;
   const routes = updateAlertRoutes(before.routes, alerts, input);
   const resolved = alerts.filter((alert) => {
     const previous = findPreviousAlert(alert, input);
     return previous !== undefined && isOpen(previous) && !isOpen(alert);
   });
-  const missed =
-    before.missed +
-    resolved.filter((alert) => isMissedQuorumLoss(alert, routes, update))
-      .length;
-  return {
-    evaluation: { alerts, routes, missed, departures, availability },
-    resolved,
-  };
+  const missed = before.missed + resolved.filter((alert) => isMissedQuorumLoss(alert, routes, update)).length;
+  return { evaluation: { alerts, routes, missed, departures, availability }, resolved };
 }
 
 /**
@@ -150,25 +107,17 @@ function canSkipRules(input: RuleInput): boolean {
 function updateAlert(observation: RuleObservation, input: RuleInput): Alert {
   const { beganAt, forMs = 0 } = observation;
   const { availability, now } = input;
-  const condition =
-    observation.condition === "gone"
-      ? availability.condition
-      : observation.condition;
-  const known =
-    findPreviousAlert(observation, input) ?? idleAlert(observation, now);
-  const alert = beganAt
-    ? beginIncident(known, beganAt, observation, input)
-    : known;
-  if (areVotesOutdated(input) && beganAt === undefined)
-    return { ...alert, condition };
+  const condition = observation.condition === "gone" ? availability.condition : observation.condition;
+  const known = findPreviousAlert(observation, input) ?? idleAlert(observation, now);
+  const alert = beganAt ? beginIncident(known, beganAt, observation, input) : known;
+  if (areVotesOutdated(input) && beganAt === undefined) return { ...alert, condition };
 
   const phase = nextPhase(alert, condition, forMs, now);
   // Do not update the text of a resolved alert: it may not have been delivered yet, and has to describe the time at which
   // the alert ended.
   const isFinal = alert.phase.kind === "resolved" && alert.text !== undefined;
   if (isFinal) return { ...alert, phase, condition };
-  const isQuiet =
-    phase === known.phase && !isOpen(known) && phase.kind !== "resolved";
+  const isQuiet = phase === known.phase && !isOpen(known) && phase.kind !== "resolved";
   if (isQuiet) return known;
   const next: Alert = {
     ...alert,
@@ -186,11 +135,7 @@ function updateAlert(observation: RuleObservation, input: RuleInput): Alert {
  * ends or is stuck.
  */
 function areVotesOutdated({ state, quorum }: RuleInput): boolean {
-  return (
-    state.sync !== "none" &&
-    quorum !== undefined &&
-    quorum.blockedSince === undefined
-  );
+  return state.sync !== "none" && quorum !== undefined && quorum.blockedSince === undefined;
 }
 
 /** Opens a new incident, or continues the open one. */
@@ -201,17 +146,12 @@ function beginIncident(
   { state, now, availability }: RuleInput,
 ): Alert {
   const isSameIncident = isOpen(known) && isEvent !== true;
-  const earlier = hasResolvedRecently(known, now)
-    ? (known.incidentsInARow ?? 0)
-    : 0;
+  const earlier = hasResolvedRecently(known, now) ? (known.incidentsInARow ?? 0) : 0;
   const incidentsInARow = Math.max(earlier + 1, availability.failures.inARow);
   const opened = { ...idleAlert(known, now), incidentsInARow };
   return {
     ...(isOpen(known) ? known : opened),
-    phase: {
-      kind: forMs === undefined ? "unconfirmed" : "pending",
-      since: now,
-    },
+    phase: { kind: forMs === undefined ? "unconfirmed" : "pending", since: now },
     openedAtMs: isSameIncident ? known.openedAtMs : beganAt.realtimeMs,
     beganAt,
     life: state.life,
@@ -219,30 +159,17 @@ function beginIncident(
   };
 }
 
-function isMissedQuorumLoss(
-  alert: Alert,
-  routes: AlertRoutes,
-  { hasAlertmanagers }: EvaluationInput,
-): boolean {
+function isMissedQuorumLoss(alert: Alert, routes: AlertRoutes, { hasAlertmanagers }: EvaluationInput): boolean {
   const { toAlertmanagers, coveredBy } = routeOfAlert(alert, routes);
   const isReported =
-    !toAlertmanagers ||
-    alert.acceptedLabels !== undefined ||
-    (hasAlertmanagers && coveredBy === "reset");
+    !toAlertmanagers || alert.acceptedLabels !== undefined || (hasAlertmanagers && coveredBy === "reset");
   return alert.name === "CorosyncQuorumLost" && !isReported;
 }
 
 /** Records that an Alertmanager has accepted an alert. Returns `evaluation` if that is known already. */
-export function markAlertAccepted(
-  evaluation: AlertEvaluation,
-  key: string,
-  acceptedLabels: Labels,
-): AlertEvaluation {
+export function markAlertAccepted(evaluation: AlertEvaluation, key: string, acceptedLabels: Labels): AlertEvaluation {
   const accepted = evaluation.alerts.find((alert) => alertKey(alert) === key);
-  if (accepted === undefined || accepted.acceptedLabels !== undefined)
-    return evaluation;
-  const alerts = evaluation.alerts.map((alert) =>
-    alert === accepted ? { ...alert, acceptedLabels } : alert,
-  );
+  if (accepted === undefined || accepted.acceptedLabels !== undefined) return evaluation;
+  const alerts = evaluation.alerts.map((alert) => (alert === accepted ? { ...alert, acceptedLabels } : alert));
   return { ...evaluation, alerts };
 }

@@ -4,10 +4,7 @@ import type { State } from "../../state/quorum/state.ts";
 /** Each function returns whole sentences, and none if the cause is unknown. */
 export interface CauseExplainer {
   /** Why these nodes are not members. */
-  readonly whyMissing: (
-    nodeIds: readonly number[],
-    state: State,
-  ) => readonly string[];
+  readonly whyMissing: (nodeIds: readonly number[], state: State) => readonly string[];
   /** What happened before the latest reset of this host. */
   readonly whyReset: (state: State) => readonly string[];
 }
@@ -15,10 +12,7 @@ export interface CauseExplainer {
 /**
  * Catches the explainer's errors, so that a bug in it during an incident loses only the explanation, and not the page.
  */
-export function failSafeExplainer(
-  explainer: CauseExplainer,
-  onError: (error: unknown) => void,
-): CauseExplainer {
+export function failSafeExplainer(explainer: CauseExplainer, onError: (error: unknown) => void): CauseExplainer {
   function attempt(explain: () => readonly string[]): readonly string[] {
     try {
       return explain();
@@ -28,8 +22,7 @@ export function failSafeExplainer(
     }
   }
   return {
-    whyMissing: (nodeIds, state) =>
-      attempt(() => explainer.whyMissing(nodeIds, state)),
+    whyMissing: (nodeIds, state) => attempt(() => explainer.whyMissing(nodeIds, state)),
     whyReset: (state) => attempt(() => explainer.whyReset(state)),
   };
 }

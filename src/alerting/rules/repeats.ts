@@ -18,17 +18,10 @@ export interface UnconfirmedAttempts {
   readonly atMs: number;
 }
 
-export function nextResendTimeMs(
-  unconfirmed: UnconfirmedAttempts | undefined,
-  { isUrgent }: MessageUrgency,
-): number {
+export function nextResendTimeMs(unconfirmed: UnconfirmedAttempts | undefined, { isUrgent }: MessageUrgency): number {
   if (unconfirmed === undefined) return -Infinity;
-  const delayMs =
-    RESEND_DELAYS_MS[unconfirmed.attempts - 1] ?? LONGEST_URGENT_DELAY_MS;
-  return (
-    unconfirmed.atMs +
-    (isUrgent ? Math.min(delayMs, LONGEST_URGENT_DELAY_MS) : delayMs)
-  );
+  const delayMs = RESEND_DELAYS_MS[unconfirmed.attempts - 1] ?? LONGEST_URGENT_DELAY_MS;
+  return unconfirmed.atMs + (isUrgent ? Math.min(delayMs, LONGEST_URGENT_DELAY_MS) : delayMs);
 }
 
 /** Adds an unconfirmed attempt. Returns undefined after the last one: then the message counts as delivered. */

@@ -16,20 +16,12 @@ export function isWebhookReporter(state: State): boolean {
 }
 
 /** Whether all reporters of the previous membership are among the nodes that have just vanished. */
-export function haveReportersVanished(
-  { known }: State,
-  vanished: readonly PeerNode[],
-): boolean {
+export function haveReportersVanished({ known }: State, vanished: readonly PeerNode[]): boolean {
   const vanishedIds = vanished.map(({ nodeId }) => nodeId);
   const reporters = reporterNodeIds([...vanishedIds, ...(known.members ?? [])]);
-  return (
-    vanished.length > 0 &&
-    reporters.every((nodeId) => vanishedIds.includes(nodeId))
-  );
+  return vanished.length > 0 && reporters.every((nodeId) => vanishedIds.includes(nodeId));
 }
 
 function reporterNodeIds(members: readonly number[]): readonly number[] {
-  return [...new Set(members)]
-    .sort((a, b) => a - b)
-    .slice(0, WEBHOOK_REPORTER_COUNT);
+  return [...new Set(members)].sort((a, b) => a - b).slice(0, WEBHOOK_REPORTER_COUNT);
 }

@@ -1,17 +1,8 @@
 // Decides to which kinds of receivers this node sends each alert. Whoever was told that an alert fires has to be told
 // that it is resolved, so receivers are added during an incident, but never removed.
 import { hasFlag } from "../../state/quorum/flags.ts";
-import {
-  type Alert,
-  hasLasted,
-  isOpen,
-  shouldBeAnnounced,
-  alertKey,
-} from "./alert.ts";
-import {
-  LONGEST_CLEAN_EXIT_MS,
-  hasCorosyncFailed,
-} from "./corosync-failures.ts";
+import { type Alert, hasLasted, isOpen, shouldBeAnnounced, alertKey } from "./alert.ts";
+import { LONGEST_CLEAN_EXIT_MS, hasCorosyncFailed } from "./corosync-failures.ts";
 import { haveReportersVanished, isWebhookReporter } from "./reporters.ts";
 import { findPreviousAlert, isHostReset, type RuleInput } from "./rules.ts";
 import { isCriticalAlert } from "./text.ts";
@@ -38,56 +29,30 @@ export function routeOfAlert(alert: Alert, routes: AlertRoutes): AlertRoute {
 }
 
 /** Returns `before` if nothing changes. @param input what `alerts` were evaluated from */
-export function updateAlertRoutes(
-  before: AlertRoutes,
-  alerts: readonly Alert[],
-  input: RuleInput,
-): AlertRoutes {
+export function updateAlertRoutes(before: AlertRoutes, alerts: readonly Alert[], input: RuleInput): AlertRoutes {
   const routes = alerts.map(
-    (alert) =>
-      [
-        alertKey(alert),
-        addReceiversToRoute(routeOfAlert(alert, before), alert, input),
-      ] as const,
+    (alert) => [alertKey(alert), addReceiversToRoute(routeOfAlert(alert, before), alert, input)] as const,
   );
-  const isSame =
-    routes.length === before.size &&
-    routes.every(([key, route]) => route === before.get(key));
+  const isSame = routes.length === before.size && routes.every(([key, route]) => route === before.get(key));
   return isSame ? before : new Map(routes);
 }
 
-function addReceiversToRoute(
-  before: AlertRoute,
-  alert: Alert,
-  input: RuleInput,
-): AlertRoute {
+function addReceiversToRoute(before: AlertRoute, alert: Alert, input: RuleInput): AlertRoute {
   const previous = findPreviousAlert(alert, input);
   const wasOpen = previous !== undefined && isOpen(previous);
-  const hasBegun =
-    isOpen(alert) &&
-    (!wasOpen || alert.beganAt.monotonicMs !== previous.beganAt.monotonicMs);
+  const hasBegun = isOpen(alert) && (!wasOpen || alert.beganAt.monotonicMs !== previous.beganAt.monotonicMs);
   const kept = hasBegun && !wasOpen ? noRoute : before;
   const isInIncident = wasOpen || isOpen(alert);
-  const toAlertmanagers =
-    kept.toAlertmanagers || isForAlertmanagers(alert, isInIncident, input);
-  const toWebhooks =
-    kept.toWebhooks || reportsToWebhooks(alert, hasBegun, input);
+  const toAlertmanagers = kept.toAlertmanagers || isForAlertmanagers(alert, isInIncident, input);
+  const toWebhooks = kept.toWebhooks || reportsToWebhooks(alert, hasBegun, input);
   const earlierCover = hasBegun ? undefined : kept.coveredBy;
-  const coveredBy = isInIncident
-    ? (alsoReportedBy(alert, input) ?? earlierCover)
-    : undefined;
+  const coveredBy = isInIncident ? (alsoReportedBy(alert, input) ?? earlierCover) : undefined;
   const isSame =
-    toAlertmanagers === before.toAlertmanagers &&
-    toWebhooks === before.toWebhooks &&
-    coveredBy === before.coveredBy;
+    toAlertmanagers === before.toAlertmanagers && toWebhooks === before.toWebhooks && coveredBy === before.coveredBy;
   return isSame ? before : { toAlertmanagers, toWebhooks, coveredBy };
 }
 
-function isForAlertmanagers(
-  alert: Alert,
-  isInIncident: boolean,
-  input: RuleInput,
-): boolean {
+function isForAlertmanagers(alert: Alert, isInIncident: boolean, input: RuleInput): boolean {
   const { changes, quorum } = input;
   switch (alert.name) {
     case "CorosyncQuorumLost":
@@ -114,10 +79,7 @@ function isForAlertmanagers(
 /** Whether membership is stuck, or corosync has crashed or hangs. */
 function isStuckOrFailed({ state, quorum, now }: RuleInput): boolean {
   if (quorum !== undefined) return quorum.blockedSince !== undefined;
-  return (
-    hasCorosyncFailed(state) &&
-    hasLasted({ since: state.countedUntil }, LONGEST_CLEAN_EXIT_MS, now)
-  );
+  return hasCorosyncFailed(state) && hasLasted({ since: state.countedUntil }, LONGEST_CLEAN_EXIT_MS, now);
 }
 
 function reportsToWebhooks(
@@ -129,20 +91,15 @@ function reportsToWebhooks(
   if (name === "CorosyncNodeReset") return hasBegun;
   // Check again for as long as a page fires: a reporter that recovers resolves its own page, so the nodes that are still
   // down have to take over.
-  if (isCriticalAlert(name) && shouldBeAnnounced(phase, now))
-    return isStandIn || isWebhookReporter(state);
+  if (isCriticalAlert(name) && shouldBeAnnounced(phase, now)) return isStandIn || isWebhookReporter(state);
   return hasBegun && isWebhookReporter(state);
 }
 
-function alsoReportedBy(
-  { name }: Alert,
-  { changes, state, quorum, vanished }: RuleInput,
-): AlertRoute["coveredBy"] {
+function alsoReportedBy({ name }: Alert, { changes, state, quorum, vanished }: RuleInput): AlertRoute["coveredBy"] {
   if (name !== "CorosyncQuorumLost") return undefined;
   if (changes.some(isHostReset)) return "reset";
   // If both nodes that report to webhooks are on the other side of the split, leave this loss to them. Otherwise every
   // node would report a dead switch afterwards.
-  const isCutOff =
-    quorum?.quorate === false && haveReportersVanished(state, vanished);
+  const isCutOff = quorum?.quorate === false && haveReportersVanished(state, vanished);
   return isCutOff ? "peers" : undefined;
 }

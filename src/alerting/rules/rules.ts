@@ -1,11 +1,7 @@
 // One rule per alert: when its condition begins, and whether it holds now.
 import type { Change } from "../../state/quorum/change.ts";
 import type { Instant } from "../../instant.ts";
-import {
-  type CurrentQuorum,
-  isMember,
-  type SeenNode,
-} from "../../state/quorum/current.ts";
+import { type CurrentQuorum, isMember, type SeenNode } from "../../state/quorum/current.ts";
 import { hasFlag } from "../../state/quorum/flags.ts";
 import {
   type Alert,
@@ -38,10 +34,7 @@ const NODE_IDENTITY_WAIT_MS = 60_000;
 const QDEVICE_SHUTDOWN_GRACE_MS = 900;
 
 const QUORUM_LOST: AlertSubject = { name: "CorosyncQuorumLost", peers: [] };
-const MEMBERSHIP_STUCK: AlertSubject = {
-  name: "CorosyncMembershipStuck",
-  peers: [],
-};
+const MEMBERSHIP_STUCK: AlertSubject = { name: "CorosyncMembershipStuck", peers: [] };
 
 export interface RuleInput extends AlertFacts {
   /** The changes since the previous evaluation. */
@@ -71,9 +64,7 @@ export interface RuleObservation extends AlertSubject {
   readonly stoppedIds?: Alert["stoppedIds"];
 }
 
-type AlertRule = (
-  input: RuleInput,
-) => RuleObservation | readonly RuleObservation[];
+type AlertRule = (input: RuleInput) => RuleObservation | readonly RuleObservation[];
 
 const rules: Readonly<Record<AlertName, AlertRule>> = {
   CorosyncQuorumLost: observeQuorumLost,
@@ -97,14 +88,10 @@ function observeQuorumLost(input: RuleInput): RuleObservation {
   const { changes, state, quorum, availability } = input;
   const lostAt = changes.findLast(({ kind }) => kind === "quorum-lost")?.at;
   // A restarted corosync has no quorum at first, which is not a loss.
-  const isSameProcess =
-    findPreviousAlert(QUORUM_LOST, input)?.life === state.life;
-  const isLost = lostAt
-    ? state.known.quorate === false
-    : isSameProcess && quorum?.quorate === false;
+  const isSameProcess = findPreviousAlert(QUORUM_LOST, input)?.life === state.life;
+  const isLost = lostAt ? state.known.quorate === false : isSameProcess && quorum?.quorate === false;
   const wasOpen = isAlertOpen(QUORUM_LOST, input);
-  const isUntold =
-    availability.isLasting && !wasOpen && !isAlertOpen(MEMBERSHIP_STUCK, input);
+  const isUntold = availability.isLasting && !wasOpen && !isAlertOpen(MEMBERSHIP_STUCK, input);
   // While CorosyncQuorumLost is open, CorosyncMembershipStuck does not fire, so CorosyncQuorumLost also covers stuck
   // membership.
   const isStuck = wasOpen && quorum?.blockedSince !== undefined;
@@ -127,48 +114,38 @@ function mayBeShutdown(input: RuleInput): boolean {
   const loss = changes.findLast((change) => change.kind === "quorum-lost");
   if (loss !== undefined) return loss.mayBeQdeviceStop === true;
   const phase = findPreviousAlert(QUORUM_LOST, input)?.phase;
-  return (
-    phase?.kind === "pending" &&
-    !hasLasted(phase, QDEVICE_SHUTDOWN_GRACE_MS, state.polledAt ?? phase.since)
-  );
+  return phase?.kind === "pending" && !hasLasted(phase, QDEVICE_SHUTDOWN_GRACE_MS, state.polledAt ?? phase.since);
 }
 
 function observeMembershipStuck(input: RuleInput): RuleObservation {
   const { quorum, availability, now } = input;
   const isStuck = quorum?.blockedSince !== undefined;
-  const isFiring =
-    findPreviousAlert(MEMBERSHIP_STUCK, input)?.phase.kind === "firing";
+  const isFiring = findPreviousAlert(MEMBERSHIP_STUCK, input)?.phase.kind === "firing";
   // An open CorosyncQuorumLost stays open for as long as membership is stuck, so a second page would add nothing.
   const hasPaged = isAlertOpen(QUORUM_LOST, input);
   return {
     name: MEMBERSHIP_STUCK.name,
     peers: [],
     beganAt: isStuck && !isFiring && !hasPaged ? now : undefined,
-    condition:
-      isStuck || (availability.isLasting && !hasPaged) ? "present" : "gone",
+    condition: isStuck || (availability.isLasting && !hasPaged) ? "present" : "gone",
   };
 }
 
 function observeNodeReset(input: RuleInput): RuleObservation {
   const { changes, state, now } = input;
   const subject = { name: "CorosyncNodeReset", peers: [] } as const;
-  const boot = changes.some(revealsClonedHost)
-    ? undefined
-    : changes.find(isHostReset);
+  const boot = changes.some(revealsClonedHost) ? undefined : changes.find(isHostReset);
   const alert = findPreviousAlert(subject, input);
   const resetAt = boot?.at ?? alert?.beganAt ?? now;
   // The time of the reset is restored from the wall clock, so its age is negative if the clock was set back before the
   // exporter restarted.
   const ageMs = now.monotonicMs - resetAt.monotonicMs;
-  const isOver =
-    Math.abs(ageMs) >= RESET_FIRES_FOR_MS ||
-    (boot === undefined && alert?.phase.kind === "resolved");
+  const isOver = Math.abs(ageMs) >= RESET_FIRES_FOR_MS || (boot === undefined && alert?.phase.kind === "resolved");
   const loss = findPreviousAlert(QUORUM_LOST, input);
   // Mention only a quorum loss from before the reset. If the journal was read late, the open alert can be from this boot.
   const wasLost = loss && isOpen(loss) && loss.life !== state.life;
   const lostAtMs = wasLost ? loss.beganAt.realtimeMs : undefined;
-  const mayBeClone =
-    state.configAt === undefined && Math.abs(ageMs) < NODE_IDENTITY_WAIT_MS;
+  const mayBeClone = state.configAt === undefined && Math.abs(ageMs) < NODE_IDENTITY_WAIT_MS;
   const condition = mayBeClone ? "unknown" : "present";
   return {
     ...subject,
@@ -185,11 +162,7 @@ export function isHostReset(change: Change): boolean {
 
 /** Whether the journal was written by another node, whose alerts this one must neither send nor resolve. */
 export function revealsClonedHost(change: Change): boolean {
-  return (
-    change.kind === "identity-changed" &&
-    change.isFromJournal &&
-    change.previous.nodeId !== change.current.nodeId
-  );
+  return change.kind === "identity-changed" && change.isFromJournal && change.previous.nodeId !== change.current.nodeId;
 }
 
 /** Nodes that vanish together are one alert. A node without quorum names them in CorosyncQuorumLost instead. */
@@ -197,10 +170,7 @@ function observePeerVanished(input: RuleInput): readonly RuleObservation[] {
   const { state, quorum, vanished, alerts, now } = input;
   const name = "CorosyncPeerVanished";
   const isTwoNode = quorum !== undefined && hasFlag(quorum.flags, "two_node");
-  const observation = (
-    peers: readonly PeerNode[],
-    beganAt?: Instant,
-  ): RuleObservation => ({
+  const observation = (peers: readonly PeerNode[], beganAt?: Instant): RuleObservation => ({
     name,
     peers,
     beganAt,
@@ -208,49 +178,29 @@ function observePeerVanished(input: RuleInput): readonly RuleObservation[] {
   });
   // With two_node this alert goes to Alertmanager, where a previous exporter process may have left it firing. To resolve
   // it there, observe it even while the other node is a member.
-  const partners = isTwoNode
-    ? quorum.nodes.filter(({ nodeId }) => nodeId !== state.infos[0]?.nodeId)
-    : [];
+  const partners = isTwoNode ? quorum.nodes.filter(({ nodeId }) => nodeId !== state.infos[0]?.nodeId) : [];
   const known = alerts.filter(
     (alert) =>
-      alert.name === name &&
-      (isOpen(alert) ||
-        hasResolvedRecently(alert, now) ||
-        alert.acceptedLabels !== undefined),
+      alert.name === name && (isOpen(alert) || hasResolvedRecently(alert, now) || alert.acceptedLabels !== undefined),
   );
   const hasBegun = vanished.length > 0 && quorum?.quorate === true;
   return lastPerAlertKey([
-    ...known.map((alert) => ({
-      ...observation(alert.peers),
-      ...observeReturnedPeers(alert, quorum),
-    })),
+    ...known.map((alert) => ({ ...observation(alert.peers), ...observeReturnedPeers(alert, quorum) })),
     ...partners.map((node) => observation([peerOf(node)])),
     ...(hasBegun ? [observation(vanished, now)] : []),
-  ]).map((each) => ({
-    ...each,
-    stoppedIds: cleanlyStoppedPeerIds(each, input),
-  }));
+  ]).map((each) => ({ ...each, stoppedIds: cleanlyStoppedPeerIds(each, input) }));
 }
 
 /**
  * Returns the peers of the alert whose latest departure was a clean stop. A node that vanished can come back and be
  * stopped before its alert has resolved.
  */
-function cleanlyStoppedPeerIds(
-  subject: AlertSubject,
-  input: RuleInput,
-): Alert["stoppedIds"] {
+function cleanlyStoppedPeerIds(subject: AlertSubject, input: RuleInput): Alert["stoppedIds"] {
   const { stoppedIds, vanished } = input;
-  const known = [
-    ...(findPreviousAlert(subject, input)?.stoppedIds ?? []),
-    ...stoppedIds,
-  ];
+  const known = [...(findPreviousAlert(subject, input)?.stoppedIds ?? []), ...stoppedIds];
   const ids = subject.peers
     .map(({ nodeId }) => nodeId)
-    .filter(
-      (id) =>
-        known.includes(id) && !vanished.some(({ nodeId }) => nodeId === id),
-    );
+    .filter((id) => known.includes(id) && !vanished.some(({ nodeId }) => nodeId === id));
   return ids.length > 0 ? ids : undefined;
 }
 
@@ -264,11 +214,8 @@ function observeReturnedPeers(
 ): Pick<RuleObservation, "condition" | "returnedIds"> {
   const awaited = peersStillAway(alert);
   const condition = peerAbsenceCondition(awaited, quorum);
-  const back = awaited
-    .filter((peer) => peerAbsenceCondition([peer], quorum) === "gone")
-    .map(({ nodeId }) => nodeId);
-  if (condition !== "present" || back.length === 0)
-    return { condition, returnedIds: alert.returnedIds };
+  const back = awaited.filter((peer) => peerAbsenceCondition([peer], quorum) === "gone").map(({ nodeId }) => nodeId);
+  if (condition !== "present" || back.length === 0) return { condition, returnedIds: alert.returnedIds };
   return { condition, returnedIds: [...(alert.returnedIds ?? []), ...back] };
 }
 
@@ -283,23 +230,16 @@ function observeNodeLost(input: RuleInput): readonly RuleObservation[] {
         .map(({ nodeId }) => nodeId)
         .filter((id) => !alert.stoppedIds?.includes(id)),
     );
-  const isUnreported = ({ nodeId }: { readonly nodeId: number }) =>
-    !reportedIds.includes(nodeId);
+  const isUnreported = ({ nodeId }: { readonly nodeId: number }) => !reportedIds.includes(nodeId);
   const known = alerts.filter(
     (alert) =>
-      alert.name === name &&
-      (isOpen(alert) ||
-        (alert.phase.kind === "pending" && alert.peers.every(isUnreported))),
+      alert.name === name && (isOpen(alert) || (alert.phase.kind === "pending" && alert.peers.every(isUnreported))),
   );
   const absent = (quorum?.quorate ? quorum.nodes : [])
     .filter((node) => !isMember(node) && isUnreported(node))
     .map((node): AlertSubject => ({ name, peers: [peerOf(node)] }));
   return lastPerAlertKey([...known, ...absent]).map(({ peers }) =>
-    observeLastingCondition(
-      { name, peers },
-      peerAbsenceCondition(peers, quorum),
-      input,
-    ),
+    observeLastingCondition({ name, peers }, peerAbsenceCondition(peers, quorum), input),
   );
 }
 
@@ -307,10 +247,7 @@ function observeNodeLost(input: RuleInput): readonly RuleObservation[] {
  * A node that was removed from the configuration is not absent. Without quorum the result is unclear, because this node
  * may be the one that is cut off.
  */
-function peerAbsenceCondition(
-  peers: readonly PeerNode[],
-  quorum: CurrentQuorum | undefined,
-): AlertCondition {
+function peerAbsenceCondition(peers: readonly PeerNode[], quorum: CurrentQuorum | undefined): AlertCondition {
   if (quorum === undefined) return "unknown";
   const isAbsent = peers.some(({ nodeId }) => {
     const node = quorum.nodes.find((each) => each.nodeId === nodeId);
@@ -323,11 +260,7 @@ function peerAbsenceCondition(
 
 function observeQdeviceNotVoting(input: RuleInput): RuleObservation {
   const subject = { name: "CorosyncQdeviceNotVoting", peers: [] } as const;
-  return observeLastingCondition(
-    subject,
-    qdeviceAbsenceCondition(input),
-    input,
-  );
+  return observeLastingCondition(subject, qdeviceAbsenceCondition(input), input);
 }
 
 function qdeviceAbsenceCondition({ state, quorum }: RuleInput): AlertCondition {
@@ -339,15 +272,10 @@ function qdeviceAbsenceCondition({ state, quorum }: RuleInput): AlertCondition {
 }
 
 /** Observes a condition that fires only after ten minutes. A restart of corosync restarts that wait. */
-function observeLastingCondition(
-  subject: AlertSubject,
-  condition: AlertCondition,
-  input: RuleInput,
-): RuleObservation {
+function observeLastingCondition(subject: AlertSubject, condition: AlertCondition, input: RuleInput): RuleObservation {
   const { state, now } = input;
   const alert = findPreviousAlert(subject, input);
-  const isPending =
-    alert?.phase.kind === "pending" && alert.life === state.life;
+  const isPending = alert?.phase.kind === "pending" && alert.life === state.life;
   const isKnown = isPending || isAlertOpen(subject, input);
   return {
     ...subject,
@@ -357,10 +285,7 @@ function observeLastingCondition(
   };
 }
 
-export function findPreviousAlert(
-  subject: AlertSubject,
-  { alertsByKey }: RuleInput,
-): Alert | undefined {
+export function findPreviousAlert(subject: AlertSubject, { alertsByKey }: RuleInput): Alert | undefined {
   return alertsByKey.get(alertKey(subject));
 }
 
@@ -373,8 +298,6 @@ function peerOf({ nodeId, name }: SeenNode): PeerNode {
   return { nodeId, nodeName: name };
 }
 
-function lastPerAlertKey<Item extends AlertSubject>(
-  items: readonly Item[],
-): readonly Item[] {
+function lastPerAlertKey<Item extends AlertSubject>(items: readonly Item[]): readonly Item[] {
   return [...new Map(items.map((item) => [alertKey(item), item])).values()];
 }

@@ -2,14 +2,7 @@
 import * as v from "valibot";
 import { countSchema, type Parsed } from "../../api/schema.ts";
 import { type Instant, instantAt } from "../../instant.ts";
-import {
-  type Alert,
-  alertNames,
-  idleAlert,
-  isOpen,
-  alertKey,
-  type AlertSubject,
-} from "./alert.ts";
+import { type Alert, alertNames, idleAlert, isOpen, alertKey, type AlertSubject } from "./alert.ts";
 import { emptyEvaluation, type AlertEvaluation } from "./evaluation.ts";
 import { type AlertRoute, routeOfAlert } from "./routes.ts";
 
@@ -19,17 +12,10 @@ import { type AlertRoute, routeOfAlert } from "./routes.ts";
 const KEEP_RESOLVED_MS = 900_000;
 
 /** A time within the years that RFC 3339 can express. */
-export const epochMsSchema = v.pipe(
-  v.number(),
-  v.minValue(0),
-  v.maxValue(Date.UTC(9999, 0)),
-);
+export const epochMsSchema = v.pipe(v.number(), v.minValue(0), v.maxValue(Date.UTC(9999, 0)));
 
 /** Alertmanager refuses other label names. */
-export const labelsSchema = v.record(
-  v.pipe(v.string(), v.regex(/^[a-zA-Z_]\w*$/)),
-  v.string(),
-);
+export const labelsSchema = v.record(v.pipe(v.string(), v.regex(/^[a-zA-Z_]\w*$/)), v.string());
 
 const savedAlertSchema = v.object({
   startsAtMs: epochMsSchema,
@@ -46,9 +32,7 @@ const savedAlertSchema = v.object({
    */
   pendingSinceMs: v.optional(v.number()),
   openedAtMs: v.optional(epochMsSchema),
-  peers: v.optional(
-    v.array(v.object({ nodeId: countSchema, nodeName: v.string() })),
-  ),
+  peers: v.optional(v.array(v.object({ nodeId: countSchema, nodeName: v.string() }))),
   isForAlertmanagers: v.optional(v.boolean()),
   isForWebhooks: v.optional(v.boolean()),
   returnedIds: v.optional(v.array(countSchema)),
@@ -71,38 +55,18 @@ const savedEvaluationSchema = v.fallback(
 
 export interface SavedEvaluation {
   /** The alerts, by their keys from `alertKey`. */
-  readonly alerts: Readonly<
-    Record<string, SavedAlert & Partial<Alert["text"]>>
-  >;
+  readonly alerts: Readonly<Record<string, SavedAlert & Partial<Alert["text"]>>>;
   readonly missed: number;
 }
 
 /** Empty placeholders for a downgrade: version 0.1.0 requires these fields, but computes their content again. */
-const emptyAlertText = {
-  labels: {},
-  annotations: { summary: "", description: "" },
-};
+const emptyAlertText = { labels: {}, annotations: { summary: "", description: "" } };
 
-export function saveEvaluation({
-  alerts,
-  routes,
-  missed,
-}: AlertEvaluation): SavedEvaluation {
+export function saveEvaluation({ alerts, routes, missed }: AlertEvaluation): SavedEvaluation {
   const entries = alerts
-    .filter(
-      (alert) =>
-        alertEndTimeMs(alert) === undefined ||
-        alert.acceptedLabels !== undefined,
-    )
+    .filter((alert) => alertEndTimeMs(alert) === undefined || alert.acceptedLabels !== undefined)
     .map(
-      (alert) =>
-        [
-          alertKey(alert),
-          {
-            ...emptyAlertText,
-            ...saveAlert(alert, routeOfAlert(alert, routes)),
-          },
-        ] as const,
+      (alert) => [alertKey(alert), { ...emptyAlertText, ...saveAlert(alert, routeOfAlert(alert, routes)) }] as const,
     );
   return { alerts: Object.fromEntries(entries), missed };
 }
@@ -116,8 +80,7 @@ function saveAlert(alert: Alert, route: AlertRoute): SavedAlert {
     life: alert.life,
     details: alert.details,
     isPending: phase.kind === "pending",
-    pendingSinceMs:
-      phase.kind === "pending" ? phase.since.monotonicMs : undefined,
+    pendingSinceMs: phase.kind === "pending" ? phase.since.monotonicMs : undefined,
     openedAtMs: alert.openedAtMs,
     peers: alert.peers,
     returnedIds: alert.returnedIds,
@@ -134,10 +97,7 @@ function alertEndTimeMs({ phase, openedAtMs }: Alert): number | undefined {
 }
 
 /** Continues from whatever a previous process saved. No alert fires before its rule has confirmed it. */
-export function restoreEvaluation(
-  input: unknown,
-  now: Instant,
-): AlertEvaluation {
+export function restoreEvaluation(input: unknown, now: Instant): AlertEvaluation {
   const { alerts, loss, missed } = v.parse(savedEvaluationSchema, input);
   const entries = Object.entries({ CorosyncQuorumLost: loss, ...alerts });
   const restored = entries.flatMap(([key, value]) => {
@@ -157,58 +117,36 @@ export function restoreEvaluation(
 }
 
 /** Adds the alerts that a previous process left open. Alerts that opened before the journal was read take precedence. */
-export function mergeEvaluations(
-  present: AlertEvaluation,
-  restored: AlertEvaluation,
-): AlertEvaluation {
-  const alerts = new Map(
-    present.alerts.map((alert) => [alertKey(alert), alert]),
-  );
+export function mergeEvaluations(present: AlertEvaluation, restored: AlertEvaluation): AlertEvaluation {
+  const alerts = new Map(present.alerts.map((alert) => [alertKey(alert), alert]));
   const routes = new Map(present.routes);
   for (const alert of restored.alerts) {
     const key = alertKey(alert);
     const own = alerts.get(key);
-    if (own !== undefined && (isOpen(own) || alert.phase.kind === "idle"))
-      continue;
+    if (own !== undefined && (isOpen(own) || alert.phase.kind === "idle")) continue;
     alerts.set(key, alert);
     routes.set(key, routeOfAlert(alert, restored.routes));
   }
-  return {
-    ...present,
-    alerts: [...alerts.values()],
-    routes,
-    missed: present.missed + restored.missed,
-  };
+  return { ...present, alerts: [...alerts.values()], routes, missed: present.missed + restored.missed };
 }
 
 /** Returns undefined for an alert of a newer version, and if key, peers and labels disagree. */
-function parseAlertSubject(
-  key: string,
-  { peers = [], acceptedLabels }: SavedAlert,
-): AlertSubject | undefined {
+function parseAlertSubject(key: string, { peers = [], acceptedLabels }: SavedAlert): AlertSubject | undefined {
   const name = alertNames.find((name) => alertKey({ name, peers }) === key);
-  const isMislabelled =
-    acceptedLabels !== undefined && acceptedLabels["alertname"] !== name;
+  const isMislabelled = acceptedLabels !== undefined && acceptedLabels["alertname"] !== name;
   return name === undefined || isMislabelled ? undefined : { name, peers };
 }
 
-function restoreAlert(
-  subject: AlertSubject,
-  saved: SavedAlert,
-  now: Instant,
-): Alert {
+function restoreAlert(subject: AlertSubject, saved: SavedAlert, now: Instant): Alert {
   const { startsAtMs, endsAtMs, acceptedLabels, life, details } = saved;
   const idle = idleAlert(subject, now);
   const accepted = { ...idle, acceptedLabels };
   // Restore a resolved alert as idle, so that it is resolved once more. The previous process may have fired it again, and
   // been killed before it could save that.
-  if (endsAtMs !== undefined)
-    return now.realtimeMs - endsAtMs < KEEP_RESOLVED_MS ? accepted : idle;
+  if (endsAtMs !== undefined) return now.realtimeMs - endsAtMs < KEEP_RESOLVED_MS ? accepted : idle;
   // Do not reopen an alert that never began. Version 0.1.0 saved those too, and they look open if `endsAtMs` is damaged.
   const hasBegun =
-    subject.name === "CorosyncNodeReset"
-      ? details !== undefined
-      : life !== undefined || saved.isForWebhooks === true;
+    subject.name === "CorosyncNodeReset" ? details !== undefined : life !== undefined || saved.isForWebhooks === true;
   if (!hasBegun) return accepted;
   const beganAt = instantAt(startsAtMs, now);
   const { pendingSinceMs: monotonicMs = beganAt.monotonicMs } = saved;
@@ -228,12 +166,9 @@ function restoreAlert(
 
 function restoreRoute(alert: Alert, saved: SavedAlert): AlertRoute {
   const wasAccepted = alert.acceptedLabels !== undefined;
-  if (alert.phase.kind === "idle")
-    return { toAlertmanagers: wasAccepted, toWebhooks: false };
+  if (alert.phase.kind === "idle") return { toAlertmanagers: wasAccepted, toWebhooks: false };
   return {
-    toAlertmanagers:
-      wasAccepted ||
-      (saved.isForAlertmanagers ?? alert.name === "CorosyncQuorumLost"),
+    toAlertmanagers: wasAccepted || (saved.isForAlertmanagers ?? alert.name === "CorosyncQuorumLost"),
     toWebhooks: saved.isForWebhooks ?? false,
     coveredBy: saved.coveredBy,
   };

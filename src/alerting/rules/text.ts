@@ -2,23 +2,13 @@
 import type { Change } from "../../state/quorum/change.ts";
 import type { Instant } from "../../instant.ts";
 import type { CurrentQuorum } from "../../state/quorum/current.ts";
-import {
-  quorumFindingTexts,
-  nonMemberNames,
-  nonMemberIds,
-  quorumSummaryText,
-} from "../../state/health/explain.ts";
+import { quorumFindingTexts, nonMemberNames, nonMemberIds, quorumSummaryText } from "../../state/health/explain.ts";
 import type { Severity } from "../../state/health/finding.ts";
 import { hasFlag } from "../../state/quorum/flags.ts";
 import { ownClusterAndNodeName } from "../../state/quorum/names.ts";
 import type { State } from "../../state/quorum/state.ts";
 import { dateText } from "../../text.ts";
-import {
-  type Alert,
-  type AlertName,
-  peersStillAway,
-  type Labels,
-} from "./alert.ts";
+import { type Alert, type AlertName, peersStillAway, type Labels } from "./alert.ts";
 import type { CauseExplainer } from "./explainer.ts";
 import { hasCorosyncFailed } from "./corosync-failures.ts";
 import { isFlapping } from "./flapping.ts";
@@ -43,11 +33,7 @@ interface AlertTemplate {
   readonly severity: Severity;
   /** The summary names no node, so that it appears in the common annotations when Alertmanager groups alerts. */
   readonly summary: string;
-  readonly describe: (
-    alert: Alert,
-    names: DescriptionNames,
-    facts: AlertFacts,
-  ) => string;
+  readonly describe: (alert: Alert, names: DescriptionNames, facts: AlertFacts) => string;
 }
 
 interface DescriptionNames {
@@ -78,11 +64,7 @@ const alertTemplates: Readonly<Record<AlertName, AlertTemplate>> = {
     summary: "A node left the cluster without a clean stop.",
     describe: describeVanishedPeers,
   },
-  CorosyncNodeLost: {
-    severity: "warning",
-    summary: "A cluster node is down.",
-    describe: describeAbsentPeers,
-  },
+  CorosyncNodeLost: { severity: "warning", summary: "A cluster node is down.", describe: describeAbsentPeers },
   CorosyncQdeviceNotVoting: {
     severity: "warning",
     summary: "The quorum device is not voting.",
@@ -90,18 +72,14 @@ const alertTemplates: Readonly<Record<AlertName, AlertTemplate>> = {
   },
 };
 
-const RUNBOOKS_URL =
-  "https://github.com/votequorum-exporter/votequorum-exporter/blob/main/docs/runbooks";
+const RUNBOOKS_URL = "https://github.com/votequorum-exporter/votequorum-exporter/blob/main/docs/runbooks";
 
 export function isCriticalAlert(name: AlertName): boolean {
   return alertTemplates[name].severity === "critical";
 }
 
 /** The labels of all alerts of this node. Returns undefined until the name of the cluster is known. */
-export function nodeLabels(
-  state: State,
-  externalLabels: Labels,
-): Labels | undefined {
+export function nodeLabels(state: State, externalLabels: Labels): Labels | undefined {
   const { config } = state;
   const { clusterName, nodeName } = ownClusterAndNodeName(state);
   // A cluster without a name is labelled with its first node, so that two such clusters do not look like one.
@@ -132,18 +110,13 @@ export function alertText(alert: Alert, facts: AlertFacts): Alert["text"] {
     summary: alertTemplates[name].summary,
     description: alertTemplates[name].describe(alert, names, facts),
     runbook_url: `${RUNBOOKS_URL}/${name}.md`,
-    ...(facts.exporterUrl && {
-      local_runbook_url: `${facts.exporterUrl}runbooks/${name}`,
-    }),
+    ...(facts.exporterUrl && { local_runbook_url: `${facts.exporterUrl}runbooks/${name}` }),
   };
   return { labels, annotations };
 }
 
 /** @param labels from `nodeLabels` */
-export function testAlertText(
-  labels: Labels,
-  severity: Severity,
-): NonNullable<Alert["text"]> {
+export function testAlertText(labels: Labels, severity: Severity): NonNullable<Alert["text"]> {
   return {
     labels: { ...labels, alertname: "CorosyncTestAlert", severity },
     annotations: {
@@ -155,17 +128,10 @@ export function testAlertText(
 
 /** One sentence if corosync is flapping, and otherwise none. */
 export function corosyncFlappingSentences(inARow = 0): readonly string[] {
-  return isFlapping(inARow)
-    ? [
-        `corosync keeps failing: it has crashed or hung ${inARow} times in a row.`,
-      ]
-    : [];
+  return isFlapping(inARow) ? [`corosync keeps failing: it has crashed or hung ${inARow} times in a row.`] : [];
 }
 
-function alertLabels(
-  { name, peers }: Alert,
-  { state, externalLabels }: AlertFacts,
-): Labels | undefined {
+function alertLabels({ name, peers }: Alert, { state, externalLabels }: AlertFacts): Labels | undefined {
   const labels = nodeLabels(state, externalLabels);
   if (labels === undefined) return undefined;
   const peerNames = peers.map(({ nodeName }) => nodeName).join(", ");
@@ -197,8 +163,7 @@ function describeQuorumLoss(
   { state, quorum, now, explainer, corosyncFailures }: AlertFacts,
 ): string {
   if (hasCorosyncFailed(state)) {
-    const failure =
-      state.connection.kind === "timeout" ? "does not answer" : "has crashed";
+    const failure = state.connection.kind === "timeout" ? "does not answer" : "has crashed";
     return [
       `${self}: corosync ${failure}. Its services are blocked, and it may be fenced.`,
       ...corosyncFlappingSentences(corosyncFailures),
@@ -207,16 +172,12 @@ function describeQuorumLoss(
   if (quorum === undefined) {
     return `${self} lost quorum, and now corosync does not answer.`;
   }
-  const areVotesOutdated =
-    (state.polledAt?.monotonicMs ?? 0) < beganAt.monotonicMs;
-  if (phase.kind === "firing" && areVotesOutdated)
-    return `${self} has lost quorum.`;
+  const areVotesOutdated = (state.polledAt?.monotonicMs ?? 0) < beganAt.monotonicMs;
+  if (phase.kind === "firing" && areVotesOutdated) return `${self} has lost quorum.`;
   const absent = nonMemberNames(quorum);
   const sentences = [`${self}: ${quorumSummaryText(quorum)}.`];
-  if (!quorum.quorate)
-    sentences.push("Its services are blocked, and it may be fenced.");
-  if (absent.length > 0)
-    sentences.push(`Missing: ${nodeListText(absent, state)}.`);
+  if (!quorum.quorate) sentences.push("Its services are blocked, and it may be fenced.");
+  if (absent.length > 0) sentences.push(`Missing: ${nodeListText(absent, state)}.`);
   return [
     ...sentences,
     ...explainer.whyMissing(nonMemberIds(quorum), state),
@@ -224,11 +185,7 @@ function describeQuorumLoss(
   ].join(" ");
 }
 
-function describeStuckMembership(
-  _alert: Alert,
-  { self }: DescriptionNames,
-  { quorum }: AlertFacts,
-): string {
+function describeStuckMembership(_alert: Alert, { self }: DescriptionNames, { quorum }: AlertFacts): string {
   if (quorum === undefined) {
     return `${self}: cluster membership was stuck, and now corosync does not answer.`;
   }
@@ -242,44 +199,25 @@ function describeStuckMembership(
  * What a node knows about its own reset, as the rest of a sentence that starts with its name.
  * @param lostAtMs when it lost quorum before that, if it did
  */
-export function describeReset(
-  boot: Change,
-  lostAtMs: number | undefined,
-  { state, explainer }: AlertFacts,
-): string {
+export function describeReset(boot: Change, lostAtMs: number | undefined, { state, explainer }: AlertFacts): string {
   const lastSeen = dateText((boot.since ?? boot.at).realtimeMs);
   const sentences = [`was reset after ${lastSeen} UTC.`];
-  if (lostAtMs !== undefined)
-    sentences.push(`It had lost quorum at ${dateText(lostAtMs)} UTC.`);
-  const [cause = "It went down without a clean shutdown."] =
-    explainer.whyReset(state);
+  if (lostAtMs !== undefined) sentences.push(`It had lost quorum at ${dateText(lostAtMs)} UTC.`);
+  const [cause = "It went down without a clean shutdown."] = explainer.whyReset(state);
   return [...sentences, cause].join(" ");
 }
 
-function describeVanishedPeers(
-  alert: Alert,
-  names: DescriptionNames,
-  { state, quorum }: AlertFacts,
-): string {
-  if (isRecoveringOrResolved(alert))
-    return describeReturnedPeers(alert, names, quorum);
+function describeVanishedPeers(alert: Alert, names: DescriptionNames, { state, quorum }: AlertFacts): string {
+  if (isRecoveringOrResolved(alert)) return describeReturnedPeers(alert, names, quorum);
   const stopped = peersStillAway(alert)
     .filter(({ nodeId }) => alert.stoppedIds?.includes(nodeId))
     .map(({ nodeName }) => nodeName);
   const sentences = [
     `${names.self} lost contact with ${names.peers} at ${dateText(alert.beganAt.realtimeMs)} UTC, without a clean stop.`,
-    ...(stopped.length > 0
-      ? [
-          `Back since, and then stopped cleanly: ${nodeListText(stopped, state)}.`,
-        ]
-      : []),
+    ...(stopped.length > 0 ? [`Back since, and then stopped cleanly: ${nodeListText(stopped, state)}.`] : []),
     statusSentence(quorum),
   ];
-  if (
-    stopped.length === 0 &&
-    quorum !== undefined &&
-    hasFlag(quorum.flags, "two_node")
-  ) {
+  if (stopped.length === 0 && quorum !== undefined && hasFlag(quorum.flags, "two_node")) {
     sentences.push(
       `With two_node, ${names.peers} also keeps quorum if it is only cut off: make sure that it is off or fenced.`,
     );
@@ -287,35 +225,20 @@ function describeVanishedPeers(
   return sentences.join(" ");
 }
 
-function describeAbsentPeers(
-  alert: Alert,
-  names: DescriptionNames,
-  { quorum }: AlertFacts,
-): string {
-  if (isRecoveringOrResolved(alert))
-    return describeReturnedPeers(alert, names, quorum);
+function describeAbsentPeers(alert: Alert, names: DescriptionNames, { quorum }: AlertFacts): string {
+  if (isRecoveringOrResolved(alert)) return describeReturnedPeers(alert, names, quorum);
   return `${names.self} has not seen ${names.peers} since ${dateText(alert.beganAt.realtimeMs)} UTC or earlier. ${statusSentence(quorum)}`;
 }
 
-function describeReturnedPeers(
-  { peers }: Alert,
-  names: DescriptionNames,
-  quorum: CurrentQuorum | undefined,
-): string {
-  const isRemoved = peers.some((peer) =>
-    quorum?.nodes.every(({ nodeId }) => nodeId !== peer.nodeId),
-  );
+function describeReturnedPeers({ peers }: Alert, names: DescriptionNames, quorum: CurrentQuorum | undefined): string {
+  const isRemoved = peers.some((peer) => quorum?.nodes.every(({ nodeId }) => nodeId !== peer.nodeId));
   const news = isRemoved
     ? `is no longer waiting for ${names.peers}: the node list has changed`
     : `sees ${names.peers} again`;
   return `${names.self} ${news}. ${statusSentence(quorum)}`;
 }
 
-function describeQdevice(
-  alert: Alert,
-  { self }: DescriptionNames,
-  { state, quorum }: AlertFacts,
-): string {
+function describeQdevice(alert: Alert, { self }: DescriptionNames, { state, quorum }: AlertFacts): string {
   if (isRecoveringOrResolved(alert)) {
     const news = state.config?.hasQdevice ? "is voting again" : "was removed";
     return `${self}: the quorum device ${news}. ${statusSentence(quorum)}`;

@@ -54,17 +54,13 @@ const comparedSettings: readonly ComparedSetting[] = [
     code: "config-versions-differ",
     severity: "warning",
     name: "configuration versions",
-    read: ({ status: { config } }) =>
-      config ? String(config.version ?? "none") : undefined,
+    read: ({ status: { config } }) => (config ? String(config.version ?? "none") : undefined),
   },
   {
     code: "node-lists-differ",
     severity: "warning",
     name: "node lists",
-    read: ({ status }) =>
-      status.config?.nodes
-        .map(({ nodeId, name }) => `${nodeId} ${name}`)
-        .join(", "),
+    read: ({ status }) => status.config?.nodes.map(({ nodeId, name }) => `${nodeId} ${name}`).join(", "),
   },
   {
     code: "qdevices-differ",
@@ -78,9 +74,7 @@ const comparedSettings: readonly ComparedSetting[] = [
     name: "token + consensus timeouts",
     read({ status }) {
       const totem = status.config?.totem;
-      return totem
-        ? `${totem.tokenTimeoutSeconds} + ${totem.consensusTimeoutSeconds} s`
-        : undefined;
+      return totem ? `${totem.tokenTimeoutSeconds} + ${totem.consensusTimeoutSeconds} s` : undefined;
     },
   },
   {
@@ -101,9 +95,7 @@ const comparedSettings: readonly ComparedSetting[] = [
   },
 ];
 
-export function compareSettings(
-  nodes: readonly NodeStatus[],
-): readonly Conclusion<SettingsProblemCode>[] {
+export function compareSettings(nodes: readonly NodeStatus[]): readonly Conclusion<SettingsProblemCode>[] {
   const views = availableNodeViews(nodes);
   const differences = [
     ...comparedSettings,
@@ -111,26 +103,18 @@ export function compareSettings(
     ...linkNumbers(views).map(linkMtuSetting),
   ].flatMap((setting) => compareSetting(setting, views));
   const hasLikelierCause =
-    differences.some(
-      ({ code }) =>
-        code === "ring-addresses-differ" || code === "transports-differ",
-    ) || views.some(({ status }) => hasFinding(status, "bound-to-loopback"));
-  return hasLikelierCause
-    ? differences
-    : [...differences, ...suspectAuthkey(views), ...suspectNetwork(views)];
+    differences.some(({ code }) => code === "ring-addresses-differ" || code === "transports-differ") ||
+    views.some(({ status }) => hasFinding(status, "bound-to-loopback"));
+  return hasLikelierCause ? differences : [...differences, ...suspectAuthkey(views), ...suspectNetwork(views)];
 }
 
 function compareSetting(
   { code, severity, name, read, advice = SAME_CONF_ADVICE }: ComparedSetting,
   views: readonly NodeView[],
 ): readonly Conclusion<SettingsProblemCode>[] {
-  const values = groupByValue(views, read).map(
-    ({ value, items }) => `${value} on ${joinNodeNames(items)}`,
-  );
+  const values = groupByValue(views, read).map(({ value, items }) => `${value} on ${joinNodeNames(items)}`);
   if (values.length < 2) return [];
-  return [
-    { code, severity, text: `${name} differ: ${values.join("; ")}`, advice },
-  ];
+  return [{ code, severity, text: `${name} differ: ${values.join("; ")}`, advice }];
 }
 
 function ringAddressSetting({ nodeId, name }: NodeStatus): ComparedSetting {
@@ -148,9 +132,7 @@ function ringAddressSetting({ nodeId, name }: NodeStatus): ComparedSetting {
 }
 
 function linkNumbers(views: readonly NodeView[]): readonly number[] {
-  const all = views.flatMap(({ status }) =>
-    status.links.map(({ link }) => link),
-  );
+  const all = views.flatMap(({ status }) => status.links.map(({ link }) => link));
   return [...new Set(all)].slice(0, MAX_LINKS);
 }
 
@@ -177,30 +159,21 @@ function linkMtuSetting(linkNumber: number): ComparedSetting {
  * Suspects differing authkeys if corosync runs on two nodes that have never been members together. The exporters cannot
  * read the keys to compare them.
  */
-function suspectAuthkey(
-  views: readonly NodeView[],
-): readonly Conclusion<SettingsProblemCode>[] {
-  const keyed = views.filter(
-    ({ status }) => status.config?.totem?.authenticated === true,
-  );
-  const strangers = keyed.filter((a) =>
-    keyed.some((b) => hasNeverSeen(a, b) || hasNeverSeen(b, a)),
-  );
+function suspectAuthkey(views: readonly NodeView[]): readonly Conclusion<SettingsProblemCode>[] {
+  const keyed = views.filter(({ status }) => status.config?.totem?.authenticated === true);
+  const strangers = keyed.filter((a) => keyed.some((b) => hasNeverSeen(a, b) || hasNeverSeen(b, a)));
   if (strangers.length === 0) return [];
   return [
     {
       code: "authkey-suspected",
       severity: "info",
       text: `the nodes ${listNames(strangers)} have not formed one cluster since corosync started`,
-      advice:
-        'Their keys may differ: compare "sha256sum /etc/corosync/authkey".',
+      advice: 'Their keys may differ: compare "sha256sum /etc/corosync/authkey".',
     },
   ];
 }
 
-function suspectNetwork(
-  views: readonly NodeView[],
-): readonly Conclusion<SettingsProblemCode>[] {
+function suspectNetwork(views: readonly NodeView[]): readonly Conclusion<SettingsProblemCode>[] {
   const apart = views.find((a) => views.some((b) => haveNoCommonMember(a, b)));
   if (apart === undefined) return [];
   return [
@@ -220,7 +193,5 @@ function suspectNetwork(
  * Whether `other` has never joined this node. Its votes are then null, because corosync learns them at the first join.
  */
 function hasNeverSeen({ quorum }: NodeView, other: NodeView): boolean {
-  return quorum.nodes.some(
-    ({ nodeId, votes }) => nodeId === other.nodeId && votes === null,
-  );
+  return quorum.nodes.some(({ nodeId, votes }) => nodeId === other.nodeId && votes === null);
 }

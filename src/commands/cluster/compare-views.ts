@@ -1,21 +1,10 @@
 // The state of the whole cluster, from what each of its nodes sees.
-import {
-  hasFinding,
-  type NagiosHealth,
-  healthOfSeverity,
-} from "../../api/health.ts";
+import { hasFinding, type NagiosHealth, healthOfSeverity } from "../../api/health.ts";
 import type { StatusDocument } from "../../api/status.ts";
 import { severities } from "../../state/health/finding.ts";
-import {
-  needsAttention,
-  findingDefinitionOf,
-  severityOf,
-} from "../../state/health/table.ts";
+import { needsAttention, findingDefinitionOf, severityOf } from "../../state/health/table.ts";
 import { collectNodeFindings, type NodeFinding } from "./findings.ts";
-import {
-  compareSettings,
-  type SettingsProblemCode,
-} from "./compare-settings.ts";
+import { compareSettings, type SettingsProblemCode } from "./compare-settings.ts";
 import {
   haveNoCommonMember,
   type Conclusion,
@@ -30,12 +19,7 @@ import { memberIds } from "../../api/members.ts";
 import { listNames } from "../../text.ts";
 
 type ClusterProblemCode =
-  | SettingsProblemCode
-  | "split-brain"
-  | "partitioned"
-  | "membership-changing"
-  | "nodes-missing"
-  | "no-answer";
+  SettingsProblemCode | "split-brain" | "partitioned" | "membership-changing" | "nodes-missing" | "no-answer";
 
 export interface ClusterState {
   readonly health: NagiosHealth;
@@ -52,16 +36,11 @@ type OptionalConclusion = Conclusion<ClusterProblemCode> | undefined;
  * Derives the health of the whole cluster from the status of each node.
  * @param first the status of the exporter that was queried first, which supplied the list of nodes
  */
-export function compareViews(
-  nodes: readonly NodeStatus[],
-  first: StatusDocument,
-): ClusterState {
+export function compareViews(nodes: readonly NodeStatus[], first: StatusDocument): ClusterState {
   const views = availableNodeViews(nodes);
   if (views.length === 0) {
     const headline =
-      nodes.length === 0
-        ? "the exporter does not know the nodes of the cluster yet"
-        : "no exporter sees corosync";
+      nodes.length === 0 ? "the exporter does not know the nodes of the cluster yet" : "no exporter sees corosync";
     return { health: "UNKNOWN", headline, conclusions: [], findings: [] };
   }
   const findings = collectNodeFindings(views, nodes);
@@ -75,115 +54,63 @@ export function compareViews(
     reportUnansweredNodes(unknown, views),
   ];
   const aboutSettings = compareSettings(nodes);
-  const conclusions = sortBySeverity([
-    split,
-    ...aboutMembers,
-    ...aboutSettings,
-  ]);
+  const conclusions = sortBySeverity([split, ...aboutMembers, ...aboutSettings]);
   const found = worstFindingHeadline(findings);
   // An outage on a node makes a better headline than its cause. Without an outage, prefer what the comparison of the
   // nodes shows.
   const [worst] = sortBySeverity<Conclusion>(
-    found?.severity === "critical"
-      ? [split, found]
-      : [split, ...aboutMembers, found, ...aboutSettings],
+    found?.severity === "critical" ? [split, found] : [split, ...aboutMembers, found, ...aboutSettings],
   );
-  const agreement =
-    nodes.length === 1
-      ? first.summary
-      : `${nodes.length} nodes agree: ${first.summary}`;
+  const agreement = nodes.length === 1 ? first.summary : `${nodes.length} nodes agree: ${first.summary}`;
   const { severity, text } =
-    worst === undefined || worst.severity === "info"
-      ? ({ severity: "info", text: agreement } as const)
-      : worst;
-  return {
-    health: healthOfSeverity[severity],
-    headline: text,
-    conclusions,
-    findings,
-  };
+    worst === undefined || worst.severity === "info" ? ({ severity: "info", text: agreement } as const) : worst;
+  return { health: healthOfSeverity[severity], headline: text, conclusions, findings };
 }
 
-function sortBySeverity<Item extends Conclusion>(
-  conclusions: readonly (Item | undefined)[],
-): readonly Item[] {
+function sortBySeverity<Item extends Conclusion>(conclusions: readonly (Item | undefined)[]): readonly Item[] {
   return conclusions
     .filter((conclusion) => conclusion !== undefined)
-    .sort(
-      (a, b) => severities.indexOf(a.severity) - severities.indexOf(b.severity),
-    );
+    .sort((a, b) => severities.indexOf(a.severity) - severities.indexOf(b.severity));
 }
 
 /** Makes a headline of the worst finding. @param findings sorted with the worst first */
-function worstFindingHeadline(
-  findings: readonly NodeFinding[],
-): Conclusion | undefined {
+function worstFindingHeadline(findings: readonly NodeFinding[]): Conclusion | undefined {
   const effective = findings.filter(needsAttention);
   const [worst] = effective;
   if (worst === undefined) return undefined;
   const { effect, headline } = findingDefinitionOf(worst);
   const names = new Set(
-    effective
-      .filter((each) => findingDefinitionOf(each).headline === headline)
-      .map(({ name }) => name),
+    effective.filter((each) => findingDefinitionOf(each).headline === headline).map(({ name }) => name),
   );
   // For a risk, write "as seen on", because the node that reports it is often not the one that causes it.
-  const where =
-    effect === "outage" || effect === "fault" ? " on" : ", as seen on";
-  return {
-    code: worst.code,
-    severity: severityOf(worst),
-    text: `${headline}${where} ${[...names].join(", ")}`,
-  };
+  const where = effect === "outage" || effect === "fault" ? " on" : ", as seen on";
+  return { code: worst.code, severity: severityOf(worst), text: `${headline}${where} ${[...names].join(", ")}` };
 }
 
-export function detectSplitBrain(
-  views: readonly NodeView[],
-): OptionalConclusion {
-  const quorate = views.filter(
-    (view) => view.quorum.quorate && !isQuorumPending(view),
-  );
-  const isSplit = quorate.some((a) =>
-    quorate.some((b) => haveNoCommonMember(a, b)),
-  );
+export function detectSplitBrain(views: readonly NodeView[]): OptionalConclusion {
+  const quorate = views.filter((view) => view.quorum.quorate && !isQuorumPending(view));
+  const isSplit = quorate.some((a) => quorate.some((b) => haveNoCommonMember(a, b)));
   if (!isSplit) return undefined;
-  return {
-    code: "split-brain",
-    severity: "critical",
-    text: "split brain: several partitions have quorum",
-  };
+  return { code: "split-brain", severity: "critical", text: "split brain: several partitions have quorum" };
 }
 
 /**
  * Reports nodes that disagree about the membership. Disjoint member lists mean a partition, whereas overlapping ones were
  * read before and after a membership change.
  */
-export function detectMembershipMismatch(
-  views: readonly NodeView[],
-): OptionalConclusion {
+export function detectMembershipMismatch(views: readonly NodeView[]): OptionalConclusion {
   const membersOf = ({ quorum }: NodeView) => memberIds(quorum).join();
-  const sides = groupByValue(views, membersOf).map(({ items }) =>
-    joinNodeNames(items),
-  );
+  const sides = groupByValue(views, membersOf).map(({ items }) => joinNodeNames(items));
   if (sides.length < 2) return undefined;
-  const isSettled = views.every((a) =>
-    views.every(
-      (b) => membersOf(a) === membersOf(b) || haveNoCommonMember(a, b),
-    ),
-  );
+  const isSettled = views.every((a) => views.every((b) => membersOf(a) === membersOf(b) || haveNoCommonMember(a, b)));
   if (isSettled) {
-    return {
-      code: "partitioned",
-      severity: "critical",
-      text: `${sides.length} partitions: ${sides.join(" / ")}`,
-    };
+    return { code: "partitioned", severity: "critical", text: `${sides.length} partitions: ${sides.join(" / ")}` };
   }
   return {
     code: "membership-changing",
     severity: "warning",
     text: `the nodes disagree about the membership: ${sides.join(" / ")}`,
-    advice:
-      "Nodes are probably joining or leaving: run this again in a moment.",
+    advice: "Nodes are probably joining or leaving: run this again in a moment.",
   };
 }
 
@@ -191,32 +118,19 @@ export function detectMembershipMismatch(
  * Whether no answering node has this node as a member, and at least one of them has quorum. Without quorum, the answering
  * nodes may be the ones that are cut off.
  */
-function isMissingFromCluster(
-  { nodeId }: NodeStatus,
-  views: readonly NodeView[],
-): boolean {
-  return (
-    views.some(({ quorum }) => quorum.quorate) &&
-    views.every(({ quorum }) => !memberIds(quorum).includes(nodeId))
-  );
+function isMissingFromCluster({ nodeId }: NodeStatus, views: readonly NodeView[]): boolean {
+  return views.some(({ quorum }) => quorum.quorate) && views.every(({ quorum }) => !memberIds(quorum).includes(nodeId));
 }
 
-function reportMissingNodes(
-  missing: readonly NodeStatus[],
-  views: readonly NodeView[],
-): OptionalConclusion {
+function reportMissingNodes(missing: readonly NodeStatus[], views: readonly NodeView[]): OptionalConclusion {
   const quorate = views.find(({ quorum }) => quorum.quorate);
   if (missing.length === 0 || quorate === undefined) return undefined;
   // Detect removed nodes by the node list of a quorate node, because a removed node still lists itself.
   const listed = quorate.status.config?.nodes ?? [];
-  const removed = missing.filter(
-    (node) => listed.length > 0 && !hasNode(listed, node),
-  );
+  const removed = missing.filter((node) => listed.length > 0 && !hasNode(listed, node));
   const away = missing.filter((node) => !removed.includes(node));
   const clause = (nodes: readonly NodeStatus[], state: string) =>
-    nodes.length === 0
-      ? []
-      : [`${listNames(nodes)} ${nodes.length === 1 ? "is" : "are"} ${state}`];
+    nodes.length === 0 ? [] : [`${listNames(nodes)} ${nodes.length === 1 ? "is" : "are"} ${state}`];
   return {
     code: "nodes-missing",
     severity: "warning",
@@ -228,22 +142,11 @@ function reportMissingNodes(
   };
 }
 
-function reportUnansweredNodes(
-  silent: readonly NodeStatus[],
-  views: readonly NodeView[],
-): OptionalConclusion {
+function reportUnansweredNodes(silent: readonly NodeStatus[], views: readonly NodeView[]): OptionalConclusion {
   if (silent.length === 0) return undefined;
-  const mayBeQuorate =
-    views.every(({ quorum }) => !quorum.quorate) &&
-    silent.some(({ status }) => status === null);
-  const caveat = mayBeQuorate
-    ? "there may be quorum, so run this there as well"
-    : '"?" means unknown, not down';
-  return {
-    code: "no-answer",
-    severity: "warning",
-    text: `no answer from ${joinNodeNames(silent)}: ${caveat}`,
-  };
+  const mayBeQuorate = views.every(({ quorum }) => !quorum.quorate) && silent.some(({ status }) => status === null);
+  const caveat = mayBeQuorate ? "there may be quorum, so run this there as well" : '"?" means unknown, not down';
+  return { code: "no-answer", severity: "warning", text: `no answer from ${joinNodeNames(silent)}: ${caveat}` };
 }
 
 function isQuorumPending({ status }: NodeView): boolean {

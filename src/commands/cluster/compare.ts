@@ -32,9 +32,7 @@ interface ValueGroup<Item> {
   readonly items: readonly Item[];
 }
 
-export function availableNodeViews(
-  nodes: readonly NodeStatus[],
-): readonly NodeView[] {
+export function availableNodeViews(nodes: readonly NodeStatus[]): readonly NodeView[] {
   return nodes.flatMap(({ nodeId, name, status }) =>
     status?.quorum ? [{ nodeId, name, status, quorum: status.quorum }] : [],
   );
@@ -47,12 +45,10 @@ export function haveNoCommonMember(a: NodeView, b: NodeView): boolean {
 }
 
 /** Why exporters that answer cannot read corosync, in one paragraph for each reason. */
-export function explainUnreadableCorosync(
-  nodes: readonly NodeStatus[],
-): readonly string[] {
-  return groupByValue(nodes, ({ status }) =>
-    status?.quorum === null ? status.summary : undefined,
-  ).map(({ value, items }) => `On ${joinNodeNames(items)}: ${value}.`);
+export function explainUnreadableCorosync(nodes: readonly NodeStatus[]): readonly string[] {
+  return groupByValue(nodes, ({ status }) => (status?.quorum === null ? status.summary : undefined)).map(
+    ({ value, items }) => `On ${joinNodeNames(items)}: ${value}.`,
+  );
 }
 
 /** Groups items by `valueOf`, and leaves out those for which it returns undefined. */
@@ -65,9 +61,7 @@ export function groupByValue<Item>(
   );
 }
 
-export function joinNodeNames(
-  nodes: readonly { readonly name: string }[],
-): string {
+export function joinNodeNames(nodes: readonly { readonly name: string }[]): string {
   return nodes.map(({ name }) => name).join(", ");
 }
 

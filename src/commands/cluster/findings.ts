@@ -3,12 +3,7 @@ import { cleanlyStoppedNodeIds } from "../../api/members.ts";
 import type { StatusDocument } from "../../api/status.ts";
 import type { Finding } from "../../state/health/finding.ts";
 import { hasCode, sortFindingsWorstFirst } from "../../state/health/table.ts";
-import {
-  groupByValue,
-  joinNodeNames,
-  type NodeStatus,
-  type NodeView,
-} from "./compare.ts";
+import { groupByValue, joinNodeNames, type NodeStatus, type NodeView } from "./compare.ts";
 
 export interface NodeFinding extends Finding {
   /** The name of the node that reports the finding. */
@@ -23,36 +18,22 @@ export function withoutSupersededFindings(
   { findings, quorum }: StatusDocument,
   nodes: readonly NodeStatus[],
 ): readonly Finding[] {
-  const answering = new Set(
-    nodes.filter(({ status }) => status !== null).map(({ nodeId }) => nodeId),
-  );
-  const isKnownBetter = (quorum?.nodes ?? []).some(
-    ({ nodeId, state }) => state !== "member" && answering.has(nodeId),
-  );
-  if (isKnownBetter)
-    return findings.filter(
-      (each) => !hasCode(each, "node-missing", "never-joined"),
-    );
+  const answering = new Set(nodes.filter(({ status }) => status !== null).map(({ nodeId }) => nodeId));
+  const isKnownBetter = (quorum?.nodes ?? []).some(({ nodeId, state }) => state !== "member" && answering.has(nodeId));
+  if (isKnownBetter) return findings.filter((each) => !hasCode(each, "node-missing", "never-joined"));
   // Drop "never-joined" if other nodes saw all those nodes stop cleanly. This node started too late to see that.
   const stopped = cleanlyStoppedNodeIds(nodes);
   const unseen = (quorum?.nodes ?? []).filter(({ votes }) => votes === null);
-  return unseen.length > 0 &&
-    unseen.every(({ nodeId }) => stopped.includes(nodeId))
+  return unseen.length > 0 && unseen.every(({ nodeId }) => stopped.includes(nodeId))
     ? findings.filter((each) => !hasCode(each, "never-joined"))
     : findings;
 }
 
 /** The findings of all nodes, the worst first. */
-export function collectNodeFindings(
-  views: readonly NodeView[],
-  nodes: readonly NodeStatus[],
-): readonly NodeFinding[] {
+export function collectNodeFindings(views: readonly NodeView[], nodes: readonly NodeStatus[]): readonly NodeFinding[] {
   return sortFindingsWorstFirst(
     views.flatMap(({ name, status }) =>
-      withoutSupersededFindings(status, nodes).map((finding) => ({
-        ...finding,
-        name,
-      })),
+      withoutSupersededFindings(status, nodes).map((finding) => ({ ...finding, name })),
     ),
   );
 }
@@ -61,21 +42,15 @@ export function collectNodeFindings(
  * Formats findings as notes. Many nodes see the same fault, so each message and each piece of advice appears once.
  * @param above notes that are printed earlier, whose advice is not repeated
  */
-export function formatFindingNotes(
-  findings: readonly NodeFinding[],
-  above: readonly string[] = [],
-): readonly string[] {
+export function formatFindingNotes(findings: readonly NodeFinding[], above: readonly string[] = []): readonly string[] {
   const saidSteps = new Set<string>();
-  return groupByValue(findings, ({ message }) => message).map(
-    ({ value: message, items }) => {
-      const sentences = [message];
-      for (const step of items.flatMap(({ nextSteps }) => nextSteps)) {
-        const isSaid =
-          saidSteps.has(step) || above.some((note) => note.includes(step));
-        if (!isSaid) sentences.push(step);
-        saidSteps.add(step);
-      }
-      return `On ${joinNodeNames(items)}: ${sentences.join(" ")}`;
-    },
-  );
+  return groupByValue(findings, ({ message }) => message).map(({ value: message, items }) => {
+    const sentences = [message];
+    for (const step of items.flatMap(({ nextSteps }) => nextSteps)) {
+      const isSaid = saidSteps.has(step) || above.some((note) => note.includes(step));
+      if (!isSaid) sentences.push(step);
+      saidSteps.add(step);
+    }
+    return `On ${joinNodeNames(items)}: ${sentences.join(" ")}`;
+  });
 }

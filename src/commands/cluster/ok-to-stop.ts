@@ -2,11 +2,7 @@
 import { findNodesByName, type NamedNode } from "../../api/node-names.ts";
 import type { StatusDocument } from "../../api/status.ts";
 import { listNames } from "../../text.ts";
-import {
-  hasCode,
-  needsAttention,
-  findingDefinitionOf,
-} from "../../state/health/table.ts";
+import { hasCode, needsAttention, findingDefinitionOf } from "../../state/health/table.ts";
 import { availableNodeViews } from "./compare.ts";
 import { formatFindingNotes } from "./findings.ts";
 import { memberIds, cleanlyStoppedNodeIds } from "../../api/members.ts";
@@ -59,40 +55,22 @@ const ASK_AGAIN_ADVICE = "Ask again soon.";
  * Decides whether the cluster keeps quorum if some nodes stop now.
  * @param asked the nodes to stop, by name, ID or host name
  */
-export function okToStop(
-  reports: readonly NodeReport[],
-  asked: readonly string[],
-): StopVerdict {
+export function okToStop(reports: readonly NodeReport[], asked: readonly string[]): StopVerdict {
   const views = availableNodeViews(reports);
   const partition = findPartition(reports, views);
   if (partition === undefined) {
     const reason = "no exporter reports quorum and its settings.";
-    return {
-      code: "no-state",
-      reason,
-      advice: 'Run "votequorum-exporter doctor".',
-    };
+    return { code: "no-state", reason, advice: 'Run "votequorum-exporter doctor".' };
   }
   const matches = asked.map((word) => findNodesByName(partition.nodes, word));
   const unknown = asked.find((_, index) => matches[index]?.length === 0);
   if (unknown !== undefined) {
     const names = partition.nodes.map(({ name }) => name).join(", ");
-    return {
-      code: "no-such-node",
-      reason: `no such node: "${unknown}".`,
-      advice: `Nodes: ${names}.`,
-    };
+    return { code: "no-such-node", reason: `no such node: "${unknown}".`, advice: `Nodes: ${names}.` };
   }
-  const stopping = partition.nodes.filter((node) =>
-    matches.flat().includes(node),
-  );
-  const obstacle =
-    requireStableMembership(views, partition) ??
-    requireQuorum(reports, partition, stopping);
-  if (
-    obstacle?.code === "membership-changing" ||
-    obstacle?.code === "ring-failing"
-  ) {
+  const stopping = partition.nodes.filter((node) => matches.flat().includes(node));
+  const obstacle = requireStableMembership(views, partition) ?? requireQuorum(reports, partition, stopping);
+  if (obstacle?.code === "membership-changing" || obstacle?.code === "ring-failing") {
     return requireEnoughNodes(partition, stopping) ?? obstacle;
   }
   if (obstacle) return obstacle;
@@ -111,25 +89,16 @@ export function okToStop(
 }
 
 /** Returns the warnings that `status` shows on the quorate nodes. A stop can be unwise even if enough votes remain. */
-export function stopWarnings(
-  reports: readonly NodeReport[],
-): readonly string[] {
-  const quorate = availableNodeViews(reports).filter(
-    ({ quorum }) => quorum.quorate,
-  );
+export function stopWarnings(reports: readonly NodeReport[]): readonly string[] {
+  const quorate = availableNodeViews(reports).filter(({ quorum }) => quorum.quorate);
   return formatFindingNotes(
     quorate.flatMap(({ name, status }) =>
-      status.findings
-        .filter(needsAttention)
-        .map((finding) => ({ ...finding, name })),
+      status.findings.filter(needsAttention).map((finding) => ({ ...finding, name })),
     ),
   );
 }
 
-function findPartition(
-  reports: readonly NodeReport[],
-  all: readonly VoterView[],
-): Partition | undefined {
+function findPartition(reports: readonly NodeReport[], all: readonly VoterView[]): Partition | undefined {
   const views = all
     .filter(({ quorum }) => quorum.quorate)
     .sort((a, b) => b.quorum.expectedVotes - a.quorum.expectedVotes);
@@ -140,27 +109,22 @@ function findPartition(
     .find((each) => Object.keys(each).length > 0);
   if (quorum === undefined || settings === undefined) return undefined;
   const stopped = cleanlyStoppedNodeIds(reports);
-  const nodes = quorum.nodes.map(
-    ({ nodeId, name: label, state, votes, qdeviceVoting }): Voter => {
-      const own = all.find((view) => view.nodeId === nodeId)?.quorum;
-      const hasDeviceVote = own ? own.qdevice?.voting === true : qdeviceVoting;
-      const { name = label, aliases = [] } =
-        reports.find((node) => node.nodeId === nodeId) ?? {};
-      return {
-        nodeId,
-        name,
-        label,
-        aliases,
-        votes: votes ?? 1,
-        isMember: state === "member",
-        isStopped: own === undefined && stopped.includes(nodeId),
-        lacksDeviceVote:
-          hasDeviceVote === undefined
-            ? undefined
-            : state === "member" && quorum.qdevice !== null && !hasDeviceVote,
-      };
-    },
-  );
+  const nodes = quorum.nodes.map(({ nodeId, name: label, state, votes, qdeviceVoting }): Voter => {
+    const own = all.find((view) => view.nodeId === nodeId)?.quorum;
+    const hasDeviceVote = own ? own.qdevice?.voting === true : qdeviceVoting;
+    const { name = label, aliases = [] } = reports.find((node) => node.nodeId === nodeId) ?? {};
+    return {
+      nodeId,
+      name,
+      label,
+      aliases,
+      votes: votes ?? 1,
+      isMember: state === "member",
+      isStopped: own === undefined && stopped.includes(nodeId),
+      lacksDeviceVote:
+        hasDeviceVote === undefined ? undefined : state === "member" && quorum.qdevice !== null && !hasDeviceVote,
+    };
+  });
   return { nodes, quorum, views, settings };
 }
 
@@ -168,53 +132,37 @@ function findPartition(
  * Returns a verdict if the membership is changing, stuck or split. Votes can be counted only when all quorate nodes see
  * the same members.
  */
-function requireStableMembership(
-  all: readonly VoterView[],
-  partition: Partition,
-): StopVerdict | undefined {
+function requireStableMembership(all: readonly VoterView[], partition: Partition): StopVerdict | undefined {
   const { views } = partition;
   const changing: StopVerdict = {
     code: "membership-changing",
     reason: "nodes are joining or leaving.",
     advice: ASK_AGAIN_ADVICE,
   };
-  const split: StopVerdict = {
-    code: "split-brain",
-    reason: "the cluster is split, and two partitions have quorum.",
-  };
+  const split: StopVerdict = { code: "split-brain", reason: "the cluster is split, and two partitions have quorum." };
   // If any node has quorum, ignore the others: an isolated node can stay blocked without affecting the quorate ones.
   const relevant = views.length > 0 ? views : all;
   if (relevant.some(({ quorum }) => quorum.blockedSince !== null)) {
     const advice = `${ASK_AGAIN_ADVICE} If it lasts, run "votequorum-exporter why".`;
     return { ...changing, reason: "cluster membership is stuck.", advice };
   }
-  const isSyncing = all.some(
-    ({ quorum }) => quorum.syncInProgress && quorum.blockedSince === null,
-  );
+  const isSyncing = all.some(({ quorum }) => quorum.syncInProgress && quorum.blockedSince === null);
   // A link that is down explains more than the sync does, so it is reported first.
   if (isSyncing) return requireMemberLinksUp(partition) ?? changing;
 
   const memberships = views.map(({ quorum }) => memberIds(quorum));
-  const overlap = (a: readonly number[], b: readonly number[]) =>
-    a.some((id) => b.includes(id));
+  const overlap = (a: readonly number[], b: readonly number[]) => a.some((id) => b.includes(id));
   if (new Set(memberships.map(String)).size > 1) {
     // Overlapping member lists are no split brain: an exporter can lag briefly, even after its corosync has stopped.
-    const allOverlap = memberships.every((a) =>
-      memberships.every((b) => overlap(a, b)),
-    );
+    const allOverlap = memberships.every((a) => memberships.every((b) => overlap(a, b)));
     return allOverlap ? changing : split;
   }
-  const rings = new Set(
-    views.flatMap(({ quorum }) => quorum.ringRepresentative ?? []),
-  );
+  const rings = new Set(views.flatMap(({ quorum }) => quorum.ringRepresentative ?? []));
   return rings.size > 1 ? split : undefined;
 }
 
 /** Refuses the stop if too few nodes would remain, however a membership change ends. */
-function requireEnoughNodes(
-  partition: Partition,
-  stopping: readonly Voter[],
-): StopVerdict | undefined {
+function requireEnoughNodes(partition: Partition, stopping: readonly Voter[]): StopVerdict | undefined {
   const others = partition.nodes.filter((node) => !stopping.includes(node));
   if (couldBeQuorate(partition, others)) return undefined;
   const { expectedVotes, unknownVotes = 0 } = partition.quorum;
@@ -237,8 +185,7 @@ function requireQuorum(
     const reason = `no quorum here, and no answer from ${listAbsentNodes(partition, silent)}.`;
     return { code: "maybe-quorum-elsewhere", reason };
   }
-  const where =
-    silent.length > 0 ? " here, and too few votes would remain elsewhere" : "";
+  const where = silent.length > 0 ? " here, and too few votes would remain elsewhere" : "";
   const reason = `there is no quorum${where}. Missing: ${listAbsentNodes(partition, missing) || "no node"}.`;
   return { code: "no-quorum", reason };
 }
@@ -247,21 +194,12 @@ function requireQuorum(
  * Returns "ring-failing" if all links to a member are down. corosync still counts a failed node's votes until the token
  * and consensus timeouts expire, but its links go down earlier.
  */
-function requireMemberLinksUp({
-  nodes,
-  views,
-}: Partition): StopVerdict | undefined {
+function requireMemberLinksUp({ nodes, views }: Partition): StopVerdict | undefined {
   for (const view of views) {
-    const lost = nodes.filter(
-      (node) => node.isMember && linkState(view, [node]) === "down",
-    );
+    const lost = nodes.filter((node) => node.isMember && linkState(view, [node]) === "down");
     if (lost.length === 0) continue;
     const reason = `all links from ${view.name} to ${listNames(lost)} are down.`;
-    return {
-      code: "ring-failing",
-      reason,
-      advice: `A node may be about to leave. ${ASK_AGAIN_ADVICE}`,
-    };
+    return { code: "ring-failing", reason, advice: `A node may be about to leave. ${ASK_AGAIN_ADVICE}` };
   }
   return undefined;
 }
@@ -270,19 +208,11 @@ function requireMemberLinksUp({
  * Returns "ring-failing" if the token is overdue on any quorate node. One is enough, because at first only the node that
  * follows the fault in the ring misses the token.
  */
-function requireCirculatingToken({
-  views,
-}: Partition): StopVerdict | undefined {
-  const waiting = views.filter(
-    ({ quorum: { token } }) => token && token.state !== "circulating",
-  );
+function requireCirculatingToken({ views }: Partition): StopVerdict | undefined {
+  const waiting = views.filter(({ quorum: { token } }) => token && token.state !== "circulating");
   if (waiting.length === 0) return undefined;
   const reason = `the token is overdue on ${listNames(waiting)}.`;
-  return {
-    code: "ring-failing",
-    reason,
-    advice: `A node may have failed. ${ASK_AGAIN_ADVICE}`,
-  };
+  return { code: "ring-failing", reason, advice: `A node may have failed. ${ASK_AGAIN_ADVICE}` };
 }
 
 /**
@@ -292,9 +222,7 @@ function requireCirculatingToken({
 function requireMessageDelivery({ views }: Partition): StopVerdict | undefined {
   for (const { name, status } of views) {
     const obstacle = status.findings.find(
-      (each) =>
-        hasCode(each, "retransmit-storm") ||
-        findingDefinitionOf(each).effect === "outage",
+      (each) => hasCode(each, "retransmit-storm") || findingDefinitionOf(each).effect === "outage",
     );
     if (obstacle === undefined) continue;
     return {
@@ -310,13 +238,8 @@ function requireMessageDelivery({ views }: Partition): StopVerdict | undefined {
  * Returns "up" if at least one link to one of these nodes is connected, and "unknown" if no link is reported, as with
  * transports other than knet.
  */
-function linkState(
-  from: VoterView,
-  to: readonly Voter[],
-): "up" | "down" | "unknown" {
-  const links = from.status.links.filter(
-    (link) => link.nodeId !== from.nodeId && hasNode(to, link),
-  );
+function linkState(from: VoterView, to: readonly Voter[]): "up" | "down" | "unknown" {
+  const links = from.status.links.filter((link) => link.nodeId !== from.nodeId && hasNode(to, link));
   if (links.length === 0) return "unknown";
   return links.some(({ connected }) => connected) ? "up" : "down";
 }
@@ -356,51 +279,27 @@ function verdictFromRemainingVotes(
 ): StopVerdict {
   const leaving = stopping.filter(({ isMember }) => isMember);
   const count = countRemainingVotes(partition, leaving);
-  const { confirmedVotes, possibleVotes, neededVotes, leastNeededVotes } =
-    count;
-  const range = (low: number, high: number) =>
-    low === high ? `${low}` : `${low} to ${high}`;
+  const { confirmedVotes, possibleVotes, neededVotes, leastNeededVotes } = count;
+  const range = (low: number, high: number) => (low === high ? `${low}` : `${low} to ${high}`);
   const remain = `${range(confirmedVotes, possibleVotes)} of ${partition.quorum.expectedVotes} votes would remain`;
   const needed = `${range(leastNeededVotes, neededVotes)} ${neededVotes === 1 ? "is" : "are"} needed`;
   const reason = `without ${listNames(leaving)}, ${remain}, and ${needed}.`;
   if (possibleVotes < leastNeededVotes) {
-    return {
-      code: "too-few-votes",
-      reason,
-      advice: adviceForTooFewVotes(partition, stopping),
-    };
+    return { code: "too-few-votes", reason, advice: adviceForTooFewVotes(partition, stopping) };
   }
   if (confirmedVotes < neededVotes) {
-    return {
-      code: "unconfirmed-votes",
-      reason,
-      advice: explainUncertainVotes(reports, partition, count),
-    };
+    return { code: "unconfirmed-votes", reason, advice: explainUncertainVotes(reports, partition, count) };
   }
-  if (confirmedVotes - count.largestVote >= neededVotes)
-    return { code: "quorum-kept", reason };
-  return {
-    code: "quorum-kept",
-    reason,
-    advice: "The next failure can then stop the cluster.",
-  };
+  if (confirmedVotes - count.largestVote >= neededVotes) return { code: "quorum-kept", reason };
+  return { code: "quorum-kept", reason, advice: "The next failure can then stop the cluster." };
 }
 
-function explainUncertainVotes(
-  reports: readonly NodeReport[],
-  partition: Partition,
-  count: RemainingVotes,
-): string {
+function explainUncertainVotes(reports: readonly NodeReport[], partition: Partition, count: RemainingVotes): string {
   if (count.unconfirmed.length > 0) {
     const states = reports
       .filter((node) => hasNode(count.unconfirmed, node))
-      .flatMap(({ name, status }) =>
-        status ? `${name} reports: ${status.summary}.` : [],
-      );
-    return [
-      `The votes of ${listNames(count.unconfirmed)} cannot be confirmed.`,
-      ...states,
-    ].join(" ");
+      .flatMap(({ name, status }) => (status ? `${name} reports: ${status.summary}.` : []));
+    return [`The votes of ${listNames(count.unconfirmed)} cannot be confirmed.`, ...states].join(" ");
   }
   if (count.leastNeededVotes < count.neededVotes) {
     return "It depends on the auto_tie_breaker_node that corosync was started with, which cannot be read after a reload or from an older exporter.";
@@ -408,8 +307,6 @@ function explainUncertainVotes(
   if (mayDeviceVoteBeStale(partition)) {
     return 'With lms and wait_for_all, the quorum device keeps its last vote even if qnetd is gone. Check that "corosync-qnetd-tool -l" on the qnetd host lists the remaining nodes.';
   }
-  const rivals = partition.nodes.filter(
-    ({ isMember, isStopped }) => !isMember && !isStopped,
-  );
+  const rivals = partition.nodes.filter(({ isMember, isStopped }) => !isMember && !isStopped);
   return `qnetd may vote for ${listAbsentNodes(partition, rivals)}.`;
 }

@@ -1,13 +1,7 @@
 // The advice that `ok-to-stop` gives when too few votes would remain. Each remedy, such as bringing a node back, is
 // simulated first, and is not suggested if the answer would still be NO.
 import { listNames, listText } from "../../text.ts";
-import {
-  countRemainingVotes,
-  hasNode,
-  type Partition,
-  sumVotes,
-  type Voter,
-} from "./stop-votes.ts";
+import { countRemainingVotes, hasNode, type Partition, sumVotes, type Voter } from "./stop-votes.ts";
 
 interface VoteShortageRemedy {
   readonly returning?: readonly Voter[];
@@ -16,33 +10,22 @@ interface VoteShortageRemedy {
   readonly repairsDevice?: boolean;
 }
 
-export function adviceForTooFewVotes(
-  partition: Partition,
-  stopping: readonly Voter[],
-): string {
+export function adviceForTooFewVotes(partition: Partition, stopping: readonly Voter[]): string {
   const leaving = stopping.filter(({ isMember }) => isMember);
   const { nodes, quorum } = partition;
-  const helps = (remedy: VoteShortageRemedy) =>
-    leavesEnoughVotes(partition, leaving, remedy);
-  const missing = nodes.filter(
-    (node) => !node.isMember && !stopping.includes(node),
-  );
+  const helps = (remedy: VoteShortageRemedy) => leavesEnoughVotes(partition, leaving, remedy);
+  const missing = nodes.filter((node) => !node.isMember && !stopping.includes(node));
   const enough = missing.filter((node) => helps({ returning: [node] }));
   if (enough.length > 0) return `First bring back ${listNames(enough, "or")}.`;
 
-  const allBack = {
-    returning: missing,
-    unknownVotes: quorum.unknownVotes ?? 0,
-  };
+  const allBack = { returning: missing, unknownVotes: quorum.unknownVotes ?? 0 };
   const bringBack = `First bring back ${listAbsentNodes(partition, missing)}`;
   const withoutDevice = listNames(nodes.filter((node) => node.lacksDeviceVote));
   if (helps(allBack)) return `${bringBack}.`;
-  if (helps({ repairsDevice: true }))
-    return `The quorum device does not vote on ${withoutDevice}.`;
+  if (helps({ repairsDevice: true })) return `The quorum device does not vote on ${withoutDevice}.`;
   if (helps({ ...allBack, repairsDevice: true }))
     return `${bringBack}, and the vote of the quorum device on ${withoutDevice}.`;
-  if (leaving.some((node) => leavesEnoughVotes(partition, [node], {})))
-    return "Ask about fewer nodes at once.";
+  if (leaving.some((node) => leavesEnoughVotes(partition, [node], {}))) return "Ask about fewer nodes at once.";
   return quorum.qdevice === null
     ? "Plan a downtime, or add nodes or a quorum device."
     : "Plan a downtime, or add nodes.";
@@ -51,24 +34,15 @@ export function adviceForTooFewVotes(
 /**
  * Lists the names of these nodes, plus "the nodes that have not joined yet" if some expected votes have no known node.
  */
-export function listAbsentNodes(
-  { quorum }: Partition,
-  nodes: readonly Voter[],
-): string {
-  const unknown = quorum.unknownVotes
-    ? ["the nodes that have not joined yet"]
-    : [];
+export function listAbsentNodes({ quorum }: Partition, nodes: readonly Voter[]): string {
+  const unknown = quorum.unknownVotes ? ["the nodes that have not joined yet"] : [];
   return listText([...nodes.map(({ name }) => name), ...unknown]);
 }
 
 function leavesEnoughVotes(
   partition: Partition,
   leaving: readonly Voter[],
-  {
-    returning = [],
-    unknownVotes = 0,
-    repairsDevice = false,
-  }: VoteShortageRemedy,
+  { returning = [], unknownVotes = 0, repairsDevice = false }: VoteShortageRemedy,
 ): boolean {
   const { quorum } = partition;
   const nodes = partition.nodes.map((node) => ({
@@ -77,13 +51,8 @@ function leavesEnoughVotes(
     lacksDeviceVote: node.lacksDeviceVote && !repairsDevice,
   }));
   // If expected votes were lowered, corosync raises them to the votes present when nodes rejoin, so do the same here.
-  const presentVotes =
-    sumVotes(nodes.filter(({ isMember }) => isMember)) +
-    (quorum.qdevice?.votes ?? 0);
-  const expectedVotes =
-    returning.length > 0
-      ? Math.max(quorum.expectedVotes, presentVotes)
-      : quorum.expectedVotes;
+  const presentVotes = sumVotes(nodes.filter(({ isMember }) => isMember)) + (quorum.qdevice?.votes ?? 0);
+  const expectedVotes = returning.length > 0 ? Math.max(quorum.expectedVotes, presentVotes) : quorum.expectedVotes;
   const { possibleVotes, leastNeededVotes } = countRemainingVotes(
     { ...partition, nodes, quorum: { ...quorum, expectedVotes } },
     nodes.filter((node) => hasNode(leaving, node)),

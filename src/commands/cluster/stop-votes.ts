@@ -1,11 +1,7 @@
 // The votes that remain when nodes stop. Counts like corosync (exec/votequorum.c) and corosync-qnetd
 // (qdevices/qnetd-algo-*.c).
 import type { NamedNode } from "../../api/node-names.ts";
-import type {
-  StatusConfig,
-  StatusDocument,
-  StatusQuorum,
-} from "../../api/status.ts";
+import type { StatusConfig, StatusDocument, StatusQuorum } from "../../api/status.ts";
 
 export interface Voter extends Omit<NamedNode, "addresses"> {
   readonly votes: number;
@@ -59,21 +55,13 @@ const ATB_LOWEST = 1;
 const ATB_HIGHEST = 2;
 const ATB_LIST = 3;
 
-export function countRemainingVotes(
-  partition: Partition,
-  leaving: readonly Voter[],
-): RemainingVotes {
+export function countRemainingVotes(partition: Partition, leaving: readonly Voter[]): RemainingVotes {
   const { nodes, quorum, views } = partition;
-  const remaining = nodes.filter(
-    (node) => node.isMember && !leaving.includes(node),
-  );
+  const remaining = nodes.filter((node) => node.isMember && !leaving.includes(node));
   const confirmed = remaining.filter((node) => hasNode(views, node));
   // Use the status of the remaining nodes, because each node applies its own settings and counts the vote that its own
   // corosync-qdevice received. If none of them answers, assume that they match the quorate nodes that do.
-  const deciding =
-    confirmed.length > 0
-      ? views.filter((view) => hasNode(confirmed, view))
-      : views;
+  const deciding = confirmed.length > 0 ? views.filter((view) => hasNode(confirmed, view)) : views;
   const known = remaining.filter((node) => node.lacksDeviceVote !== undefined);
   const counting = [confirmed, known].find(({ length }) => length > 0) ?? nodes;
   const isDeviceVoting = !counting.some((node) => node.lacksDeviceVote);
@@ -81,8 +69,7 @@ export function countRemainingVotes(
   // Count the nodes that may compete for the quorum device's vote from another partition: all except the leaving, the
   // stopped and the confirmed remaining ones.
   const stopped = nodes.filter(({ isStopped }) => isStopped);
-  const rivals =
-    nodeCount(partition) - leaving.length - confirmed.length - stopped.length;
+  const rivals = nodeCount(partition) - leaving.length - confirmed.length - stopped.length;
   const isDeviceSure =
     !remaining.some((node) => node.lacksDeviceVote) &&
     !mayDeviceVoteBeStale(partition) &&
@@ -93,10 +80,7 @@ export function countRemainingVotes(
     confirmedVotes: sumVotes(confirmed) + confirmedDeviceVotes,
     possibleVotes: sumVotes(remaining) + (isDevicePossible ? deviceVotes : 0),
     ...countNeededVotes(partition, deciding, remaining),
-    largestVote: Math.max(
-      confirmedDeviceVotes,
-      ...confirmed.map(({ votes }) => votes),
-    ),
+    largestVote: Math.max(confirmedDeviceVotes, ...confirmed.map(({ votes }) => votes)),
     unconfirmed: remaining.filter((node) => !confirmed.includes(node)),
   };
 }
@@ -107,9 +91,7 @@ export function countRemainingVotes(
  */
 export function mayDeviceVoteBeStale(partition: Partition): boolean {
   const { quorum, settings } = partition;
-  const waitsForAll =
-    quorum.flags.includes("wait_for_all") ||
-    Number(settings["quorum.wait_for_all"]) > 0;
+  const waitsForAll = quorum.flags.includes("wait_for_all") || Number(settings["quorum.wait_for_all"]) > 0;
   return qdeviceAlgorithm(partition) === "lms" && waitsForAll;
 }
 
@@ -117,24 +99,13 @@ export function mayDeviceVoteBeStale(partition: Partition): boolean {
  * Whether these nodes, plus the votes that belong to no known node, could have quorum on their own. It assumes that
  * nobody has lowered expected votes by hand.
  */
-export function couldBeQuorate(
-  { quorum }: Partition,
-  nodes: readonly Voter[],
-): boolean {
+export function couldBeQuorate({ quorum }: Partition, nodes: readonly Voter[]): boolean {
   const { unknownVotes = 0 } = quorum;
   if (nodes.length === 0 && unknownVotes === 0) return false;
-  const exceptions = [
-    "two_node",
-    "last_man_standing",
-    "auto_tie_breaker",
-    "allow_downscale",
-  ];
+  const exceptions = ["two_node", "last_man_standing", "auto_tie_breaker", "allow_downscale"];
   if (quorum.flags.some((flag) => exceptions.includes(flag))) return true;
   // With a quorum device, assume that quorum is possible: its votes are unknown while corosync-qdevice is not running.
-  return (
-    quorum.qdevice !== null ||
-    (sumVotes(nodes) + unknownVotes) * 2 > quorum.expectedVotes
-  );
+  return quorum.qdevice !== null || (sumVotes(nodes) + unknownVotes) * 2 > quorum.expectedVotes;
 }
 
 export function sumVotes(nodes: readonly Voter[]): number {
@@ -152,14 +123,8 @@ export function hasNode(
  * Whether qnetd would vote for a partition of `size` nodes. The algorithm ffsplit requires at least half of all nodes,
  * and lms the largest partition.
  */
-function winsDeviceVote(
-  partition: Partition,
-  size: number,
-  rivalSize: number,
-): boolean {
-  return qdeviceAlgorithm(partition) === "ffsplit"
-    ? size * 2 >= nodeCount(partition)
-    : size > rivalSize;
+function winsDeviceVote(partition: Partition, size: number, rivalSize: number): boolean {
+  return qdeviceAlgorithm(partition) === "ffsplit" ? size * 2 >= nodeCount(partition) : size > rivalSize;
 }
 
 /** Without a node list, each vote that belongs to no known node may be one more node. */
@@ -182,28 +147,18 @@ function countNeededVotes(
   const half = Math.floor(quorum.expectedVotes / 2);
   const majority = Math.max(half + 1, quorum.quorumVotes);
   const members = nodes.filter(({ isMember }) => isMember);
-  const isTie =
-    remaining.length > 0 &&
-    sumVotes(remaining) === half &&
-    members.length - remaining.length < majority;
+  const isTie = remaining.length > 0 && sumVotes(remaining) === half && members.length - remaining.length < majority;
   const tieBreakers = deciding.map((view) => tieBreakerOf(view, members));
   const remains = (node: TieBreaker) => remaining.some((each) => each === node);
   const isWon = isTie && tieBreakers.every(remains);
-  const mayBeWon =
-    isTie && tieBreakers.every((node) => node === "unknown" || remains(node));
-  return {
-    neededVotes: isWon ? half : majority,
-    leastNeededVotes: mayBeWon ? half : majority,
-  };
+  const mayBeWon = isTie && tieBreakers.every((node) => node === "unknown" || remains(node));
+  return { neededVotes: isWon ? half : majority, leastNeededVotes: mayBeWon ? half : majority };
 }
 
 type TieBreaker = Voter | "none" | "unknown";
 
 /** Returns the tie breaker node of auto_tie_breaker. Its partition needs only half of the votes. */
-function tieBreakerOf(
-  { status, quorum }: VoterView,
-  members: readonly Voter[],
-): TieBreaker {
+function tieBreakerOf({ status, quorum }: VoterView, members: readonly Voter[]): TieBreaker {
   const settings = status.config?.quorum ?? {};
   switch (Number(settings["runtime.votequorum.atb_type"])) {
     case ATB_NONE:
@@ -222,10 +177,7 @@ function tieBreakerOf(
         .replace(/[^\d\s].*/, "")
         .split(/\s+/)
         .map(Number);
-      return (
-        ids.flatMap((id) => members.filter(({ nodeId }) => nodeId === id))[0] ??
-        "none"
-      );
+      return ids.flatMap((id) => members.filter(({ nodeId }) => nodeId === id))[0] ?? "none";
     }
     default:
       return quorum.flags.includes("auto_tie_breaker") ? "unknown" : "none";

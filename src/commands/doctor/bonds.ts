@@ -13,19 +13,11 @@ const deviceSchema = v.object({
   link: v.nullish(v.string()),
   /** The bridge or bond to which this device belongs. */
   master: v.optional(v.string()),
-  addr_info: v.optional(
-    v.array(v.object({ local: v.optional(v.string()) })),
-    [],
-  ),
+  addr_info: v.optional(v.array(v.object({ local: v.optional(v.string()) })), []),
   linkinfo: v.optional(
     v.object({
       info_kind: v.optional(v.string()),
-      info_data: v.optional(
-        v.object({
-          mode: v.optional(v.unknown()),
-          ad_lacp_rate: v.optional(v.unknown()),
-        }),
-      ),
+      info_data: v.optional(v.object({ mode: v.optional(v.unknown()), ad_lacp_rate: v.optional(v.unknown()) })),
     }),
   ),
 });
@@ -36,10 +28,7 @@ type Device = v.InferOutput<typeof deviceSchema>;
 const BOND_RISK_TEXT =
   "If one of its ports stops sending while its link stays up, the nodes reach each other only in part";
 
-export async function checkBonds(
-  host: HostAccess,
-  { config }: StatusDocument,
-): Promise<readonly CheckResult[]> {
+export async function checkBonds(host: HostAccess, { config }: StatusDocument): Promise<readonly CheckResult[]> {
   const ringAddresses = config?.boundAddresses ?? [];
   if (ringAddresses.length === 0) return [];
   const devices = await readDevices(host);
@@ -61,24 +50,17 @@ async function readDevices(host: HostAccess): Promise<readonly Device[]> {
 }
 
 /** Follows VLANs, bridges and bonds down to their ports. */
-function withLowerDevices(
-  upper: readonly Device[],
-  devices: readonly Device[],
-): readonly Device[] {
+function withLowerDevices(upper: readonly Device[], devices: readonly Device[]): readonly Device[] {
   // The loop also visits what it adds to the set, and each device only once.
   const found = new Set(upper);
   for (const device of found) {
     const parents = devices.filter(({ ifname }) => ifname === device.link);
-    for (const lower of [...parents, ...portsOf(device, devices)])
-      found.add(lower);
+    for (const lower of [...parents, ...portsOf(device, devices)]) found.add(lower);
   }
   return [...found];
 }
 
-function portsOf(
-  { ifname }: Device,
-  devices: readonly Device[],
-): readonly Device[] {
+function portsOf({ ifname }: Device, devices: readonly Device[]): readonly Device[] {
   return devices.filter(({ master }) => master === ifname);
 }
 

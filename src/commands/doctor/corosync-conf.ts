@@ -34,8 +34,6 @@ export function parseCorosyncConf(text: string): CorosyncConf {
 }
 
 function valuesOfKey(text: string, keyPattern: string): readonly string[] {
-  const lines = text.matchAll(
-    new RegExp(`^[ \\t]*${keyPattern}[ \\t]*:(.*)`, "gm"),
-  );
+  const lines = text.matchAll(new RegExp(`^[ \\t]*${keyPattern}[ \\t]*:(.*)`, "gm"));
   return [...lines].map(([, value = ""]) => value.trim());
 }

@@ -1,11 +1,7 @@
 // Checks corosync's configuration file and shared memory on this host.
 import type { StatusDocument } from "../../api/status.ts";
 import { listNames } from "../../text.ts";
-import {
-  type NodeStatus,
-  type NodeView,
-  availableNodeViews,
-} from "../cluster/compare.ts";
+import { type NodeStatus, type NodeView, availableNodeViews } from "../cluster/compare.ts";
 import { type CheckResult, failed, passed, warning } from "./check.ts";
 import { COROSYNC_CONF, parseCorosyncConf } from "./corosync-conf.ts";
 import type { HostAccess } from "./host.ts";
@@ -22,8 +18,7 @@ export async function checkCorosyncStart(
 ): Promise<readonly CheckResult[]> {
   const file = await host.read(COROSYNC_CONF);
   const standalone = standaloneReason(file);
-  if (standalone !== undefined)
-    return [failed("corosync-conf", `${standalone}.`)];
+  if (standalone !== undefined) return [failed("corosync-conf", `${standalone}.`)];
   const { logFile } = parseCorosyncConf(file.text);
   const showLog = logFile ? `tail ${logFile}` : "journalctl -eu corosync";
   return [
@@ -42,9 +37,7 @@ export async function checkConfigVersion(
   nodes: readonly NodeStatus[],
 ): Promise<readonly CheckResult[]> {
   const conf = parseCorosyncConf((await host.read(COROSYNC_CONF)).text);
-  const peers = availableNodeViews(nodes).filter(
-    ({ status }) => status.clusterName === conf.clusterName,
-  );
+  const peers = availableNodeViews(nodes).filter(({ status }) => status.clusterName === conf.clusterName);
   const versionOf = ({ status }: NodeView) => status.config?.version ?? 0;
   const newest = Math.max(...peers.map(versionOf));
   // corosync does not compare a version of 0.
@@ -58,27 +51,17 @@ export async function checkConfigVersion(
   ];
 }
 
-async function testConfiguration(
-  host: HostAccess,
-): Promise<readonly CheckResult[]> {
+async function testConfiguration(host: HostAccess): Promise<readonly CheckResult[]> {
   const result = await host.run("corosync", ["-t"]);
   switch (result.state) {
     case "succeeded":
       return [];
     case "not-run":
-      return [
-        warning("corosync-conf", `Cannot test corosync.conf: ${result.error}.`),
-      ];
+      return [warning("corosync-conf", `Cannot test corosync.conf: ${result.error}.`)];
     case "failed": {
       // Extract the first error from corosync's output, and skip the warnings before it.
-      const [, reason = result.error.replace(/\s+/g, " ")] =
-        /error +\[MAIN *\] (.*)/.exec(result.error) ?? [];
-      return [
-        failed(
-          "corosync-conf",
-          `corosync refuses its configuration: ${reason}`,
-        ),
-      ];
+      const [, reason = result.error.replace(/\s+/g, " ")] = /error +\[MAIN *\] (.*)/.exec(result.error) ?? [];
+      return [failed("corosync-conf", `corosync refuses its configuration: ${reason}`)];
     }
   }
 }
@@ -94,9 +77,7 @@ export async function checkNodeList(
   const conf = parseCorosyncConf((await host.read(COROSYNC_CONF)).text);
   // Skip a file with another cluster name: in a container, it may not belong to the monitored corosync.
   if (config === null || conf.clusterName !== clusterName) return [];
-  const listed = conf.nodes
-    .flatMap(({ nodeId }) => nodeId ?? [])
-    .sort((a, b) => a - b);
+  const listed = conf.nodes.flatMap(({ nodeId }) => nodeId ?? []).sort((a, b) => a - b);
   const running = config.nodes.map(({ nodeId }) => nodeId);
   if (listed.length === 0 || listed.join() === running.join()) return [];
   return [
@@ -111,12 +92,9 @@ export async function checkNodeList(
  * Checks the free space in /dev/shm. Connected clients keep working when it is full, so the exporter would notice only
  * when it reconnects.
  */
-export async function checkSharedMemory(
-  host: HostAccess,
-): Promise<readonly CheckResult[]> {
+export async function checkSharedMemory(host: HostAccess): Promise<readonly CheckResult[]> {
   const freeBytes = await host.freeBytes("/dev/shm");
-  if (freeBytes === undefined || freeBytes >= SHM_BYTES_PER_CONNECTION)
-    return [];
+  if (freeBytes === undefined || freeBytes >= SHM_BYTES_PER_CONNECTION) return [];
   return [
     failed(
       "shared-memory",

@@ -1,19 +1,11 @@
 // Choices in corosync.conf that work now, but can stop the cluster or mislead somebody later.
-import type {
-  StatusConfig,
-  StatusDocument,
-  StatusQuorum,
-} from "../../api/status.ts";
+import type { StatusConfig, StatusDocument, StatusQuorum } from "../../api/status.ts";
 import { type CheckResult, warning } from "./check.ts";
 
 /** The default cluster names of Debian's package and of crmsh. */
 const DEFAULT_CLUSTER_NAMES = ["debian", "hacluster"];
 
-export function checkClusterDesign({
-  clusterName,
-  config,
-  quorum,
-}: StatusDocument): readonly CheckResult[] {
+export function checkClusterDesign({ clusterName, config, quorum }: StatusDocument): readonly CheckResult[] {
   if (config === null || quorum === null) return [];
   return [
     checkDuplicateNodeName(config),
@@ -24,9 +16,7 @@ export function checkClusterDesign({
   ].filter((check) => check !== undefined);
 }
 
-function checkDuplicateNodeName({
-  nodes,
-}: StatusConfig): CheckResult | undefined {
+function checkDuplicateNodeName({ nodes }: StatusConfig): CheckResult | undefined {
   const names = nodes.map(({ name }) => name);
   const duplicate = names.find((name, index) => names.indexOf(name) !== index);
   if (duplicate === undefined) return undefined;
@@ -46,8 +36,7 @@ function checkDefaultClusterName(name: string | null): CheckResult | undefined {
 
 function checkSingleLink(config: StatusConfig): CheckResult | undefined {
   const nodes = config.discoveredNodes ?? config.nodes;
-  if (nodes.length < 2 || nodes.some(({ addresses }) => addresses.length !== 1))
-    return undefined;
+  if (nodes.length < 2 || nodes.some(({ addresses }) => addresses.length !== 1)) return undefined;
   return warning(
     "single-link",
     "There is only one link between the nodes, so its network is a single point of failure. Consider a second link on a separate network.",
@@ -61,26 +50,16 @@ function checkEvenSplit({
   quorumVotes,
   unknownVotes = 0,
 }: StatusQuorum): CheckResult | undefined {
-  const votes = nodes.reduce(
-    (sum, node) => sum + (node.votes ?? 1),
-    unknownVotes,
-  );
-  const hasTieBreaker =
-    qdevice !== null ||
-    flags.includes("two_node") ||
-    flags.includes("auto_tie_breaker");
-  if (hasTieBreaker || votes % 2 === 1 || quorumVotes <= votes / 2)
-    return undefined;
+  const votes = nodes.reduce((sum, node) => sum + (node.votes ?? 1), unknownVotes);
+  const hasTieBreaker = qdevice !== null || flags.includes("two_node") || flags.includes("auto_tie_breaker");
+  if (hasTieBreaker || votes % 2 === 1 || quorumVotes <= votes / 2) return undefined;
   return warning(
     "even-split",
     `If the ${votes} votes split evenly, neither side has quorum. Add a quorum device, or set auto_tie_breaker, but never both: corosync does not start with both. A reload does not activate auto_tie_breaker: it takes a restart of the whole cluster.`,
   );
 }
 
-function checkAuthentication(
-  { totem }: StatusConfig,
-  { nodes }: StatusQuorum,
-): CheckResult | undefined {
+function checkAuthentication({ totem }: StatusConfig, { nodes }: StatusQuorum): CheckResult | undefined {
   if (totem?.authenticated !== false || nodes.length < 2) return undefined;
   return warning(
     "no-authentication",

@@ -8,18 +8,9 @@ import { nodeUnit } from "../../config/flags/environment-file.ts";
 import { fetchConfigReport } from "../service-config.ts";
 import { checkBonds } from "./bonds.ts";
 import { type CheckResult, failed, passed } from "./check.ts";
-import {
-  checkCorosyncStart,
-  checkNodeList,
-  checkSharedMemory,
-} from "./corosync.ts";
+import { checkCorosyncStart, checkNodeList, checkSharedMemory } from "./corosync.ts";
 import { checkClusterDesign } from "./design.ts";
-import {
-  checkCertificates,
-  checkExporter,
-  checkQuorum,
-  checkReceivers,
-} from "./exporter.ts";
+import { checkCertificates, checkExporter, checkQuorum, checkReceivers } from "./exporter.ts";
 import type { HostAccess } from "./host.ts";
 import { checkPeersOutsideRing } from "./other-network.ts";
 import { checkPeers } from "./peers.ts";
@@ -38,12 +29,9 @@ export async function runAllChecks(
   host: HostAccess | undefined,
   addonDirectory: string,
 ): Promise<readonly CheckResult[]> {
-  if (host && !exporter?.status.up && (await isOnlyQnetdHost(host)))
-    return checkQnetd(host);
+  if (host && !exporter?.status.up && (await isOnlyQnetdHost(host))) return checkQnetd(host);
   if (exporter === undefined) {
-    const unanswered = failures.map((failure) =>
-      failed("exporter", `No exporter answers at ${failureText(failure)}`),
-    );
+    const unanswered = failures.map((failure) => failed("exporter", `No exporter answers at ${failureText(failure)}`));
     if (host === undefined) return unanswered;
     return [
       ...unanswered,

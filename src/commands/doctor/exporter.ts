@@ -1,29 +1,14 @@
 // Checks based on the status of the running exporter. Unlike a test run as root, it shows whether corosync and the
 // receivers can be reached with the service's user and sandbox.
 import { isClusterWorking } from "../../api/health.ts";
-import type {
-  AlertmanagerStatus,
-  ReceiverStatus,
-  StatusDocument,
-} from "../../api/status.ts";
+import type { AlertmanagerStatus, ReceiverStatus, StatusDocument } from "../../api/status.ts";
 import type { NodeStatus } from "../cluster/compare.ts";
 import { withoutSupersededFindings } from "../cluster/findings.ts";
 import { type Finding, findingText } from "../../state/health/finding.ts";
-import {
-  type FindingEffect,
-  hasCode,
-  isAboutExporter,
-  findingDefinitionOf,
-} from "../../state/health/table.ts";
+import { type FindingEffect, hasCode, isAboutExporter, findingDefinitionOf } from "../../state/health/table.ts";
 import { isDueForRenewal } from "../../state/health/exporter-findings.ts";
 import { durationText } from "../../text.ts";
-import {
-  type CheckResult,
-  failed,
-  type CheckOutcome,
-  passed,
-  warning,
-} from "./check.ts";
+import { type CheckResult, failed, type CheckOutcome, passed, warning } from "./check.ts";
 
 const outcomeByEffect: Readonly<Record<FindingEffect, CheckOutcome>> = {
   outage: "failed",
@@ -34,13 +19,9 @@ const outcomeByEffect: Readonly<Record<FindingEffect, CheckOutcome>> = {
   none: "warning",
 };
 
-export function checkQuorum(
-  status: StatusDocument,
-  nodes: readonly NodeStatus[] = [],
-): readonly CheckResult[] {
+export function checkQuorum(status: StatusDocument, nodes: readonly NodeStatus[] = []): readonly CheckResult[] {
   const { quorum, summary } = status;
-  if (quorum === null)
-    return [failed("quorum", `The quorum state is unknown: ${summary}.`)];
+  if (quorum === null) return [failed("quorum", `The quorum state is unknown: ${summary}.`)];
   const works = isClusterWorking(status);
   return [
     works
@@ -54,9 +35,7 @@ export function checkQuorum(
       .map((finding) => ({
         code: finding.code,
         // During an outage, report every finding as a failure, because any of them may be the cause.
-        outcome: works
-          ? outcomeByEffect[findingDefinitionOf(finding).effect]
-          : "failed",
+        outcome: works ? outcomeByEffect[findingDefinitionOf(finding).effect] : "failed",
         text: findingText(finding),
       })),
   ];
@@ -73,8 +52,7 @@ export function checkExporter({
 }: StatusDocument): readonly CheckResult[] {
   const hasOwnCheck = (finding: Finding) =>
     problems.includes(finding.message) ||
-    (hasCode(finding, "receiver-failing") &&
-      receivers.some(({ error }) => error !== null));
+    (hasCode(finding, "receiver-failing") && receivers.some(({ error }) => error !== null));
   const checks = [
     ...problems.map((text) => failed("exporter", text)),
     ...findings
@@ -82,12 +60,7 @@ export function checkExporter({
       .map((each) => warning(each.code, findingText(each))),
   ];
   if (up && config === null) {
-    checks.push(
-      failed(
-        "cmap",
-        "Cannot read the cluster and node names from cmap. Check the exporter's log.",
-      ),
-    );
+    checks.push(failed("cmap", "Cannot read the cluster and node names from cmap. Check the exporter's log."));
   }
   if (config !== null && clusterName === null) {
     checks.push(
@@ -98,21 +71,13 @@ export function checkExporter({
     );
   }
   if (counters === null) {
-    checks.push(
-      failed(
-        "journal",
-        "The journal has not been read yet. If this lasts, check its disk.",
-      ),
-    );
+    checks.push(failed("journal", "The journal has not been read yet. If this lasts, check its disk."));
   }
   return checks;
 }
 
 /** Lists the certificates that are fine. One that is due for renewal is reported as a finding instead. */
-export function checkCertificates({
-  certificates = [],
-  time,
-}: StatusDocument): readonly CheckResult[] {
+export function checkCertificates({ certificates = [], time }: StatusDocument): readonly CheckResult[] {
   return certificates
     .map(({ name, notBefore, notAfter }) => ({
       name,
@@ -121,24 +86,14 @@ export function checkCertificates({
     }))
     .filter((certificate) => !isDueForRenewal(certificate, Date.parse(time)))
     .map(({ name, notAfterMs }) =>
-      passed(
-        "certificate",
-        `The ${name} expires in ${durationText(notAfterMs - Date.parse(time))}`,
-      ),
+      passed("certificate", `The ${name} expires in ${durationText(notAfterMs - Date.parse(time))}`),
     );
 }
 
-export function checkReceivers({
-  alertmanagers,
-  receivers,
-  findings,
-}: StatusDocument): readonly CheckResult[] {
+export function checkReceivers({ alertmanagers, receivers, findings }: StatusDocument): readonly CheckResult[] {
   // Alertmanagers are checked from the field `alertmanagers`, which also has their clock skew.
   const others = receivers.filter(({ kind }) => kind !== "alertmanager");
-  const checks = [
-    ...alertmanagers.map(checkAlertmanager),
-    ...others.map(checkReceiver),
-  ];
+  const checks = [...alertmanagers.map(checkAlertmanager), ...others.map(checkReceiver)];
   if (
     !findings.some((each) => hasCode(each, "config-invalid")) &&
     alertmanagers.length === 0 &&
@@ -154,11 +109,7 @@ export function checkReceivers({
   return checks;
 }
 
-function checkAlertmanager({
-  url,
-  error,
-  clockSkewSeconds,
-}: AlertmanagerStatus): CheckResult {
+function checkAlertmanager({ url, error, clockSkewSeconds }: AlertmanagerStatus): CheckResult {
   const title = `Alertmanager ${url}`;
   if (error !== null) return failed("receiver", `${title}: ${error}`);
   if (clockSkewSeconds === null) return passed("receiver", title);
@@ -168,12 +119,7 @@ function checkAlertmanager({
   );
 }
 
-function checkReceiver({
-  kind,
-  name,
-  error,
-  sent,
-}: ReceiverStatus): CheckResult {
+function checkReceiver({ kind, name, error, sent }: ReceiverStatus): CheckResult {
   const title = `${kind.charAt(0).toUpperCase()}${kind.slice(1)} ${name}`;
   if (error !== null) return failed("receiver", `${title}: ${error}`);
   if (sent > 0) return passed("receiver", title);

@@ -11,10 +11,7 @@ export interface HostAccess {
   readonly env: Environment;
   readonly name: string;
   readonly read: (path: string) => Promise<FileContent>;
-  readonly run: (
-    program: string,
-    args: readonly string[],
-  ) => Promise<ProgramResult>;
+  readonly run: (program: string, args: readonly string[]) => Promise<ProgramResult>;
   /** The free space for ordinary users, on the file system of `path`. undefined if unknown. */
   readonly freeBytes: (path: string) => Promise<number | undefined>;
   /** The IP addresses of a host name, or the IP address itself. Empty if there are none. */
@@ -45,8 +42,7 @@ export function createHostAccess(env: Environment): HostAccess {
   return {
     env,
     name: hostname(),
-    read: (path) =>
-      withFallback(readHostFile(path), { state: "timeout", text: "" }),
+    read: (path) => withFallback(readHostFile(path), { state: "timeout", text: "" }),
     run: (program, args) => runProgram(program, args, env),
     freeBytes: (path) => withFallback(freeBytes(path), undefined),
     resolve: (name) => withFallback(resolveHostName(name), []),
@@ -63,11 +59,7 @@ async function readHostFile(path: string): Promise<FileContent> {
   }
 }
 
-async function runProgram(
-  program: string,
-  args: readonly string[],
-  env: Environment,
-): Promise<ProgramResult> {
+async function runProgram(program: string, args: readonly string[], env: Environment): Promise<ProgramResult> {
   const runTool = createToolRunner(env, RUN_TIMEOUT_MS);
   const { stdout, stderr, failure } = await runTool(program, args);
   switch (failure) {
@@ -97,19 +89,14 @@ async function resolveHostName(name: string): Promise<readonly string[]> {
 
 function localIpAddresses(): readonly string[] | undefined {
   try {
-    return Object.values(networkInterfaces()).flatMap((entries = []) =>
-      entries.map(({ address }) => address),
-    );
+    return Object.values(networkInterfaces()).flatMap((entries = []) => entries.map(({ address }) => address));
   } catch {
     return undefined;
   }
 }
 
 /** Resolves with `fallback` if the work fails or takes too long. */
-function withFallback<Value>(
-  work: Promise<Value>,
-  fallback: Value,
-): Promise<Value> {
+function withFallback<Value>(work: Promise<Value>, fallback: Value): Promise<Value> {
   return new Promise((done) => {
     const giveUp = () => done(fallback);
     setTimeout(giveUp, TIMEOUT_MS).unref();

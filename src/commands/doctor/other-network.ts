@@ -16,9 +16,7 @@ export async function checkPeersOutsideRing(
   if (!(await isRingDedicated(host, ringAddresses))) return [];
   // Other checks report the nodes that cannot be queried at all.
   const peers = nodes.filter(({ status }) => status && status !== first.status);
-  const isReached = await Promise.all(
-    peers.map((peer) => isReachableOutsideRing(host, first, peer)),
-  );
+  const isReached = await Promise.all(peers.map((peer) => isReachableOutsideRing(host, first, peer)));
   const ringOnly = peers.filter((_peer, index) => !isReached[index]);
   if (ringOnly.length === 0) return [];
   return [
@@ -33,10 +31,7 @@ export async function checkPeersOutsideRing(
  * Whether the host has another network besides the ring's. If the ring's interface has the default route, assume that
  * there is none, because the other interfaces may only be bridges for guests.
  */
-async function isRingDedicated(
-  host: HostAccess,
-  ringAddresses: readonly string[],
-): Promise<boolean> {
+async function isRingDedicated(host: HostAccess, ringAddresses: readonly string[]): Promise<boolean> {
   const ip = async (words: string) => {
     const result = await host.run("ip", words.split(" "));
     return result.state === "succeeded" ? result.output : "";
@@ -59,11 +54,7 @@ async function isRingDedicated(
  * Whether a peer's exporter answers at an address outside the ring: the one under `peers` in the client file, or else the
  * one that its name resolves to.
  */
-async function isReachableOutsideRing(
-  host: HostAccess,
-  first: EntryPointExporter,
-  peer: NamedNode,
-): Promise<boolean> {
+async function isReachableOutsideRing(host: HostAccess, first: EntryPointExporter, peer: NamedNode): Promise<boolean> {
   const { value } = await fetchPeerStatus(first, { ...peer, addresses: [] });
   if (value?.target.kind !== "port") return false;
   const used = await host.resolve(value.target.address.host);

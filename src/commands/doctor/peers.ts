@@ -2,15 +2,8 @@
 import { isClusterWorking } from "../../api/health.ts";
 import type { StatusDocument } from "../../api/status.ts";
 import { compareSettings } from "../cluster/compare-settings.ts";
-import {
-  detectMembershipMismatch,
-  detectSplitBrain,
-} from "../cluster/compare-views.ts";
-import {
-  conclusionText,
-  explainUnreadableCorosync,
-  availableNodeViews,
-} from "../cluster/compare.ts";
+import { detectMembershipMismatch, detectSplitBrain } from "../cluster/compare-views.ts";
+import { conclusionText, explainUnreadableCorosync, availableNodeViews } from "../cluster/compare.ts";
 import { explainFailures, type FailureCode } from "../../peers/failure.ts";
 import { formatFindingNotes } from "../cluster/findings.ts";
 import { isAboutExporter } from "../../state/health/table.ts";
@@ -31,52 +24,30 @@ const NO_ANSWER_CODES: readonly FailureCode[] = [
   "no-interface",
 ];
 
-export function checkPeers(
-  status: StatusDocument,
-  nodes: readonly NodeStatusResult[],
-): readonly CheckResult[] {
+export function checkPeers(status: StatusDocument, nodes: readonly NodeStatusResult[]): readonly CheckResult[] {
   const peers = nodes.filter((node) => node.status !== status);
   const report = isClusterWorking(status) ? warning : failed;
   const views = availableNodeViews(nodes);
   const split = detectSplitBrain(views);
-  const differences = [
-    detectMembershipMismatch(views) ?? [],
-    compareSettings(nodes),
-  ].flat();
+  const differences = [detectMembershipMismatch(views) ?? [], compareSettings(nodes)].flat();
   const aboutExporters = peers.flatMap(({ name, status }) =>
-    (status?.findings ?? [])
-      .filter(isAboutExporter)
-      .map((finding) => ({ ...finding, name })),
+    (status?.findings ?? []).filter(isAboutExporter).map((finding) => ({ ...finding, name })),
   );
   return [
     ...checkConnections(peers),
-    ...formatFindingNotes(aboutExporters).map((text) =>
-      warning("peer-exporter", text),
-    ),
-    ...explainUnreadableCorosync(peers).map((text) =>
-      warning("peer-corosync", text),
-    ),
+    ...formatFindingNotes(aboutExporters).map((text) => warning("peer-exporter", text)),
+    ...explainUnreadableCorosync(peers).map((text) => warning("peer-corosync", text)),
     ...(split ? [failed(split.code, conclusionText(split))] : []),
-    ...differences.map((difference) =>
-      report(difference.code, conclusionText(difference)),
-    ),
+    ...differences.map((difference) => report(difference.code, conclusionText(difference))),
   ];
 }
 
-function checkConnections(
-  peers: readonly NodeStatusResult[],
-): readonly CheckResult[] {
+function checkConnections(peers: readonly NodeStatusResult[]): readonly CheckResult[] {
   const reached = peers.filter(({ failure }) => failure === null);
-  const absent = peers.filter(
-    ({ failure }) => failure && NO_ANSWER_CODES.includes(failure.code),
-  );
-  const misconfigured = peers.filter(
-    ({ failure }) => failure && !NO_ANSWER_CODES.includes(failure.code),
-  );
+  const absent = peers.filter(({ failure }) => failure && NO_ANSWER_CODES.includes(failure.code));
+  const misconfigured = peers.filter(({ failure }) => failure && !NO_ANSWER_CODES.includes(failure.code));
   return [
-    ...(reached.length === 0
-      ? []
-      : [passed("peers", `The commands can query ${listNames(reached)}`)]),
+    ...(reached.length === 0 ? [] : [passed("peers", `The commands can query ${listNames(reached)}`)]),
     ...explainFailures(misconfigured).map((text) => failed("peers", text)),
     ...explainFailures(absent).map((text) => warning("peers", text)),
   ];

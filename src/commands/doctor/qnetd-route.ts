@@ -7,27 +7,13 @@ import { type CheckResult, warning } from "./check.ts";
 import type { HostAccess } from "./host.ts";
 
 /** The output of `ip -json route get`. */
-const routesSchema = v.pipe(
-  v.string(),
-  v.parseJson(),
-  v.array(v.object({ dev: v.string() })),
-);
+const routesSchema = v.pipe(v.string(), v.parseJson(), v.array(v.object({ dev: v.string() })));
 
-export async function checkQnetdRoute(
-  host: HostAccess,
-  status: StatusDocument,
-): Promise<readonly CheckResult[]> {
+export async function checkQnetdRoute(host: HostAccess, status: StatusDocument): Promise<readonly CheckResult[]> {
   const qnetd = status.config?.quorum["quorum.device.net.host"];
-  const peer = status.config?.nodes.find(
-    ({ nodeId }) => nodeId !== ownNodeId(status),
-  );
+  const peer = status.config?.nodes.find(({ nodeId }) => nodeId !== ownNodeId(status));
   const [ringAddress, secondLink] = peer?.addresses ?? [];
-  if (
-    qnetd === undefined ||
-    ringAddress === undefined ||
-    secondLink !== undefined
-  )
-    return [];
+  if (qnetd === undefined || ringAddress === undefined || secondLink !== undefined) return [];
   const [toQnetd, toPeer] = await Promise.all([
     outgoingInterfaceTo(host, String(qnetd)),
     outgoingInterfaceTo(host, ringAddress),
@@ -45,10 +31,7 @@ export async function checkQnetdRoute(
  * Looks up the interface that routes to a host, without sending to that host. Returns undefined if there is no route, or
  * `ip` cannot print JSON.
  */
-async function outgoingInterfaceTo(
-  host: HostAccess,
-  name: string,
-): Promise<string | undefined> {
+async function outgoingInterfaceTo(host: HostAccess, name: string): Promise<string | undefined> {
   const [address] = await host.resolve(name);
   if (address === undefined) return undefined;
   const result = await host.run("ip", ["-json", "route", "get", address]);

@@ -16,11 +16,7 @@ const statusSchema = v.object({ up: v.boolean(), summary: v.string() });
  */
 export async function isOnlyQnetdHost(host: HostAccess): Promise<boolean> {
   async function has(unit: string, setting: RegExp): Promise<boolean> {
-    const shown = await host.run("systemctl", [
-      "show",
-      "--property=LoadState,UnitFileState",
-      unit,
-    ]);
+    const shown = await host.run("systemctl", ["show", "--property=LoadState,UnitFileState", unit]);
     return shown.state === "succeeded" && setting.test(shown.output);
   }
   return (
@@ -30,29 +26,16 @@ export async function isOnlyQnetdHost(host: HostAccess): Promise<boolean> {
   );
 }
 
-export async function checkQnetd(
-  host: HostAccess,
-): Promise<readonly CheckResult[]> {
-  const socket = controlSocketPath({
-    RUNTIME_DIRECTORY: `/run/${qnetdUnit.name}`,
-  });
-  const { value, failure } = await queryExporter(socketTarget(socket), {
-    path: "/-/status",
-    schema: statusSchema,
-  });
+export async function checkQnetd(host: HostAccess): Promise<readonly CheckResult[]> {
+  const socket = controlSocketPath({ RUNTIME_DIRECTORY: `/run/${qnetdUnit.name}` });
+  const { value, failure } = await queryExporter(socketTarget(socket), { path: "/-/status", schema: statusSchema });
   const service = failure
     ? [
-        failed(
-          "exporter",
-          `No exporter of the quorum device answers at ${failureText(failure)}`,
-        ),
+        failed("exporter", `No exporter of the quorum device answers at ${failureText(failure)}`),
         ...(await checkUnit(host, qnetdUnit)),
       ]
     : [
-        passed(
-          "exporter",
-          `The exporter of the quorum device answers at ${socket}`,
-        ),
+        passed("exporter", `The exporter of the quorum device answers at ${socket}`),
         (value.up ? passed : failed)("qnetd", value.summary),
       ];
   return [...service, ...(await checkServiceFiles(host, qnetdUnit))];

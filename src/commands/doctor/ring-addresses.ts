@@ -3,11 +3,7 @@ import { isIP, isIPv6, SocketAddress } from "node:net";
 import { hasFinding } from "../../api/health.ts";
 import { ownNodeId, withoutDomain } from "../../api/node-names.ts";
 import type { StatusDocument } from "../../api/status.ts";
-import {
-  type NodeStatus,
-  type NodeView,
-  availableNodeViews,
-} from "../cluster/compare.ts";
+import { type NodeStatus, type NodeView, availableNodeViews } from "../cluster/compare.ts";
 import { memberIds } from "../../api/members.ts";
 import { type CheckResult, failed, warning } from "./check.ts";
 import { COROSYNC_CONF, parseCorosyncConf } from "./corosync-conf.ts";
@@ -18,42 +14,26 @@ export async function checkRingAddresses(
   status: StatusDocument | undefined,
   nodes: readonly NodeStatus[],
 ): Promise<readonly CheckResult[]> {
-  if (!status?.quorum || status.config === null)
-    return checkAddressesInConfFile(host);
+  if (!status?.quorum || status.config === null) return checkAddressesInConfFile(host);
   const listed = status.config.nodes;
   if (listed.length < 2) return [];
-  const addressesOf = (id: number | undefined) =>
-    listed.find(({ nodeId }) => nodeId === id)?.addresses ?? [];
+  const addressesOf = (id: number | undefined) => listed.find(({ nodeId }) => nodeId === id)?.addresses ?? [];
   const ownId = ownNodeId(status);
-  const peers = availableNodeViews(nodes).filter(
-    ({ nodeId }) => nodeId !== ownId,
-  );
+  const peers = availableNodeViews(nodes).filter(({ nodeId }) => nodeId !== ownId);
   const found = await Promise.all([
     ...addressesOf(ownId).map((address) => checkOwnAddress(host, address)),
-    ...peers.flatMap((peer) =>
-      addressesOf(peer.nodeId).map((address) =>
-        checkPeerAddress(host, peer, address),
-      ),
-    ),
+    ...peers.flatMap((peer) => addressesOf(peer.nodeId).map((address) => checkPeerAddress(host, peer, address))),
   ]);
   const isLoopbackReported = hasFinding(status, "bound-to-loopback");
-  const checks = found
-    .flat()
-    .filter(
-      ({ code }) => !(isLoopbackReported && code === "ring-address-loopback"),
-    );
+  const checks = found.flat().filter(({ code }) => !(isLoopbackReported && code === "ring-address-loopback"));
   // Report only warnings if the node has joined the cluster. It then works over another link, or with the address that
   // the name had when corosync started.
   const hasJoined = memberIds(status.quorum).length > 1;
-  return hasJoined
-    ? checks.map(({ code, text }) => warning(code, text))
-    : checks;
+  return hasJoined ? checks.map(({ code, text }) => warning(code, text)) : checks;
 }
 
 /** Finds this node in corosync.conf as corosync does: by its host name, or else by its addresses. */
-async function checkAddressesInConfFile(
-  host: HostAccess,
-): Promise<readonly CheckResult[]> {
+async function checkAddressesInConfFile(host: HostAccess): Promise<readonly CheckResult[]> {
   const { nodes } = parseCorosyncConf((await host.read(COROSYNC_CONF)).text);
   if (nodes.length < 2) return [];
   const named = (matches: (name: string) => boolean) =>
@@ -63,15 +43,11 @@ async function checkAddressesInConfFile(
     ...named((name) => withoutDomain(name) === withoutDomain(host.name)),
   ];
   if (own !== undefined) {
-    const checks = await Promise.all(
-      own.addresses.map((address) => checkOwnAddress(host, address)),
-    );
+    const checks = await Promise.all(own.addresses.map((address) => checkOwnAddress(host, address)));
     return checks.flat();
   }
   const listed = nodes.flatMap(({ addresses }) => addresses);
-  const checks = await Promise.all(
-    listed.map((address) => checkOwnAddress(host, address)),
-  );
+  const checks = await Promise.all(listed.map((address) => checkOwnAddress(host, address)));
   if (checks.some((problems) => problems.length === 0)) return [];
   return [
     failed(
@@ -82,10 +58,7 @@ async function checkAddressesInConfFile(
   ];
 }
 
-async function checkOwnAddress(
-  host: HostAccess,
-  address: string,
-): Promise<readonly CheckResult[]> {
+async function checkOwnAddress(host: HostAccess, address: string): Promise<readonly CheckResult[]> {
   const resolved = await host.resolve(address);
   if (resolved.length === 0) return [unresolvedAddressFailure(address)];
   const shown = isIP(address) ? address : `${address} (${resolved.join(", ")})`;
@@ -111,11 +84,7 @@ async function checkOwnAddress(
 /**
  * Checks that a peer's ring name resolves here to an address that the peer has bound. Hosts can resolve it differently.
  */
-async function checkPeerAddress(
-  host: HostAccess,
-  peer: NodeView,
-  address: string,
-): Promise<readonly CheckResult[]> {
+async function checkPeerAddress(host: HostAccess, peer: NodeView, address: string): Promise<readonly CheckResult[]> {
   if (isIP(address)) return [];
   const resolved = await host.resolve(address);
   if (resolved.length === 0) return [unresolvedAddressFailure(address)];
@@ -144,19 +113,12 @@ function isLoopback(address: string): boolean {
 }
 
 /** Whether two lists of hosts have an IP address in common. */
-export function haveCommonAddress(
-  some: readonly string[],
-  others: readonly string[],
-): boolean {
-  return some.some((a) =>
-    others.some((b) => canonicalAddress(a) === canonicalAddress(b)),
-  );
+export function haveCommonAddress(some: readonly string[], others: readonly string[]): boolean {
+  return some.some((a) => others.some((b) => canonicalAddress(a) === canonicalAddress(b)));
 }
 
 /** Normalizes an address for comparison, because an IPv6 address can be written in many ways. */
 function canonicalAddress(text: string): string {
   const address = text.replace(/%.*/, "");
-  return isIPv6(address)
-    ? new SocketAddress({ address, family: "ipv6" }).address
-    : address;
+  return isIPv6(address) ? new SocketAddress({ address, family: "ipv6" }).address : address;
 }

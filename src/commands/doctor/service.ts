@@ -1,32 +1,15 @@
 // Checks the exporter's systemd service on this host: its unit, its files and its access to corosync.
 import type { ConfigReport } from "../../api/config.ts";
-import {
-  nodeUnit,
-  SERVICE_NAME,
-  type SystemdUnit,
-} from "../../config/flags/environment-file.ts";
+import { nodeUnit, SERVICE_NAME, type SystemdUnit } from "../../config/flags/environment-file.ts";
 import { loadAddon } from "../../corosync/addon.ts";
-import {
-  explainConnectionFailure,
-  addonLoadFailure,
-} from "../../corosync/errors.ts";
-import {
-  configLoadErrorText,
-  NOT_RELOADED_WARNING,
-} from "../service-config.ts";
+import { explainConnectionFailure, addonLoadFailure } from "../../corosync/errors.ts";
+import { configLoadErrorText, NOT_RELOADED_WARNING } from "../service-config.ts";
 import { type CheckResult, failed, passed, warning } from "./check.ts";
 import type { HostAccess } from "./host.ts";
 
 /** Finds out why the exporter does not answer. */
-export async function checkServiceStart(
-  host: HostAccess,
-  addonDirectory: string,
-): Promise<readonly CheckResult[]> {
-  return [
-    ...(await checkUnit(host, nodeUnit)),
-    ...checkAddonLoads(addonDirectory),
-    await checkCorosyncAccess(host),
-  ];
+export async function checkServiceStart(host: HostAccess, addonDirectory: string): Promise<readonly CheckResult[]> {
+  return [...(await checkUnit(host, nodeUnit)), ...checkAddonLoads(addonDirectory), await checkCorosyncAccess(host)];
 }
 
 /**
@@ -47,39 +30,18 @@ export async function checkServiceFiles(
       ? checkConfiguration(host, unit)
       : [failed("config", configLoadErrorText(report.error))],
   ]);
-  const warnings = [
-    ...(report?.needsReload ? [NOT_RELOADED_WARNING] : []),
-    ...(report?.warnings ?? []),
-  ];
+  const warnings = [...(report?.needsReload ? [NOT_RELOADED_WARNING] : []), ...(report?.warnings ?? [])];
   return [...checks.flat(), ...warnings.map((text) => warning("config", text))];
 }
 
-export async function checkUnit(
-  host: HostAccess,
-  unit: SystemdUnit,
-): Promise<readonly CheckResult[]> {
-  const shown = await host.run("systemctl", [
-    "show",
-    "--property=LoadState,ActiveState,ExecMainStatus",
-    unit.name,
-  ]);
+export async function checkUnit(host: HostAccess, unit: SystemdUnit): Promise<readonly CheckResult[]> {
+  const shown = await host.run("systemctl", ["show", "--property=LoadState,ActiveState,ExecMainStatus", unit.name]);
   if (shown.state !== "succeeded") {
-    return [
-      passed(
-        "service",
-        "systemd is not running here: see the exporter's standard error",
-      ),
-    ];
+    return [passed("service", "systemd is not running here: see the exporter's standard error")];
   }
-  const property = (name: string) =>
-    new RegExp(`^${name}=(.*)$`, "m").exec(shown.output)?.[1] ?? "unknown";
+  const property = (name: string) => new RegExp(`^${name}=(.*)$`, "m").exec(shown.output)?.[1] ?? "unknown";
   if (property("LoadState") === "not-found") {
-    return [
-      failed(
-        "service",
-        `There is no service ${unit.name}: install the package.`,
-      ),
-    ];
+    return [failed("service", `There is no service ${unit.name}: install the package.`)];
   }
   const state = property("ActiveState");
   const advice = unitAdvice(unit, state, property("ExecMainStatus"));
@@ -91,23 +53,14 @@ export async function checkUnit(
     "--output=cat",
   ]);
   const lastLine =
-    log.state === "succeeded" && log.output !== ""
-      ? ` Last line of "journalctl -eu ${unit.name}": ${log.output}`
-      : "";
+    log.state === "succeeded" && log.output !== "" ? ` Last line of "journalctl -eu ${unit.name}": ${log.output}` : "";
   return [failed("service", `The service is ${state}: ${advice}.${lastLine}`)];
 }
 
-function unitAdvice(
-  { name, environmentFiles }: SystemdUnit,
-  state: string,
-  exitCode: string,
-): string {
-  if (exitCode === "2")
-    return `invalid flag or file, see ${environmentFiles.join(" or ")}`;
+function unitAdvice({ name, environmentFiles }: SystemdUnit, state: string, exitCode: string): string {
+  if (exitCode === "2") return `invalid flag or file, see ${environmentFiles.join(" or ")}`;
   if (state === "inactive") return `run "systemctl enable --now ${name}"`;
-  return state === "active"
-    ? "run this command as root, or check the log"
-    : "check its log";
+  return state === "active" ? "run this command as root, or check the log" : "check its log";
 }
 
 function checkAddonLoads(directory: string): readonly CheckResult[] {
@@ -115,9 +68,7 @@ function checkAddonLoads(directory: string): readonly CheckResult[] {
     loadAddon(directory, "votequorum");
     return [];
   } catch (error) {
-    return [
-      failed("library", explainConnectionFailure(addonLoadFailure(error))),
-    ];
+    return [failed("library", explainConnectionFailure(addonLoadFailure(error)))];
   }
 }
 
@@ -125,10 +76,7 @@ function checkAddonLoads(directory: string): readonly CheckResult[] {
 async function checkCorosyncAccess(host: HostAccess): Promise<CheckResult> {
   const user = await host.run("id", ["-u", SERVICE_NAME]);
   if (user.state !== "succeeded") {
-    return failed(
-      "access",
-      `There is no user ${SERVICE_NAME}: install the package.`,
-    );
+    return failed("access", `There is no user ${SERVICE_NAME}: install the package.`);
   }
   const answer = await host.run("runuser", [
     "-u",
@@ -141,29 +89,20 @@ async function checkCorosyncAccess(host: HostAccess): Promise<CheckResult> {
     "-g",
     "totem.version",
   ]);
-  if (answer.state === "succeeded")
-    return passed("access", "corosync accepts the service");
+  if (answer.state === "succeeded") return passed("access", "corosync accepts the service");
   const [code] = /CS_ERR_\w+/.exec(answer.error) ?? [];
   return failed(
     "access",
     code === undefined
       ? `Cannot check whether corosync accepts the service: ${answer.error}`
-      : explainConnectionFailure(
-          { call: "votequorum_initialize", code },
-          Number(user.output),
-        ),
+      : explainConnectionFailure({ call: "votequorum_initialize", code }, Number(user.output)),
   );
 }
 
-async function checkStateDiskSpace(
-  host: HostAccess,
-  { name }: SystemdUnit,
-): Promise<readonly CheckResult[]> {
+async function checkStateDiskSpace(host: HostAccess, { name }: SystemdUnit): Promise<readonly CheckResult[]> {
   const folder = host.env["STATE_DIRECTORY"] ?? `/var/lib/${name}`;
   if ((await host.freeBytes(folder)) !== 0) return [];
-  return [
-    failed("disk", `The disk of ${folder} is full: events cannot be saved.`),
-  ];
+  return [failed("disk", `The disk of ${folder} is full: events cannot be saved.`)];
 }
 
 /**
@@ -187,38 +126,20 @@ async function checkConfiguration(
       return [failed("config", configLoadErrorText(reason))];
     }
     case "not-run":
-      return [
-        warning(
-          "config",
-          `Cannot check the configuration of the service: ${result.error}`,
-        ),
-      ];
+      return [warning("config", `Cannot check the configuration of the service: ${result.error}`)];
   }
 }
 
 /** Checks the ARGS= lines of an environment file. The messages never quote them, because flags can contain secrets. */
-async function checkEnvironmentFile(
-  host: HostAccess,
-  path: string,
-): Promise<readonly CheckResult[]> {
+async function checkEnvironmentFile(host: HostAccess, path: string): Promise<readonly CheckResult[]> {
   const { text } = await host.read(path);
   const assignments = text.match(/^[^#;\n]*\bARGS\s*=/gm) ?? [];
   const checks: CheckResult[] = [];
   if (assignments.some((line) => !/^[ \t]*ARGS\s*=$/.test(line))) {
-    checks.push(
-      failed(
-        "flag-file",
-        `systemd ignores a line of ${path}: it must begin with ARGS=`,
-      ),
-    );
+    checks.push(failed("flag-file", `systemd ignores a line of ${path}: it must begin with ARGS=`));
   }
   if (assignments.length > 1) {
-    checks.push(
-      failed(
-        "flag-file",
-        `${path} sets ARGS ${assignments.length} times: only the last one counts.`,
-      ),
-    );
+    checks.push(failed("flag-file", `${path} sets ARGS ${assignments.length} times: only the last one counts.`));
   }
   return checks;
 }

@@ -14,13 +14,9 @@ export async function detectStandaloneHost(
   return standaloneReason(await createHostAccess(env).read(COROSYNC_CONF));
 }
 
-export function standaloneReason({
-  state,
-  text,
-}: FileContent): string | undefined {
+export function standaloneReason({ state, text }: FileContent): string | undefined {
   // Administrators of Proxmox VE remove the file to separate a node from its cluster.
-  if (state === "missing")
-    return `${COROSYNC_CONF} does not exist: this node is not part of a cluster`;
+  if (state === "missing") return `${COROSYNC_CONF} does not exist: this node is not part of a cluster`;
   if (state === "read" && !text.includes("{"))
     return `${COROSYNC_CONF} is empty: this node was removed from its cluster`;
   return undefined;

@@ -18,10 +18,7 @@ const pmxcfsHangWarning = warning(
   '/etc/pve hangs: pmxcfs does not answer, and nodes with active HA can be reset. The cause can be on another node, so check "systemctl status pve-cluster" and "journalctl -eu pve-cluster" on all of them.',
 );
 
-export async function checkWatchdogs(
-  host: HostAccess,
-  status: StatusDocument,
-): Promise<readonly CheckResult[]> {
+export async function checkWatchdogs(host: HostAccess, status: StatusDocument): Promise<readonly CheckResult[]> {
   const { state } = await host.read("/etc/pve");
   return [
     ...(state === "timeout" ? [pmxcfsHangWarning] : []),
@@ -32,14 +29,10 @@ export async function checkWatchdogs(
 }
 
 /** Long timeouts are checked on Proxmox VE only: the guides for Pacemaker in a cloud ask for 66 s on purpose. */
-function checkProxmoxTimeouts({
-  config,
-}: StatusDocument): readonly CheckResult[] {
+function checkProxmoxTimeouts({ config }: StatusDocument): readonly CheckResult[] {
   if (!config?.totem) return [];
   const { tokenTimeoutSeconds, consensusTimeoutSeconds } = config.totem;
-  const seconds = Number(
-    (tokenTimeoutSeconds + consensusTimeoutSeconds).toFixed(1),
-  );
+  const seconds = Number((tokenTimeoutSeconds + consensusTimeoutSeconds).toFixed(1));
   const fact = `token + consensus is ${seconds} s`;
   const watchdog = `Proxmox VE's ${PROXMOX_WATCHDOG_SECONDS} s watchdog`;
   if (seconds <= PROXMOX_SUGGESTED_SECONDS) {
@@ -73,18 +66,11 @@ function checkPingTimeout({ config }: StatusDocument): readonly CheckResult[] {
   ];
 }
 
-async function checkSbd(
-  host: HostAccess,
-  { config, quorum }: StatusDocument,
-): Promise<readonly CheckResult[]> {
+async function checkSbd(host: HostAccess, { config, quorum }: StatusDocument): Promise<readonly CheckResult[]> {
   if (config === null || !quorum?.qdevice) return [];
   const watchdogSeconds = await sbdWatchdogSeconds(host);
-  const syncSeconds =
-    Number(
-      config.quorum["quorum.device.sync_timeout"] ?? DEFAULT_SYNC_TIMEOUT_MS,
-    ) / 1_000;
-  if (watchdogSeconds === undefined || syncSeconds <= watchdogSeconds)
-    return [];
+  const syncSeconds = Number(config.quorum["quorum.device.sync_timeout"] ?? DEFAULT_SYNC_TIMEOUT_MS) / 1_000;
+  if (watchdogSeconds === undefined || syncSeconds <= watchdogSeconds) return [];
   const advisedSeconds = Math.ceil(syncSeconds) + SBD_MARGIN_SECONDS;
   return [
     warning(
@@ -95,13 +81,9 @@ async function checkSbd(
 }
 
 /** SBD's watchdog timeout, or undefined if SBD is not running, or uses disks, which have their own timeout. */
-async function sbdWatchdogSeconds(
-  host: HostAccess,
-): Promise<number | undefined> {
+async function sbdWatchdogSeconds(host: HostAccess): Promise<number | undefined> {
   if ((await host.read("/run/sbd.pid")).text === "") return undefined;
-  const files = await Promise.all(
-    ["/etc/default/sbd", "/etc/sysconfig/sbd"].map(host.read),
-  );
+  const files = await Promise.all(["/etc/default/sbd", "/etc/sysconfig/sbd"].map(host.read));
   const settings = files.map(({ text }) => text).join("\n");
   if (/^SBD_DEVICE=["']?\//m.test(settings)) return undefined;
   const [, seconds] = /^SBD_WATCHDOG_TIMEOUT=["']?(\d+)/m.exec(settings) ?? [];

@@ -1,19 +1,7 @@
 // The man page, in the macros of man(7).
 import type { Flag } from "../../config/flags/command-line.ts";
-import {
-  commandNames,
-  flagTable,
-  type ProgramMode,
-} from "../../config/flags/flag-table.ts";
-import {
-  DOCS_FOLDER,
-  flagDescription,
-  flagSyntax,
-  generalFlags,
-  PROGRAM,
-  synopsis,
-  topics,
-} from "./topics.ts";
+import { commandNames, flagTable, type ProgramMode } from "../../config/flags/flag-table.ts";
+import { DOCS_FOLDER, flagDescription, flagSyntax, generalFlags, PROGRAM, synopsis, topics } from "./topics.ts";
 
 export function manPage(version: string): string {
   return [
@@ -33,10 +21,7 @@ export function manPage(version: string): string {
     ".SH DESCRIPTION",
     ...commandSection("exporter"),
     ".SH COMMANDS",
-    ...commandNames.flatMap((name) => [
-      `.SS ${toRoff(name)}`,
-      ...commandSection(name),
-    ]),
+    ...commandNames.flatMap((name) => [`.SS ${toRoff(name)}`, ...commandSection(name)]),
     ".SH GENERAL FLAGS",
     ...generalFlags.flatMap(flagEntry),
     ".SH SEE ALSO",
@@ -53,9 +38,7 @@ function commandSection(mode: ProgramMode): readonly string[] {
     ...flagTable[mode].flags.flatMap(flagEntry),
     ".PP",
     "Exit codes:",
-    ...Object.entries(exitCodes).flatMap(([code, meaning]) =>
-      taggedParagraph(code, meaning),
-    ),
+    ...Object.entries(exitCodes).flatMap(([code, meaning]) => taggedParagraph(code, meaning)),
     ".PP",
     toRoff(`${example.purpose}:`),
     ".IP",

@@ -1,18 +1,7 @@
 // The command reference, docs/reference/commands.md.
 import type { Flag } from "../../config/flags/command-line.ts";
-import {
-  commandNames,
-  flagTable,
-  type ProgramMode,
-} from "../../config/flags/flag-table.ts";
-import {
-  flagDescription,
-  flagSyntax,
-  generalFlags,
-  PROGRAM,
-  synopsis,
-  topics,
-} from "./topics.ts";
+import { commandNames, flagTable, type ProgramMode } from "../../config/flags/flag-table.ts";
+import { flagDescription, flagSyntax, generalFlags, PROGRAM, synopsis, topics } from "./topics.ts";
 
 export function referencePage(): string {
   return [
@@ -21,9 +10,7 @@ export function referencePage(): string {
     "| Command | Purpose |",
     "| --- | --- |",
     "| none | Run [the exporter](#the-exporter) |",
-    ...commandNames.map(
-      (name) => `| [\`${name}\`](#${name}) | ${topics[name].summary} |`,
-    ),
+    ...commandNames.map((name) => `| [\`${name}\`](#${name}) | ${topics[name].summary} |`),
     "",
     "Write a flag as `--name=value` or `--name value`. Unless it is repeatable, the last value wins. These work with every command:",
     "",
@@ -49,9 +36,7 @@ function commandSection(title: string, mode: ProgramMode): readonly string[] {
     "",
     "| Exit code | Meaning |",
     "| --- | --- |",
-    ...Object.entries(exitCodes).map(
-      ([code, meaning]) => `| ${code} | ${meaning} |`,
-    ),
+    ...Object.entries(exitCodes).map(([code, meaning]) => `| ${code} | ${meaning} |`),
     "",
     `${example.purpose}:`,
     "",
@@ -66,8 +51,6 @@ function flagRows(flags: readonly Flag[]): readonly string[] {
   return [
     "| Flag | Meaning |",
     "| --- | --- |",
-    ...flags.map(
-      (flag) => `| \`${flagSyntax(flag)}\` | ${flagDescription(flag)} |`,
-    ),
+    ...flags.map((flag) => `| \`${flagSyntax(flag)}\` | ${flagDescription(flag)} |`),
   ];
 }

@@ -1,20 +1,8 @@
 // The output of --help.
 import type { Flag } from "../../config/flags/command-line.ts";
-import {
-  type CommandName,
-  commandNames,
-  flagTable,
-} from "../../config/flags/flag-table.ts";
+import { type CommandName, commandNames, flagTable } from "../../config/flags/flag-table.ts";
 import { wrapParagraph } from "./layout.ts";
-import {
-  DOCS_FOLDER,
-  flagDescription,
-  flagSyntax,
-  generalFlags,
-  PROGRAM,
-  synopsis,
-  topics,
-} from "./topics.ts";
+import { DOCS_FOLDER, flagDescription, flagSyntax, generalFlags, PROGRAM, synopsis, topics } from "./topics.ts";
 
 interface Definition {
   readonly term: string;
@@ -31,17 +19,10 @@ export function overviewHelp(): string {
     `${topics.exporter.summary}.`,
     "",
     "Commands:",
-    ...formatDefinitions(
-      commandNames.map((name) => ({ term: name, text: topics[name].summary })),
-    ),
+    ...formatDefinitions(commandNames.map((name) => ({ term: name, text: topics[name].summary }))),
     "",
     "Flags of the exporter, which runs when no command is given:",
-    ...formatDefinitions(
-      flags.map((flag) => ({
-        term: flagSyntaxWithDefault(flag),
-        text: flag.summary,
-      })),
-    ),
+    ...formatDefinitions(flags.map((flag) => ({ term: flagSyntaxWithDefault(flag), text: flag.summary }))),
     "",
     `For more, see "${PROGRAM} COMMAND --help" or "man ${PROGRAM}".`,
   ].join("\n");
@@ -49,10 +30,7 @@ export function overviewHelp(): string {
 
 export function commandHelp(name: CommandName): string {
   const { description, exitCodes, example, page } = topics[name];
-  const flags = flagTable[name].flags.map((flag) => ({
-    term: flagSyntax(flag),
-    text: flagDescription(flag),
-  }));
+  const flags = flagTable[name].flags.map((flag) => ({ term: flagSyntax(flag), text: flagDescription(flag) }));
   return [
     `usage: ${synopsis(name)}`,
     "",
@@ -60,9 +38,7 @@ export function commandHelp(name: CommandName): string {
     ...(flags.length > 0 ? ["", "Flags:", ...formatDefinitions(flags)] : []),
     "",
     "Exit codes:",
-    ...formatDefinitions(
-      Object.entries(exitCodes).map(([term, text]) => ({ term, text })),
-    ),
+    ...formatDefinitions(Object.entries(exitCodes).map(([term, text]) => ({ term, text }))),
     "",
     "Example:",
     `  # ${example.purpose}`,
@@ -74,21 +50,15 @@ export function commandHelp(name: CommandName): string {
 
 /** Shows the default in place of the value, as Prometheus does. */
 function flagSyntaxWithDefault(flag: Flag): string {
-  return flag.default === undefined
-    ? flagSyntax(flag)
-    : `--${flag.name}=${flag.default}`;
+  return flag.default === undefined ? flagSyntax(flag) : `--${flag.name}=${flag.default}`;
 }
 
 function formatDefinitions(list: readonly Definition[]): readonly string[] {
   const width = Math.max(...list.map(({ term }) => term.length));
-  return list.flatMap(({ term, text }) =>
-    wrapParagraph(`  ${term.padEnd(width)}  `, withoutBackticks(text)),
-  );
+  return list.flatMap(({ term, text }) => wrapParagraph(`  ${term.padEnd(width)}  `, withoutBackticks(text)));
 }
 
 /** Replaces backticks with double quotes. Flags and paths get no quotes, because they are recognizable without them. */
 function withoutBackticks(text: string): string {
-  return text.replace(/`([^`]*)`/g, (_match, literal: string) =>
-    /^[-/]/.test(literal) ? literal : `"${literal}"`,
-  );
+  return text.replace(/`([^`]*)`/g, (_match, literal: string) => (/^[-/]/.test(literal) ? literal : `"${literal}"`));
 }

@@ -24,15 +24,11 @@ const serviceExitCodes = {
 
 export const topics: Readonly<Record<ProgramMode, HelpTopic>> = {
   exporter: {
-    summary:
-      "Prometheus exporter and alerting sidecar for corosync's votequorum",
+    summary: "Prometheus exporter and alerting sidecar for corosync's votequorum",
     description:
       "Without a command, the program runs as a service on a cluster node. It watches corosync, serves metrics and a status page, and sends alerts. SIGHUP reloads its configuration file. The packages read its flags from `ARGS` in `/etc/default/votequorum-exporter` (`/etc/sysconfig/votequorum-exporter` on RHEL and SLES).",
     exitCodes: serviceExitCodes,
-    example: {
-      purpose: "Check what the service would load",
-      arguments: "--config.check",
-    },
+    example: { purpose: "Check what the service would load", arguments: "--config.check" },
     page: "configure.md",
   },
   status: {
@@ -45,10 +41,7 @@ export const topics: Readonly<Record<ProgramMode, HelpTopic>> = {
       2: "CRITICAL: no quorum, or services are blocked because the token is lost or membership is stuck. With `--cluster` also: the cluster is partitioned",
       3: "UNKNOWN: the exporter or corosync does not answer, or a flag or file is invalid",
     },
-    example: {
-      purpose: "See which nodes see each other",
-      arguments: "status --cluster",
-    },
+    example: { purpose: "See which nodes see each other", arguments: "status --cluster" },
     page: "operate/troubleshooting.md",
   },
   why: {
@@ -59,10 +52,7 @@ export const topics: Readonly<Record<ProgramMode, HelpTopic>> = {
       0: "The events were read, whether or not there was an incident",
       3: "No events could be read, the node is unknown, or a flag or file is invalid",
     },
-    example: {
-      purpose: "Find out what happened to node3 in the last week",
-      arguments: "why node3 --since=7d",
-    },
+    example: { purpose: "Find out what happened to node3 in the last week", arguments: "why node3 --since=7d" },
     page: "operate/why.md",
   },
   "ok-to-stop": {
@@ -90,10 +80,7 @@ export const topics: Readonly<Record<ProgramMode, HelpTopic>> = {
       2: "Invalid flag",
       3: "The file of `--http.config.file` is invalid or unreadable",
     },
-    example: {
-      purpose: "Check this node after installing the package",
-      arguments: "doctor",
-    },
+    example: { purpose: "Check this node after installing the package", arguments: "doctor" },
     page: "operate/troubleshooting.md",
   },
   "test-alert": {
@@ -120,10 +107,7 @@ export const topics: Readonly<Record<ProgramMode, HelpTopic>> = {
       1: "A file is invalid, or the exporter does not answer",
       2: "Invalid flag",
     },
-    example: {
-      purpose: "Apply a new receiver, and test it",
-      arguments: "reload && votequorum-exporter test-alert",
-    },
+    example: { purpose: "Apply a new receiver, and test it", arguments: "reload && votequorum-exporter test-alert" },
     page: "configure.md",
   },
   qnetd: {
@@ -135,10 +119,7 @@ export const topics: Readonly<Record<ProgramMode, HelpTopic>> = {
       0: "Stopped by SIGTERM or SIGINT, or `--config.check` or `forget` succeeded",
       1: "Cannot listen on an address, or `forget` failed",
     },
-    example: {
-      purpose: "Stop the alerts about a decommissioned cluster",
-      arguments: "qnetd forget shop",
-    },
+    example: { purpose: "Stop the alerts about a decommissioned cluster", arguments: "qnetd forget shop" },
     page: "qnetd.md",
   },
 };
@@ -166,7 +147,6 @@ export function flagSyntax({ name, value }: Flag): string {
 export function flagDescription(flag: Flag): string {
   const sentences = [`${flag.summary}.`];
   if (flag.details !== undefined) sentences.push(flag.details);
-  if (flag.default !== undefined)
-    sentences.push(`The default is \`${flag.default}\`.`);
+  if (flag.default !== undefined) sentences.push(`The default is \`${flag.default}\`.`);
   return sentences.join(" ");
 }

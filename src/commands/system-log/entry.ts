@@ -74,18 +74,13 @@ export function findMatchingEntries(
   { identifier, pattern }: LogPattern,
 ): readonly MatchedLogEntry[] {
   return entries.flatMap((entry) => {
-    const found =
-      entry.identifier === identifier && pattern.exec(entry.message);
+    const found = entry.identifier === identifier && pattern.exec(entry.message);
     return found ? { ...entry, fields: found.groups ?? {} } : [];
   });
 }
 
 /** Formats a log entry as "12:00:00 sbd: …", in UTC. */
-export function formatLogEntry({
-  timeMs,
-  identifier,
-  message,
-}: LogEntry): string {
+export function formatLogEntry({ timeMs, identifier, message }: LogEntry): string {
   const time = dateText(timeMs).slice("YYYY-MM-DD ".length);
   return `${time} ${identifier}: ${message}`;
 }

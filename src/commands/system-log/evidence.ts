@@ -6,12 +6,7 @@ import { readSystemLog, type SystemLog } from "./journalctl.ts";
 import { findInterfaceFailures, findOomKills } from "./kernel.ts";
 import { findPacemakerFencing } from "./pacemaker.ts";
 import { type RunTool, createToolRunner } from "../subprocess.ts";
-import type {
-  NodeFailureEvidence,
-  EvidenceQuery,
-  LogNode,
-  LogReport,
-} from "./types.ts";
+import type { NodeFailureEvidence, EvidenceQuery, LogNode, LogReport } from "./types.ts";
 import { findLocalNodeFencing, findProxmoxFencingAcks } from "./watchdog.ts";
 
 const TIMEOUT_MS = 5000;
@@ -23,21 +18,12 @@ export async function readEvidence(
   env: NodeJS.ProcessEnv = process.env,
   run: RunTool = createToolRunner(env, TIMEOUT_MS),
 ): Promise<LogReport> {
-  const nodes = query.nodes.map((node): LogNode => ({
-    ...node,
-    name: printable(node.name),
-  }));
+  const nodes = query.nodes.map((node): LogNode => ({ ...node, name: printable(node.name) }));
   const local = nodes.find(({ nodeId }) => nodeId === query.localNodeId);
-  const affected = nodes.filter(({ nodeId }) =>
-    query.affectedNodeIds.includes(nodeId),
-  );
-  if (local === undefined || affected.length === 0)
-    return { evidence: [], notes: [] };
+  const affected = nodes.filter(({ nodeId }) => query.affectedNodeIds.includes(nodeId));
+  if (local === undefined || affected.length === 0) return { evidence: [], notes: [] };
 
-  const [log, interfaces] = await Promise.all([
-    readSystemLog(query, run),
-    ringInterfaces(local.addresses, run),
-  ]);
+  const [log, interfaces] = await Promise.all([readSystemLog(query, run), ringInterfaces(local.addresses, run)]);
   const { entries } = log;
   const evidence = [
     ...affected.flatMap((node) => findPacemakerFencing(entries, node, local)),
@@ -60,10 +46,7 @@ export async function readEvidence(
 }
 
 /** Says what the log lacks, as the rest of a sentence that begins "The system log of node1". */
-function describeLogGap(
-  log: SystemLog,
-  evidence: readonly NodeFailureEvidence[],
-): string | undefined {
+function describeLogGap(log: SystemLog, evidence: readonly NodeFailureEvidence[]): string | undefined {
   switch (log.failure) {
     case "not-installed":
       return "was not read: journalctl is not installed";
@@ -74,9 +57,7 @@ function describeLogGap(
     case "failed":
     case "aborted": {
       const lastLine = log.stderr.trim().split("\n").at(-1) ?? "";
-      const error =
-        printable(lastLine.slice(0, 200).replace(/\.$/, "")) ||
-        "journalctl failed";
+      const error = printable(lastLine.slice(0, 200).replace(/\.$/, "")) || "journalctl failed";
       const advice = process.getuid?.() === 0 ? "" : '. Run "why" as root';
       return `was not read: ${error}${advice}`;
     }
@@ -94,22 +75,14 @@ function suggestOtherNodeLogs(
 ): readonly string[] {
   const withReason = evidence.flatMap(({ reasonOn }) => reasonOn ?? []);
   if (withReason.length > 0) {
-    return [
-      `To see the reason for the fencing, run "why" on ${abbreviatedNameList(withReason)}.`,
-    ];
+    return [`To see the reason for the fencing, run "why" on ${abbreviatedNameList(withReason)}.`];
   }
   const unexplained = affected.filter(
-    (node) =>
-      !evidence.some(
-        ({ nodeId, isCause }) => isCause && nodeId === node.nodeId,
-      ),
+    (node) => !evidence.some(({ nodeId, isCause }) => isCause && nodeId === node.nodeId),
   );
   if (unexplained.length === 0) return [];
-  const others = unexplained
-    .filter((node) => node !== local)
-    .map(({ name }) => name);
-  const where =
-    others.length > 0 ? abbreviatedNameList(others) : "a node that stayed up";
+  const others = unexplained.filter((node) => node !== local).map(({ name }) => name);
+  const where = others.length > 0 ? abbreviatedNameList(others) : "a node that stayed up";
   return [`Other system logs may say more: run "why" on ${where}.`];
 }
 

@@ -11,39 +11,23 @@ const interfaceSchema = v.object({
   /** The parent of a VLAN. */
   link: v.nullish(v.string()),
   linkinfo: v.optional(v.object({ info_kind: v.optional(v.string()) })),
-  addr_info: v.optional(
-    v.array(v.object({ local: v.optional(v.string()) })),
-    [],
-  ),
+  addr_info: v.optional(v.array(v.object({ local: v.optional(v.string()) })), []),
 });
-const ipAddressOutputSchema = v.pipe(
-  v.string(),
-  v.parseJson(),
-  v.array(interfaceSchema),
-);
+const ipAddressOutputSchema = v.pipe(v.string(), v.parseJson(), v.array(interfaceSchema));
 type Interface = v.InferOutput<typeof interfaceSchema>;
 
 /**
  * Returns the names of the interfaces with these addresses, including their VLAN parents and bridge ports. The list is
  * empty if they cannot be determined.
  */
-export async function ringInterfaces(
-  ringAddresses: readonly string[],
-  run: RunTool,
-): Promise<readonly string[]> {
+export async function ringInterfaces(ringAddresses: readonly string[], run: RunTool): Promise<readonly string[]> {
   const { stdout } = await run("ip", ["-json", "-details", "address"]);
   const { success, output: all } = v.safeParse(ipAddressOutputSchema, stdout);
   if (!success) return [];
-  const resolved = await Promise.all(
-    ringAddresses.map((address) => resolveWithGetent(address, run)),
-  );
+  const resolved = await Promise.all(ringAddresses.map((address) => resolveWithGetent(address, run)));
   const addresses = resolved.flat();
   const found = new Set(
-    all.filter(({ addr_info }) =>
-      addr_info.some(
-        ({ local }) => local !== undefined && addresses.includes(local),
-      ),
-    ),
+    all.filter(({ addr_info }) => addr_info.some(({ local }) => local !== undefined && addresses.includes(local))),
   );
   // The loop also visits the interfaces that it adds to the set.
   for (const upper of found) {
@@ -52,10 +36,7 @@ export async function ringInterfaces(
   return [...found].map(({ ifname }) => ifname);
 }
 
-function lowerInterfacesOf(
-  upper: Interface,
-  all: readonly Interface[],
-): readonly Interface[] {
+function lowerInterfacesOf(upper: Interface, all: readonly Interface[]): readonly Interface[] {
   switch (upper.linkinfo?.info_kind) {
     case "vlan":
       return all.filter(({ ifname }) => ifname === upper.link);
@@ -69,10 +50,7 @@ function lowerInterfacesOf(
 }
 
 /** Resolves a name with getent, because a lookup in this process could not be cancelled. */
-async function resolveWithGetent(
-  address: string,
-  run: RunTool,
-): Promise<readonly string[]> {
+async function resolveWithGetent(address: string, run: RunTool): Promise<readonly string[]> {
   if (isIP(address) !== 0) return [address];
   const { stdout } = await run("getent", ["ahosts", "--", address]);
   return stdout.match(/^\S+/gm) ?? [];

@@ -4,14 +4,7 @@ import { type LogEntry, parseEntries } from "./entry.ts";
 import type { RunTool, ToolFailure } from "../subprocess.ts";
 import type { TimeRange } from "./types.ts";
 
-const DAEMONS = [
-  "pacemaker-fenced",
-  "pacemaker-controld",
-  "pacemaker-schedulerd",
-  "sbd",
-  "watchdog-mux",
-  "pve-ha-crm",
-];
+const DAEMONS = ["pacemaker-fenced", "pacemaker-controld", "pacemaker-schedulerd", "sbd", "watchdog-mux", "pve-ha-crm"];
 /** Some of Pacemaker's daemons run as this user. */
 const PACEMAKER_USER = "hacluster";
 
@@ -27,36 +20,21 @@ export interface SystemLog {
   readonly stderr: string;
 }
 
-export async function readSystemLog(
-  { fromMs, untilMs }: TimeRange,
-  run: RunTool,
-): Promise<SystemLog> {
+export async function readSystemLog({ fromMs, untilMs }: TimeRange, run: RunTool): Promise<SystemLog> {
   const journalctl = (args: readonly string[]) =>
-    run("journalctl", [
-      "--system",
-      "--quiet",
-      "--output=json",
-      "--output-fields=SYSLOG_IDENTIFIER,MESSAGE",
-      ...args,
-    ]);
+    run("journalctl", ["--system", "--quiet", "--output=json", "--output-fields=SYSLOG_IDENTIFIER,MESSAGE", ...args]);
   const from = `@${Math.floor(fromMs / 1000)}`;
   const range = [`--since=${from}`, `--until=@${Math.ceil(untilMs / 1000)}`];
   const userIds = await trustedUserIds(run);
 
   // Run journalctl separately for the kernel, so that a flood of its messages cannot crowd out those of the daemons.
   const [daemons, kernel, earlier, latest] = await Promise.all([
-    journalctl([
-      ...range,
-      ...DAEMONS.map((name) => `SYSLOG_IDENTIFIER=${name}`),
-      ...userIds.map((id) => `_UID=${id}`),
-    ]),
+    journalctl([...range, ...DAEMONS.map((name) => `SYSLOG_IDENTIFIER=${name}`), ...userIds.map((id) => `_UID=${id}`)]),
     journalctl([...range, "_TRANSPORT=kernel"]),
     journalctl([`--until=${from}`, "--reverse", "--lines=1"]),
     journalctl(["--lines=1"]),
   ]);
-  const failed = [daemons, kernel, earlier, latest].find(
-    ({ failure }) => failure !== undefined,
-  );
+  const failed = [daemons, kernel, earlier, latest].find(({ failure }) => failure !== undefined);
   return {
     entries: [...parseEntries(daemons.stdout), ...parseEntries(kernel.stdout)],
     isEmpty: latest.stdout === "",

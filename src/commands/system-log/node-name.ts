@@ -10,12 +10,7 @@ export function matchesNodeName(node: LogNode, logged = ""): boolean {
   return [node.name, node.hostname, ...node.addresses]
     .filter((name) => name !== undefined)
     .map((name) => name.toLowerCase())
-    .some(
-      (name) =>
-        name === wanted ||
-        withoutDomain(name) === wanted ||
-        name === withoutDomain(wanted),
-    );
+    .some((name) => name === wanted || withoutDomain(name) === wanted || name === withoutDomain(wanted));
 }
 
 function withoutDomain(name: string): string {

@@ -1,12 +1,6 @@
 // Finds in Pacemaker's log who fenced a node, and why. Every surviving node logs the result, but only the designated
 // controller (DC) logs the reason.
-import {
-  type LogEntry,
-  type LogPattern,
-  findMatchingEntries,
-  type MatchedLogEntry,
-  formatLogEntry,
-} from "./entry.ts";
+import { type LogEntry, type LogPattern, findMatchingEntries, type MatchedLogEntry, formatLogEntry } from "./entry.ts";
 import { matchesNodeName } from "./node-name.ts";
 import type { NodeFailureEvidence, LogNode } from "./types.ts";
 
@@ -18,19 +12,16 @@ const FENCING_SUCCEEDED: LogPattern = {
 };
 const SELF_FENCING_ASSUMED: LogPattern = {
   identifier: "pacemaker-fenced",
-  pattern:
-    /^notice: Self-fencing \(\w+\) by (?<victim>\S+) for \S+ assumed complete/,
+  pattern: /^notice: Self-fencing \(\w+\) by (?<victim>\S+) for \S+ assumed complete/,
 };
 // This entry does not prove that fencing happened: a partition without quorum logs it too.
 const FENCING_PLANNED: LogPattern = {
   identifier: "pacemaker-schedulerd",
-  pattern:
-    /^warning: Cluster node (?<victim>\S+) will be fenced: (?<reason>(?<resource>\S+) failed there|.+)/,
+  pattern: /^warning: Cluster node (?<victim>\S+) will be fenced: (?<reason>(?<resource>\S+) failed there|.+)/,
 };
 const STOP_FAILED: LogPattern = {
   identifier: "pacemaker-schedulerd",
-  pattern:
-    /^warning: Unexpected result \(.*\) was recorded for stop of (?<resource>\S+) on (?<victim>\S+) /,
+  pattern: /^warning: Unexpected result \(.*\) was recorded for stop of (?<resource>\S+) on (?<victim>\S+) /,
 };
 const FENCED_BUT_RUNNING: LogPattern = {
   identifier: "pacemaker-controld",
@@ -50,33 +41,24 @@ export function findPacemakerFencing(
   local: LogNode,
 ): readonly NodeFailureEvidence[] {
   const about = (kind: LogPattern) =>
-    findMatchingEntries(entries, kind).filter(({ fields }) =>
-      matchesNodeName(victim, fields["victim"]),
-    );
+    findMatchingEntries(entries, kind).filter(({ fields }) => matchesNodeName(victim, fields["victim"]));
   const results = about(FENCING_SUCCEEDED);
-  if (results.length === 0 && victim === local)
-    return findFencedButRunning(entries, local);
+  if (results.length === 0 && victim === local) return findFencedButRunning(entries, local);
   const plans = about(FENCING_PLANNED);
   const failedStops = about(STOP_FAILED);
   const assumptions = about(SELF_FENCING_ASSUMED);
 
   return results.map((result, index) => {
     const previousMs = results[index - 1]?.timeMs ?? -Infinity;
-    const ledToIt = ({ timeMs }: LogEntry) =>
-      timeMs > previousMs && timeMs <= result.timeMs;
+    const ledToIt = ({ timeMs }: LogEntry) => timeMs > previousMs && timeMs <= result.timeMs;
     const { client = "", origin = "", executor } = result.fields;
     const reason =
       client === "pacemaker-controld"
-        ? schedulerFencingReason(
-            plans.filter(ledToIt),
-            failedStops.filter(ledToIt),
-          )
+        ? schedulerFencingReason(plans.filter(ledToIt), failedStops.filter(ledToIt))
         : clientFencingReason(client, origin);
     const assumed = assumptions.filter(ledToIt);
     const action =
-      assumed.length > 0
-        ? "is assumed to have been reset by its watchdog"
-        : `was fenced by ${executor ?? "Pacemaker"}`;
+      assumed.length > 0 ? "is assumed to have been reset by its watchdog" : `was fenced by ${executor ?? "Pacemaker"}`;
     const clause = reason === undefined ? "" : ` ${reason.clause}`;
     return {
       kind: "fenced",
@@ -84,13 +66,10 @@ export function findPacemakerFencing(
       timeMs: result.timeMs,
       isCause: reason?.isCause ?? false,
       message: `${victim.name} ${action}${clause}.`,
-      quotes: [...(reason?.entries ?? []), ...assumed, result].map(
-        formatLogEntry,
-      ),
+      quotes: [...(reason?.entries ?? []), ...assumed, result].map(formatLogEntry),
       // If the reason is not in the local log, point to the requesting node. For Pacemaker's own requests, that is the
       // DC.
-      ...(reason === undefined &&
-        !matchesNodeName(local, origin) && { reasonOn: origin }),
+      ...(reason === undefined && !matchesNodeName(local, origin) && { reasonOn: origin }),
     };
   });
 }
@@ -105,43 +84,22 @@ function schedulerFencingReason(
   return reasons.findLast(({ isCause }) => isCause) ?? reasons.at(-1);
 }
 
-function plannedFencingReason(
-  plan: MatchedLogEntry,
-  failedStops: readonly MatchedLogEntry[],
-): FencingReason {
+function plannedFencingReason(plan: MatchedLogEntry, failedStops: readonly MatchedLogEntry[]): FencingReason {
   const { reason = "", resource } = plan.fields;
   const entries = [plan];
   if (resource !== undefined) {
     // Say "failed to stop" only if a failed stop was logged. With on-fail=fence, any failed operation leads to fencing.
-    const stop = failedStops.find(
-      ({ fields }) => fields["resource"] === resource,
-    );
+    const stop = failedStops.find(({ fields }) => fields["resource"] === resource);
     return stop === undefined
-      ? {
-          clause: `because resource ${resource} failed there`,
-          isCause: true,
-          entries,
-        }
-      : {
-          clause: `because resource ${resource} failed to stop`,
-          isCause: true,
-          entries: [stop, plan],
-        };
+      ? { clause: `because resource ${resource} failed there`, isCause: true, entries }
+      : { clause: `because resource ${resource} failed to stop`, isCause: true, entries: [stop, plan] };
   }
   switch (reason) {
     case "peer is no longer part of the cluster":
-      return {
-        clause: "because it had left the cluster",
-        isCause: false,
-        entries,
-      };
+      return { clause: "because it had left the cluster", isCause: false, entries };
     case "termination was requested":
     case "fencing was requested":
-      return {
-        clause: "because a person or a script requested it",
-        isCause: true,
-        entries,
-      };
+      return { clause: "because a person or a script requested it", isCause: true, entries };
     default:
       return { clause: `(${reason})`, isCause: false, entries };
   }
@@ -156,10 +114,7 @@ function clientFencingReason(client: string, origin: string): FencingReason {
   return { clause, isCause: isManual, entries: [] };
 }
 
-function findFencedButRunning(
-  entries: readonly LogEntry[],
-  local: LogNode,
-): readonly NodeFailureEvidence[] {
+function findFencedButRunning(entries: readonly LogEntry[], local: LogNode): readonly NodeFailureEvidence[] {
   return findMatchingEntries(entries, FENCED_BUT_RUNNING).map((entry) => {
     const { executor = "" } = entry.fields;
     return {

@@ -1,37 +1,25 @@
 // Finds log entries which show that a node reset itself, through SBD or the watchdog of Proxmox VE.
-import {
-  type LogEntry,
-  type LogPattern,
-  findMatchingEntries,
-  formatLogEntry,
-} from "./entry.ts";
+import { type LogEntry, type LogPattern, findMatchingEntries, formatLogEntry } from "./entry.ts";
 import { matchesNodeName } from "./node-name.ts";
 import type { NodeFailureEvidence, EvidenceQuery, LogNode } from "./types.ts";
 
 // The patterns skip sbd's prefixes: the name of the servant process (if any), the log level and the function name.
 const SBD_COMMAND: LogPattern = {
   identifier: "sbd",
-  pattern:
-    /^(?:\S+: +)*Received command (?:reset|off|crashdump) from (?<sender>\S+) on disk /,
+  pattern: /^(?:\S+: +)*Received command (?:reset|off|crashdump) from (?<sender>\S+) on disk /,
 };
-const SBD_RESET: LogPattern = {
-  identifier: "sbd",
-  pattern: /^(?:\S+: +)*Rebooting system: /,
-};
+const SBD_RESET: LogPattern = { identifier: "sbd", pattern: /^(?:\S+: +)*Rebooting system: / };
 const PROXMOX_WATCHDOG_EXPIRED: LogPattern = {
   identifier: "watchdog-mux",
-  pattern:
-    /^client (?:\(PID \d+\) )?watchdog expired - disable watchdog updates/,
+  pattern: /^client (?:\(PID \d+\) )?watchdog expired - disable watchdog updates/,
 };
 const PROXMOX_WATCHDOG_ABANDONED: LogPattern = {
   identifier: "watchdog-mux",
-  pattern:
-    /^client (?:\(PID \d+\) )?did not stop watchdog - disable watchdog updates/,
+  pattern: /^client (?:\(PID \d+\) )?did not stop watchdog - disable watchdog updates/,
 };
 const PROXMOX_FENCING_ACKNOWLEDGED: LogPattern = {
   identifier: "pve-ha-crm",
-  pattern:
-    /^fencing: acknowledged - got agent lock for node '(?<victim>[^']+)'/,
+  pattern: /^fencing: acknowledged - got agent lock for node '(?<victim>[^']+)'/,
 };
 
 /**
@@ -45,8 +33,7 @@ interface WatchdogWarning extends LogPattern {
 const WATCHDOG_WARNINGS: readonly WatchdogWarning[] = [
   {
     identifier: "sbd",
-    pattern:
-      /^(?:\S+: +)*Servant (?<subject>\S+) is (?:outdated|(?<recovered>healthy)) /,
+    pattern: /^(?:\S+: +)*Servant (?<subject>\S+) is (?:outdated|(?<recovered>healthy)) /,
     text: "by SBD: one of its health checks was failing",
   },
   {
@@ -66,29 +53,19 @@ export function findLocalNodeFencing(
   local: LogNode,
   { wasReset, fromMs }: EvidenceQuery,
 ): readonly NodeFailureEvidence[] {
-  const certain = [
-    ...findSbdFencing(entries, local),
-    ...findProxmoxFencing(entries, local),
-  ];
+  const certain = [...findSbdFencing(entries, local), ...findProxmoxFencing(entries, local)];
   if (certain.length > 0 || wasReset !== true) return certain;
   // Fall back to watchdog warnings from before the reset. The final entry seldom reaches the disk, but a warning some
   // seconds earlier may.
-  const beforeReset = entries.filter(
-    ({ timeMs, uptimeMs }) => timeMs - uptimeMs < fromMs,
-  );
-  return WATCHDOG_WARNINGS.flatMap((warning) =>
-    findUnresolvedWarnings(beforeReset, warning, local),
-  );
+  const beforeReset = entries.filter(({ timeMs, uptimeMs }) => timeMs - uptimeMs < fromMs);
+  return WATCHDOG_WARNINGS.flatMap((warning) => findUnresolvedWarnings(beforeReset, warning, local));
 }
 
 /**
  * Finds where Proxmox VE acknowledged a fencing. The HA master logs that once the node's lock has expired, without
  * knowing what happened to the node.
  */
-export function findProxmoxFencingAcks(
-  entries: readonly LogEntry[],
-  victim: LogNode,
-): readonly NodeFailureEvidence[] {
+export function findProxmoxFencingAcks(entries: readonly LogEntry[], victim: LogNode): readonly NodeFailureEvidence[] {
   return findMatchingEntries(entries, PROXMOX_FENCING_ACKNOWLEDGED)
     .filter(({ fields }) => matchesNodeName(victim, fields["victim"]))
     .map((entry) => ({
@@ -106,12 +83,7 @@ function findUnresolvedWarnings(
   warning: WatchdogWarning,
   local: LogNode,
 ): readonly NodeFailureEvidence[] {
-  const latest = new Map(
-    findMatchingEntries(entries, warning).map((match) => [
-      match.fields["subject"],
-      match,
-    ]),
-  );
+  const latest = new Map(findMatchingEntries(entries, warning).map((match) => [match.fields["subject"], match]));
   return [...latest.values()]
     .filter(({ fields }) => fields["recovered"] === undefined)
     .map((entry) => ({
@@ -124,15 +96,10 @@ function findUnresolvedWarnings(
     }));
 }
 
-function findSbdFencing(
-  entries: readonly LogEntry[],
-  local: LogNode,
-): readonly NodeFailureEvidence[] {
+function findSbdFencing(entries: readonly LogEntry[], local: LogNode): readonly NodeFailureEvidence[] {
   const commands = findMatchingEntries(entries, SBD_COMMAND)
     // Drop duplicates: with several SBD disks, the same command is logged once for each.
-    .filter(
-      (command, index, all) => !isNearSbdCommand(command, all[index - 1]),
-    );
+    .filter((command, index, all) => !isNearSbdCommand(command, all[index - 1]));
   const fencings = commands.map((command): NodeFailureEvidence => {
     const { sender = "" } = command.fields;
     return {
@@ -146,52 +113,27 @@ function findSbdFencing(
     };
   });
   const ownResets = findMatchingEntries(entries, SBD_RESET)
-    .filter(
-      (reset) => !commands.some((command) => isNearSbdCommand(reset, command)),
-    )
-    .map((reset) =>
-      selfFencingEvidence(reset, local, "SBD took the host down"),
-    );
+    .filter((reset) => !commands.some((command) => isNearSbdCommand(reset, command)))
+    .map((reset) => selfFencingEvidence(reset, local, "SBD took the host down"));
   return [...fencings, ...ownResets];
 }
 
-function findProxmoxFencing(
-  entries: readonly LogEntry[],
-  local: LogNode,
-): readonly NodeFailureEvidence[] {
+function findProxmoxFencing(entries: readonly LogEntry[], local: LogNode): readonly NodeFailureEvidence[] {
   return [
     ...findMatchingEntries(entries, PROXMOX_WATCHDOG_EXPIRED).map((entry) =>
-      selfFencingEvidence(
-        entry,
-        local,
-        "the HA watchdog of Proxmox VE expired",
-      ),
+      selfFencingEvidence(entry, local, "the HA watchdog of Proxmox VE expired"),
     ),
     ...findMatchingEntries(entries, PROXMOX_WATCHDOG_ABANDONED).map((entry) =>
-      selfFencingEvidence(
-        entry,
-        local,
-        "an HA service of Proxmox VE exited without stopping its watchdog",
-      ),
+      selfFencingEvidence(entry, local, "an HA service of Proxmox VE exited without stopping its watchdog"),
     ),
   ];
 }
 
-function isNearSbdCommand(
-  entry: LogEntry,
-  command: LogEntry | undefined,
-): boolean {
-  return (
-    command !== undefined &&
-    Math.abs(entry.timeMs - command.timeMs) <= MAX_SBD_RESET_DELAY_MS
-  );
+function isNearSbdCommand(entry: LogEntry, command: LogEntry | undefined): boolean {
+  return command !== undefined && Math.abs(entry.timeMs - command.timeMs) <= MAX_SBD_RESET_DELAY_MS;
 }
 
-function selfFencingEvidence(
-  entry: LogEntry,
-  local: LogNode,
-  how: string,
-): NodeFailureEvidence {
+function selfFencingEvidence(entry: LogEntry, local: LogNode, how: string): NodeFailureEvidence {
   return {
     kind: "watchdog",
     nodeId: local.nodeId,

@@ -1,18 +1,8 @@
 // `--http.config.file`: how commands connect to exporters. Prometheus' HTTP client format, and the key `peers`.
 import { access } from "node:fs/promises";
 import { isIPv4, isIPv6 } from "node:net";
-import {
-  type HttpClient,
-  httpClientKeys,
-  readHttpClient,
-} from "./http-client.ts";
-import {
-  readMapEntries,
-  type YamlItem,
-  readKnownKeys,
-  invalidItemError,
-  readString,
-} from "../files/item.ts";
+import { type HttpClient, httpClientKeys, readHttpClient } from "./http-client.ts";
+import { readMapEntries, type YamlItem, readKnownKeys, invalidItemError, readString } from "../files/item.ts";
 import { UsageError } from "../usage-error.ts";
 import { readYaml } from "../files/yaml.ts";
 
@@ -46,9 +36,7 @@ export class ClientFileError extends UsageError {}
 const peerClientDefaults = { timeoutMs: 3_000, followRedirects: false };
 
 /** Reads the file that `--http.config.file` names (`chosen`), or else the default file if it exists. */
-export async function readClientFile(
-  chosen: string | undefined,
-): Promise<ClientFile> {
+export async function readClientFile(chosen: string | undefined): Promise<ClientFile> {
   const path = chosen ?? DEFAULT_CLIENT_FILE;
   try {
     const isUsed = chosen !== undefined || (await exists(path));
@@ -91,13 +79,9 @@ function readPeer(item: YamlItem): PeerAddress {
   const text = readString(item).trim();
   const address = /[@?#\s,]/.test(text) ? undefined : parsePeer(text);
   // Refuse an IPv4 address that the URL parser changed: it reads a leading zero as octal, so 10.0.0.010 becomes 10.0.0.8.
-  const isMisread =
-    address && isIPv4(address.host) && !text.includes(address.host);
+  const isMisread = address && isIPv4(address.host) && !text.includes(address.host);
   if (address && address.port !== 0 && !isMisread) return address;
-  throw invalidItemError(
-    item,
-    "HOST, HOST:PORT or https://HOST:PORT, without a login",
-  );
+  throw invalidItemError(item, "HOST, HOST:PORT or https://HOST:PORT, without a login");
 }
 
 function parsePeer(text: string): PeerAddress | undefined {

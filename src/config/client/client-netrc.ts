@@ -15,10 +15,7 @@ interface NetrcEntry {
 const escapes: Readonly<Record<string, string>> = { n: "\n", r: "\r", t: "\t" };
 
 /** The header `Authorization` from the first entry that applies to `host`. */
-export async function netrcAuthHeader(
-  host: string,
-  env: Environment,
-): Promise<string | undefined> {
+export async function netrcAuthHeader(host: string, env: Environment): Promise<string | undefined> {
   const entry = parseNetrc(await readNetrc(env)).find(
     ({ machine = host }) => machine.toLowerCase() === host.toLowerCase(),
   );
@@ -57,11 +54,7 @@ function parseNetrc(text: string): readonly NetrcEntry[] {
   return entries;
 }
 
-function applyNetrcKeyword(
-  entries: NetrcEntry[],
-  keyword: string,
-  value: string,
-): void {
+function applyNetrcKeyword(entries: NetrcEntry[], keyword: string, value: string): void {
   const entry = entries.at(-1);
   if (keyword === "machine") entries.push({ machine: value });
   if (entry && (keyword === "login" || keyword === "password")) {
@@ -76,7 +69,5 @@ function withoutMacros(text: string): string {
 
 function unquote(word: string): string {
   if (!/^".*"$/.test(word)) return word;
-  return word
-    .slice(1, -1)
-    .replace(/\\(.)/g, (_, letter: string) => escapes[letter] ?? letter);
+  return word.slice(1, -1).replace(/\\(.)/g, (_, letter: string) => escapes[letter] ?? letter);
 }

@@ -74,40 +74,24 @@ export async function readHttpClient(
   const timeoutMs = readDurationMs(map.timeout) || defaults.timeoutMs;
   const authorization = await readAuthHeader(map);
   return {
-    headers: {
-      ...(await readHeaders(map.http_headers)),
-      ...(authorization && { Authorization: [authorization] }),
-    },
+    headers: { ...(await readHeaders(map.http_headers)), ...(authorization && { Authorization: [authorization] }) },
     tls: await readTls(map.tls_config),
     proxy: readProxy(map.proxy_url),
-    followRedirects: readBoolean(
-      map.follow_redirects,
-      defaults.followRedirects,
-    ),
+    followRedirects: readBoolean(map.follow_redirects, defaults.followRedirects),
     timeoutMs: Math.min(timeoutMs, MAX_TIMEOUT_MS),
   };
 }
 
 /** Returns the value of the header `Authorization`. */
-async function readAuthHeader(
-  map: HttpClientYamlFields,
-): Promise<string | undefined> {
+async function readAuthHeader(map: HttpClientYamlFields): Promise<string | undefined> {
   const { basic_auth, authorization, bearer_token, bearer_token_file } = map;
   const all = [basic_auth, authorization, bearer_token, bearer_token_file];
   const [first, second] = all.filter((item) => item !== undefined);
   if (first === undefined) return undefined;
   if (second !== undefined) {
-    throw invalidItemError(
-      second,
-      "either basic_auth, authorization or bearer_token",
-    );
+    throw invalidItemError(second, "either basic_auth, authorization or bearer_token");
   }
-  const basic = readKnownKeys(basic_auth, [
-    "username",
-    "username_file",
-    "password",
-    "password_file",
-  ]);
+  const basic = readKnownKeys(basic_auth, ["username", "username_file", "password", "password_file"]);
   const user = await readSecret(basic.username, basic.username_file);
   const password = await readSecret(basic.password, basic.password_file);
   // User or password may be empty: ntfy takes a token as the password alone, and other services as the user alone.
@@ -117,15 +101,8 @@ async function readAuthHeader(
     "credentials",
     "credentials_file",
   ]);
-  const token = await readSecret(
-    bearer_token ?? credentials,
-    bearer_token_file ?? credentials_file,
-  );
-  if (token)
-    return requireSingleLine(
-      first,
-      `${readString(type).trim() || "Bearer"} ${token}`,
-    );
+  const token = await readSecret(bearer_token ?? credentials, bearer_token_file ?? credentials_file);
+  if (token) return requireSingleLine(first, `${readString(type).trim() || "Bearer"} ${token}`);
   const accepted = basic_auth ? "username and password" : "credentials";
   throw invalidItemError(first, `${accepted}, each as text or as file`);
 }
@@ -140,15 +117,9 @@ function requireSingleLine(item: YamlItem, text: string): string {
 }
 
 /** The header `Authorization` for USER:PASSWORD@ in a URL. */
-export function authHeaderFromUrl({
-  username,
-  password,
-}: URL): string | undefined {
+export function authHeaderFromUrl({ username, password }: URL): string | undefined {
   if (username === "" && password === "") return undefined;
-  return basicAuthHeader(
-    toByteString(unescape(username)),
-    toByteString(unescape(password)),
-  );
+  return basicAuthHeader(toByteString(unescape(username)), toByteString(unescape(password)));
 }
 
 /** Builds the `Authorization` header for basic authentication. Both arguments are byte strings (latin1). */
@@ -163,16 +134,12 @@ function toByteString(text: string): string {
 }
 
 /** Reads a secret that is given either inline or as a file, such as `password` or `password_file`. */
-async function readSecret(
-  text: YamlItem | undefined,
-  file: YamlItem | undefined,
-): Promise<string | undefined> {
+async function readSecret(text: YamlItem | undefined, file: YamlItem | undefined): Promise<string | undefined> {
   const content = await readReferencedFile(file);
   if (file === undefined || content === undefined) {
     return text && toByteString(readString(text));
   }
-  if (readString(text) !== "")
-    throw invalidItemError(file, "either the text or its file");
+  if (readString(text) !== "") throw invalidItemError(file, "either the text or its file");
   return content.toString("latin1").replace(/^[\t-\r ]+|[\t-\r ]+$/g, "");
 }
 
@@ -183,22 +150,13 @@ async function readSecret(
 const ALLOWED_HEADER_NAME =
   /^(?!(?:authorization|host|user-agent|connection|keep-alive|transfer-encoding|content-\w+|proxy-\w+|accept-encoding)$)[\w!#$%&'*+.^`|~-]+$/i;
 
-async function readHeaders(
-  item: YamlItem | undefined,
-): Promise<HttpClient["headers"]> {
+async function readHeaders(item: YamlItem | undefined): Promise<HttpClient["headers"]> {
   const headers: Record<string, string[]> = {};
-  for (const [name, header] of readMapEntries(
-    item,
-    "HEADER: { values: [TEXT] }",
-  )) {
+  for (const [name, header] of readMapEntries(item, "HEADER: { values: [TEXT] }")) {
     if (!ALLOWED_HEADER_NAME.test(name)) {
       throw invalidItemError(header, "the name of a header that can be set");
     }
-    const { values, secrets, files } = readKnownKeys(header, [
-      "values",
-      "secrets",
-      "files",
-    ]);
+    const { values, secrets, files } = readKnownKeys(header, ["values", "secrets", "files"]);
     const lines = [values, secrets].flatMap(readList).map(readHeaderValue);
     for (const file of readList(files)) {
       const content = (await readSecret(undefined, file)) ?? "";
@@ -226,8 +184,7 @@ const importPemParser = loadOnce(() => import("../files/pem.ts"));
 
 async function readTls(item: YamlItem | undefined): Promise<HttpClient["tls"]> {
   if (item === undefined) return {};
-  const { readCaCertificates, readKeyPair, tlsVersions } =
-    await importPemParser();
+  const { readCaCertificates, readKeyPair, tlsVersions } = await importPemParser();
   const map = readKnownKeys(item, [
     "ca",
     "ca_file",

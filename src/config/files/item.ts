@@ -24,11 +24,7 @@ export interface YamlItem {
  * Creates the error "FILE:LINE: KEY: expected …" for an invalid value.
  * @param shown the value to quote; pass it only if it cannot be a secret and helps to find the mistake
  */
-export function invalidItemError(
-  { path, files, line, name }: YamlItem,
-  accepted: string,
-  shown?: string,
-): UsageError {
+export function invalidItemError({ path, files, line, name }: YamlItem, accepted: string, shown?: string): UsageError {
   const oddLine = lineWithNoBreakSpace(files.get(path));
   if (oddLine !== undefined) {
     return new UsageError(
@@ -46,15 +42,11 @@ export function invalidItemError(
  */
 function lineWithNoBreakSpace(file: Buffer | undefined): number | undefined {
   const lines = file === undefined ? [] : decodeText(file).split("\n");
-  const index = lines.findIndex((line) =>
-    /^[ -]*(?:[\w-]+: *)?[\u00a0\u2007\u202f]/.test(line),
-  );
+  const index = lines.findIndex((line) => /^[ -]*(?:[\w-]+: *)?[\u00a0\u2007\u202f]/.test(line));
   return index < 0 ? undefined : index + 1;
 }
 
-export type YamlFields<Key extends string> = Readonly<
-  Partial<Record<Key, YamlItem>>
->;
+export type YamlFields<Key extends string> = Readonly<Partial<Record<Key, YamlItem>>>;
 
 /**
  * Returns the values of a map by key, and throws on an unknown key. Keys without a value are left out.
@@ -77,11 +69,7 @@ export function readKnownKeys<const Key extends string>(
       // reads both words of { dave, s3cret } as keys, and also dave:s3cret.
       const isKey = /^[\w-]+$/.test(key) && value.value !== undefined;
       const meant = isKey ? closestName(key, names) : undefined;
-      throw invalidItemError(
-        value,
-        meant ?? `only ${accepted}`,
-        isKey ? key : "",
-      );
+      throw invalidItemError(value, meant ?? `only ${accepted}`, isKey ? key : "");
     }
     if (value.value !== undefined) found[name] = { ...value, name };
   }
@@ -89,10 +77,7 @@ export function readKnownKeys<const Key extends string>(
 }
 
 /** The values of a map with any keys. */
-export function readMapEntries(
-  item: YamlItem | undefined,
-  accepted = "a map",
-): ReadonlyMap<string, YamlItem> {
+export function readMapEntries(item: YamlItem | undefined, accepted = "a map"): ReadonlyMap<string, YamlItem> {
   if (item?.value === undefined) return new Map();
   const { value, name } = item;
   if (!(value instanceof Map)) throw invalidItemError(item, accepted);
@@ -102,8 +87,7 @@ export function readMapEntries(
 export function readList(item: YamlItem | undefined): readonly YamlItem[] {
   if (item?.value === undefined) return [];
   const { value, name } = item;
-  if (!Array.isArray(value))
-    throw invalidItemError(item, 'a list, with "- " before each entry');
+  if (!Array.isArray(value)) throw invalidItemError(item, 'a list, with "- " before each entry');
   return value.map((child) => ({ ...child, name }));
 }
 
@@ -111,16 +95,10 @@ export function readList(item: YamlItem | undefined): readonly YamlItem[] {
 export function readString(item: YamlItem | undefined): string {
   if (item?.value === undefined) return "";
   if (typeof item.value !== "string") {
-    throw invalidItemError(
-      item,
-      "a text, in 'quotes' if it has special characters",
-    );
+    throw invalidItemError(item, "a text, in 'quotes' if it has special characters");
   }
   if (!item.value.includes("\ufffd")) return item.value;
-  throw invalidItemError(
-    item,
-    "UTF-8, not an older encoding such as ISO 8859-1 or Windows-1252",
-  );
+  throw invalidItemError(item, "UTF-8, not an older encoding such as ISO 8859-1 or Windows-1252");
 }
 
 /** Reads the value of an HTTP header. Several lines are joined with spaces, as in YAML's folded style. */
@@ -143,10 +121,7 @@ export function readChoice<Value>(
   throw invalidItemError(item, Object.keys(words).join(", "), word);
 }
 
-export function readBoolean(
-  item: YamlItem | undefined,
-  byDefault: boolean,
-): boolean {
+export function readBoolean(item: YamlItem | undefined, byDefault: boolean): boolean {
   const word = readString(item);
   if (item === undefined || word === "") return byDefault;
   if (/^(?:true|yes|on)$/i.test(word)) return true;
@@ -163,9 +138,7 @@ export function readDurationMs(item: YamlItem | undefined): number {
 }
 
 /** Reads the file whose path is this value, relative to the configuration file. Returns undefined if no path is given. */
-export async function readReferencedFile(
-  item: YamlItem | undefined,
-): Promise<Buffer | undefined> {
+export async function readReferencedFile(item: YamlItem | undefined): Promise<Buffer | undefined> {
   const name = readString(item);
   if (item === undefined || name === "") return undefined;
   const path = resolve(dirname(item.path), name);
@@ -175,10 +148,7 @@ export async function readReferencedFile(
     // An empty file is refused below, because it may have been truncated on a full disk.
     if (bytes.length > 0) return bytes;
   } catch (error) {
-    throw invalidItemError(
-      item,
-      `a file that can be read (${readErrorText(error)})`,
-    );
+    throw invalidItemError(item, `a file that can be read (${readErrorText(error)})`);
   }
   throw invalidItemError(item, "a file that is not empty");
 }

@@ -4,20 +4,9 @@ import { X509Certificate } from "node:crypto";
 import { createSecureContext } from "node:tls";
 import { errorText } from "../../text.ts";
 import { decodeText } from "./read.ts";
-import {
-  readReferencedFile,
-  type YamlItem,
-  type YamlFields,
-  invalidItemError,
-  readString,
-} from "./item.ts";
+import { readReferencedFile, type YamlItem, type YamlFields, invalidItemError, readString } from "./item.ts";
 
-export const tlsVersions = {
-  TLS10: "TLSv1",
-  TLS11: "TLSv1.1",
-  TLS12: "TLSv1.2",
-  TLS13: "TLSv1.3",
-} as const;
+export const tlsVersions = { TLS10: "TLSv1", TLS11: "TLSv1.1", TLS12: "TLSv1.2", TLS13: "TLSv1.3" } as const;
 
 /** Reads PEM text, or "" if neither text nor file is given. The file takes precedence, as in exporter-toolkit. */
 async function readPem(inline?: YamlItem, file?: YamlItem): Promise<string> {
@@ -35,8 +24,7 @@ function parseCertificate(item: YamlItem, text: string): X509Certificate {
 }
 
 /** Before versions 20.18 and 22.9, Node.js trusts only root CAs, unlike Go. */
-const runtimeTrustsOnlyRootCas =
-  /^(?:1\d|20\.(?:\d|1[0-7])|21|22\.[0-8])\./.test(process.versions.node);
+const runtimeTrustsOnlyRootCas = /^(?:1\d|20\.(?:\d|1[0-7])|21|22\.[0-8])\./.test(process.versions.node);
 
 /**
  * Reads and validates CA certificates.
@@ -58,10 +46,7 @@ export async function readCaCertificates(
   const all = text.match(/-----BEGIN [^-]*CERT[^]+?-----END .*/g) ?? [];
   if (isNeeded && runtimeTrustsOnlyRootCas && !all.some(isRoot)) {
     const { version } = process;
-    throw invalidItemError(
-      item,
-      `the root certificate, which Node.js ${version} needs`,
-    );
+    throw invalidItemError(item, `the root certificate, which Node.js ${version} needs`);
   }
   return text;
 }
@@ -79,10 +64,7 @@ export async function readKeyPair(
   const place = map.cert_file ?? map.cert ?? item;
   parseCertificate(place, cert);
   if (key.includes("ENCRYPTED")) {
-    throw invalidItemError(
-      map.key_file ?? item,
-      "a private key without a password",
-    );
+    throw invalidItemError(map.key_file ?? item, "a private key without a password");
   }
   try {
     createSecureContext({ cert, key });

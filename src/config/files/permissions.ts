@@ -17,10 +17,7 @@ export async function explainPermissionDenied(path: string): Promise<string> {
     const mode = (found.mode & 0o777).toString(8).padStart(3, "0");
     const facts = `has owner ${owner}:${group} and mode ${mode}`;
     if (place !== path) return `${denied}: a folder on its path ${facts}`;
-    const ownGroup = await userOrGroupName(
-      "/etc/group",
-      process.getegid?.() ?? 0,
-    );
+    const ownGroup = await userOrGroupName("/etc/group", process.getegid?.() ?? 0);
     return `${denied}: it ${facts}; give it group ${ownGroup} and mode 640`;
   }
   return denied;
@@ -32,7 +29,6 @@ export async function explainPermissionDenied(path: string): Promise<string> {
  */
 async function userOrGroupName(database: string, id: number): Promise<string> {
   const text = await readFile(database, "utf8").catch(() => "");
-  const [, name] =
-    new RegExp(`^([^:\n]+):[^:\n]*:${id}:`, "m").exec(text) ?? [];
+  const [, name] = new RegExp(`^([^:\n]+):[^:\n]*:${id}:`, "m").exec(text) ?? [];
   return name ?? String(id);
 }

@@ -10,18 +10,13 @@ const MAX_FILE_KIB = 1_024;
 
 export type ReadFile = (path: string, maxKib?: number) => Promise<Buffer>;
 
-export async function readBytes(
-  path: string,
-  maxKib = MAX_FILE_KIB,
-): Promise<Buffer> {
+export async function readBytes(path: string, maxKib = MAX_FILE_KIB): Promise<Buffer> {
   // `end` is inclusive, so a file that is too large yields one byte more than the limit.
   const stream = createReadStream(path, { end: maxKib * 1_024 });
   const bytes = await buffer(stream).catch(async (error: unknown) => {
     const hidden = await explainHiddenByOwnSandbox(path);
     if (hidden !== undefined) throw new Error(hidden);
-    throw errorCodeOf(error) === "EACCES"
-      ? new Error(await explainPermissionDenied(path))
-      : error;
+    throw errorCodeOf(error) === "EACCES" ? new Error(await explainPermissionDenied(path)) : error;
   });
   if (bytes.length <= maxKib * 1_024) return bytes;
   throw new Error(`it is larger than ${maxKib} KiB`);
@@ -34,9 +29,7 @@ export function readErrorText(error: unknown): string {
 
 /** Decodes UTF-8 or UTF-16, and normalizes line breaks. Bytes in another encoding become U+FFFD. */
 export function decodeText(bytes: Buffer): string {
-  return new TextDecoder(encodingOf(bytes))
-    .decode(bytes)
-    .replace(/\r\n?|[\x85\u2028\u2029]/g, "\n");
+  return new TextDecoder(encodingOf(bytes)).decode(bytes).replace(/\r\n?|[\x85\u2028\u2029]/g, "\n");
 }
 
 /** Detects the encoding by the byte order mark, or by the zero bytes that pad a first character in ASCII. */

@@ -11,29 +11,16 @@ interface SandboxRule {
 }
 
 export const sandboxRules: readonly SandboxRule[] = [
-  {
-    setting: "ProtectHome=yes",
-    folders: ["/home", "/root", "/run/user"],
-    mount: /\/inaccessible\/dir \/home /,
-  },
-  {
-    setting: "PrivateTmp=yes",
-    folders: ["/tmp", "/var/tmp"],
-    mount: /\/systemd-private-\S+ \/tmp /,
-  },
+  { setting: "ProtectHome=yes", folders: ["/home", "/root", "/run/user"], mount: /\/inaccessible\/dir \/home / },
+  { setting: "PrivateTmp=yes", folders: ["/tmp", "/var/tmp"], mount: /\/systemd-private-\S+ \/tmp / },
 ];
 
 /** Explains which sandbox rule hides the file or its symlink target. Returns undefined if none does. */
-export async function explainHiddenBySandbox(
-  path: string,
-  rules: readonly SandboxRule[],
-): Promise<string | undefined> {
+export async function explainHiddenBySandbox(path: string, rules: readonly SandboxRule[]): Promise<string | undefined> {
   const linked = await readlink(path).catch(() => resolve(path));
   const places = [resolve(path), resolve(dirname(path), linked)];
   for (const { setting, folders } of rules) {
-    const folder = folders.find((each) =>
-      places.some((place) => place.startsWith(`${each}/`)),
-    );
+    const folder = folders.find((each) => places.some((place) => place.startsWith(`${each}/`)));
     if (folder !== undefined)
       return `the sandbox of the service hides ${folder} with ${setting}; move the file to /etc/votequorum-exporter`;
   }
@@ -41,9 +28,7 @@ export async function explainHiddenBySandbox(
 }
 
 /** Explains how the sandbox of this process hides the file. Returns undefined if it does not. */
-export async function explainHiddenByOwnSandbox(
-  path: string,
-): Promise<string | undefined> {
+export async function explainHiddenByOwnSandbox(path: string): Promise<string | undefined> {
   const mounts = await readFile("/proc/self/mountinfo", "utf8").catch(() => "");
   return explainHiddenBySandbox(
     path,

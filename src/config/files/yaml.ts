@@ -2,13 +2,7 @@
 // `True` a password.
 import type { ErrorCode, Node, Pair } from "yaml";
 import { decodeText, readBytes, readErrorText, type ReadFile } from "./read.ts";
-import {
-  readMapEntries,
-  type YamlItem,
-  readList,
-  invalidItemError,
-  readString,
-} from "./item.ts";
+import { readMapEntries, type YamlItem, readList, invalidItemError, readString } from "./item.ts";
 import { loadOnce } from "./load-once.ts";
 import { UsageError } from "../usage-error.ts";
 
@@ -17,8 +11,7 @@ const MAX_YAML_FILE_KIB = 256;
 /** YAML's merge key `<<` may copy at most this many keys. */
 const MAX_MERGED_KEYS = 10_000;
 
-const INDENTATION_ADVICE =
-  "the same indentation for all entries of a list or map";
+const INDENTATION_ADVICE = "the same indentation for all entries of a list or map";
 const QUOTING_ADVICE = "'quotes' around a value with special characters";
 
 /**
@@ -28,8 +21,7 @@ const QUOTING_ADVICE = "'quotes' around a value with special characters";
 const adviceByErrorCode: Readonly<Partial<Record<ErrorCode, string>>> = {
   TAB_AS_INDENT: "spaces instead of a tab",
   BAD_INDENT: INDENTATION_ADVICE,
-  MULTILINE_IMPLICIT_KEY:
-    'a line like "KEY: VALUE", with a space after the colon',
+  MULTILINE_IMPLICIT_KEY: 'a line like "KEY: VALUE", with a space after the colon',
   BLOCK_AS_IMPLICIT_KEY: `${INDENTATION_ADVICE}, and 'quotes' around a value with ": "`,
   BAD_SCALAR_START: QUOTING_ADVICE,
   TAG_RESOLVE_FAILED: QUOTING_ADVICE,
@@ -56,14 +48,7 @@ export async function readYaml(
   { read = readBytes, skipsMistakes = false }: ReadOptions = {},
 ): Promise<YamlItem> {
   const files = new Map<string, Buffer>();
-  const start: YamlItem = {
-    path,
-    files,
-    read,
-    line: 1,
-    name: "",
-    value: undefined,
-  };
+  const start: YamlItem = { path, files, read, line: 1, name: "", value: undefined };
   let text: string;
   try {
     const bytes = await read(path, MAX_YAML_FILE_KIB);
@@ -98,9 +83,7 @@ export async function readYaml(
     return { ...item, value };
   }
 
-  function mapOf(
-    pairs: readonly Pair<Node, Node | null>[],
-  ): Map<string, YamlItem> {
+  function mapOf(pairs: readonly Pair<Node, Node | null>[]): Map<string, YamlItem> {
     const map = new Map<string, YamlItem>();
     const sources: YamlItem[] = [];
     for (const pair of pairs) {
@@ -110,10 +93,7 @@ export async function readYaml(
       const earlier = map.get(name);
       if (skipsMistakes && earlier?.value !== undefined) continue;
       if (!skipsMistakes && earlier !== undefined)
-        throw invalidItemError(
-          key,
-          `each key once, but line ${earlier.line} has it too`,
-        );
+        throw invalidItemError(key, `each key once, but line ${earlier.line} has it too`);
       if (name !== "<<") map.set(name, item);
       else if (Array.isArray(item.value)) sources.push(...readList(item));
       else sources.push(item);
@@ -121,8 +101,7 @@ export async function readYaml(
     for (const source of sources) {
       const entries = readMapEntries(source);
       copied += entries.size;
-      if (copied > MAX_MERGED_KEYS)
-        throw invalidItemError(source, "fewer keys behind <<");
+      if (copied > MAX_MERGED_KEYS) throw invalidItemError(source, "fewer keys behind <<");
       // If several merged maps have a key, the first one has precedence.
       for (const [name, item] of entries) {
         if (!map.has(name)) map.set(name, item);
@@ -137,10 +116,7 @@ export async function readYaml(
     if (problem === undefined) return itemOf(contents);
     const keyOffset = offsetOfCommentedKey(text);
     if (keyOffset !== undefined)
-      throw invalidItemError(
-        at(keyOffset),
-        "this key without its #, because an entry below it is in use",
-      );
+      throw invalidItemError(at(keyOffset), "this key without its #, because an entry below it is in use");
     const place = at(problem.pos[0]);
     if (text.split("\n")[place.line - 1]?.startsWith("```"))
       throw invalidItemError(place, "YAML without the ``` lines around it");
@@ -148,8 +124,7 @@ export async function readYaml(
   });
   // Ignore empty documents, such as the one that a trailing `---` begins.
   const [first, second] = items.filter(({ value }) => value !== undefined);
-  if (second !== undefined)
-    throw invalidItemError(second, "only one YAML document");
+  if (second !== undefined) throw invalidItemError(second, "only one YAML document");
   return first ?? start;
 }
 

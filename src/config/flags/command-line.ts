@@ -50,9 +50,7 @@ export interface CommandSyntax {
 }
 
 /** The type of a flag's parsed value, derived from its row in the flag table. */
-type ParsedFlagValue<Row> = Row extends {
-  readonly format: ValueFormat<infer T>;
-}
+type ParsedFlagValue<Row> = Row extends { readonly format: ValueFormat<infer T> }
   ? Row extends { readonly isRepeatable: true }
     ? readonly T[]
     : Row extends { readonly default: string }
@@ -78,20 +76,14 @@ export function readCommandLine<Of extends CommandSyntax>(
   syntax: Of,
 ): CommandLine<FlagValues<Of["flags"]>> {
   const { flags: texts, words, warnings } = splitArguments(argv, syntax);
-  const values = syntax.flags.map((flag) => [
-    flag.name,
-    resolveFlagValue(flag, texts.get(flag.name)),
-  ]);
+  const values = syntax.flags.map((flag) => [flag.name, resolveFlagValue(flag, texts.get(flag.name))]);
   // The cast is needed because `Object.fromEntries` loses the type of each key's value.
   const flags = Object.fromEntries(values) as FlagValues<Of["flags"]>;
   return { flags, words, warnings };
 }
 
 /** Parses a flag's values, or its default. `given` is undefined if the flag is not on the command line. */
-function resolveFlagValue(
-  flag: Flag,
-  given: readonly string[] | undefined,
-): unknown {
+function resolveFlagValue(flag: Flag, given: readonly string[] | undefined): unknown {
   if (flag.value === undefined) return given !== undefined;
   const texts = given ?? (flag.default === undefined ? [] : [flag.default]);
   const values = texts.map((text) => parseValue(flag, text));
@@ -100,11 +92,7 @@ function resolveFlagValue(
 
 function parseValue({ name, format }: FlagWithValue, text: string): unknown {
   const shown = format.isSecret ? "***" : withoutSecrets(text);
-  return parseOrThrow(
-    format,
-    text,
-    (expected) => new UsageError(`--${name}=${shown}: expected ${expected}`),
-  );
+  return parseOrThrow(format, text, (expected) => new UsageError(`--${name}=${shown}: expected ${expected}`));
 }
 
 /**
@@ -141,38 +129,25 @@ function splitArguments(
       continue;
     }
     const [, name = "", inline] = /^--([^=]+)(?:=(.*))?$/s.exec(word) ?? [];
-    const flag = syntax.flags.find((each) =>
-      acceptedFlagNames(each).includes(name),
-    );
+    const flag = syntax.flags.find((each) => acceptedFlagNames(each).includes(name));
     if (flag === undefined) throw unknownArgumentError(word, syntax);
     const isSwitch = flag.value === undefined;
     if (isSwitch && inline !== undefined) {
-      throw new UsageError(
-        `--${name} takes no value, but got "${withoutSecrets(inline)}"`,
-      );
+      throw new UsageError(`--${name} takes no value, but got "${withoutSecrets(inline)}"`);
     }
     const value = isSwitch ? "" : (inline ?? rest.shift());
     if (value === undefined) {
       throw new UsageError(`--${name} needs a value: --${name}=${flag.value}`);
     }
-    if (
-      flag.format?.isSecret &&
-      syntax.words === undefined &&
-      isPositionalArgument(rest[0])
-    ) {
+    if (flag.format?.isSecret && syntax.words === undefined && isPositionalArgument(rest[0])) {
       // The next word is probably the rest of a secret with a space, so it must not be quoted as an unknown argument.
-      throw new UsageError(
-        `--${name}=***: expected no space after the = or within the value`,
-      );
+      throw new UsageError(`--${name}=***: expected no space after the = or within the value`);
     }
     const earlier = flags.get(name) ?? [];
     flags.set(name, [...earlier, value]);
     if (!flag.isRepeatable && earlier.some((each) => each !== value))
-      warnings.add(
-        `--${name} is given more than once: only the last one counts`,
-      );
-    if (flags.delete(negatedFlagName(name)))
-      warnings.add(`--${negatedFlagName(name)} is overridden by --${name}`);
+      warnings.add(`--${name} is given more than once: only the last one counts`);
+    if (flags.delete(negatedFlagName(name))) warnings.add(`--${negatedFlagName(name)} is overridden by --${name}`);
   }
   return { flags, words, warnings: [...warnings] };
 }
@@ -189,14 +164,9 @@ function negatedFlagName(name: string): string {
   return name.startsWith("no-") ? name.slice("no-".length) : `no-${name}`;
 }
 
-function unknownArgumentError(
-  word: string,
-  { flags }: CommandSyntax,
-): UsageError {
+function unknownArgumentError(word: string, { flags }: CommandSyntax): UsageError {
   if (isPositionalArgument(word)) {
-    return new UsageError(
-      `Unknown argument "${withoutSecrets(word)}": expected flags, see --help`,
-    );
+    return new UsageError(`Unknown argument "${withoutSecrets(word)}": expected flags, see --help`);
   }
   // Name the flag without the value, which can be a secret.
   const [typed = ""] = word.split("=");
@@ -207,12 +177,8 @@ function unknownArgumentError(
 }
 
 /** Returns the name that is closest to a mistyped one, or undefined if none is similar enough. */
-export function closestName(
-  typed: string,
-  names: readonly string[],
-): string | undefined {
-  const distanceTo = (name: string) =>
-    editDistance(name.toLowerCase(), typed.toLowerCase());
+export function closestName(typed: string, names: readonly string[]): string | undefined {
+  const distanceTo = (name: string) => editDistance(name.toLowerCase(), typed.toLowerCase());
   const [name = ""] = [...names].sort((a, b) => distanceTo(a) - distanceTo(b));
   return distanceTo(name) <= typed.length / 3 ? name : undefined;
 }
@@ -233,7 +199,5 @@ function editDistance(from: string, to: string): number {
 
 /** Masks the login, path and query of a URL, all of which can be secrets. It also works on a URL without a scheme. */
 export function withoutSecrets(text: string): string {
-  return text
-    .replace(/^([^@]*?\/\/)?.*@/s, "$1***@")
-    .replace(/((?::\/\/[^/?#]*|^[^/?#]*\w)[/?#]).+/s, "$1***");
+  return text.replace(/^([^@]*?\/\/)?.*@/s, "$1***@").replace(/((?::\/\/[^/?#]*|^[^/?#]*\w)[/?#]).+/s, "$1***");
 }

@@ -13,23 +13,10 @@ export interface SystemdUnit {
 }
 
 export const nodeUnit = defineUnit(SERVICE_NAME, [], SERVICE_NAME);
-export const qnetdUnit = defineUnit(
-  `${SERVICE_NAME}-qnetd`,
-  ["qnetd"],
-  "coroqnetd",
-);
+export const qnetdUnit = defineUnit(`${SERVICE_NAME}-qnetd`, ["qnetd"], "coroqnetd");
 
-function defineUnit(
-  name: string,
-  command: readonly string[],
-  user: string,
-): SystemdUnit {
-  return {
-    name,
-    command,
-    user,
-    environmentFiles: [`/etc/default/${name}`, `/etc/sysconfig/${name}`],
-  };
+function defineUnit(name: string, command: readonly string[], user: string): SystemdUnit {
+  return { name, command, user, environmentFiles: [`/etc/default/${name}`, `/etc/sysconfig/${name}`] };
 }
 
 const QUOTED_STRING = /[ \t]*(?:'([^']*)'|"((?:[^"\\]|\\.)*)")/gs;
@@ -40,15 +27,12 @@ const ASSIGNMENT = new RegExp(
   "gms",
 );
 
-export function parseEnvironmentFile(
-  text: string,
-): Readonly<Record<string, string>> {
+export function parseEnvironmentFile(text: string): Readonly<Record<string, string>> {
   const assignments = [...text.matchAll(ASSIGNMENT)].map(({ groups = {} }) => {
     const { name = "", quoted = "", rest = "" } = groups;
     const start = quoted.replace(
       QUOTED_STRING,
-      (_match, single?: string, double?: string) =>
-        single ?? (double ?? "").replace(/\\(?:\n|(["\\`$]))/g, "$1"),
+      (_match, single?: string, double?: string) => single ?? (double ?? "").replace(/\\(?:\n|(["\\`$]))/g, "$1"),
     );
     return [name, start + rest.trim().replace(/\\(?:\n|(.))/g, "$1")] as const;
   });
@@ -58,7 +42,5 @@ export function parseEnvironmentFile(
 /** As `$ARGS` in ExecStart=: split at white space outside of quotes, which are then removed. */
 export function splitWords(value: string): readonly string[] {
   const words = value.match(/(?:'[^']*'|"[^"]*"|\\.|[^ \t\r\n])+/gs) ?? [];
-  return words.map((word) =>
-    word.replace(/'([^']*)'|"([^"]*)"|\\(.)/gs, "$1$2$3"),
-  );
+  return words.map((word) => word.replace(/'([^']*)'|"([^"]*)"|\\(.)/gs, "$1$2$3"));
 }

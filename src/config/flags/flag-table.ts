@@ -3,10 +3,7 @@
 import { severities } from "../../state/health/finding.ts";
 import { alertmanagerUrlFormat } from "../receivers/receivers-file.ts";
 import { notifyUrlFormat } from "../receivers/notify-config.ts";
-import {
-  endpointUrlFormat,
-  webhookUrlFormat,
-} from "../receivers/webhook-config.ts";
+import { endpointUrlFormat, webhookUrlFormat } from "../receivers/webhook-config.ts";
 import type { Flag, FlagValues, CommandSyntax } from "./command-line.ts";
 import {
   textFormat,
@@ -19,15 +16,7 @@ import {
 } from "./formats.ts";
 import { listenAddressFormat } from "./listen-address.ts";
 
-export const commandNames = [
-  "status",
-  "why",
-  "ok-to-stop",
-  "doctor",
-  "test-alert",
-  "reload",
-  "qnetd",
-] as const;
+export const commandNames = ["status", "why", "ok-to-stop", "doctor", "test-alert", "reload", "qnetd"] as const;
 
 export type CommandName = (typeof commandNames)[number];
 
@@ -35,9 +24,7 @@ export type CommandName = (typeof commandNames)[number];
 export type ProgramMode = CommandName | "exporter";
 
 /** The parsed flags of a command, or of the exporter. */
-export type FlagsOf<Mode extends ProgramMode> = FlagValues<
-  (typeof flagTable)[Mode]["flags"]
->;
+export type FlagsOf<Mode extends ProgramMode> = FlagValues<(typeof flagTable)[Mode]["flags"]>;
 
 /** The flags of every command that queries exporters. */
 export type ClientFlags = FlagValues<typeof clientFlags>;
@@ -100,10 +87,7 @@ const logFlags = [
   },
 ] as const satisfies readonly Flag[];
 
-const configCheckFlag = {
-  name: "config.check",
-  summary: "Check flags and files, then exit",
-} as const satisfies Flag;
+const configCheckFlag = { name: "config.check", summary: "Check flags and files, then exit" } as const satisfies Flag;
 
 const clientFlags = [
   {
@@ -165,10 +149,7 @@ export const flagTable = {
         details:
           "This turns off their metrics, the early warnings, and the detection of a lost token. `--collector.cmap` undoes it.",
       },
-      journalPathFlag(
-        "Where to store events and counters",
-        "votequorum-exporter",
-      ),
+      journalPathFlag("Where to store events and counters", "votequorum-exporter"),
       {
         name: "notify.url",
         value: "URL",
@@ -199,8 +180,7 @@ export const flagTable = {
         format: endpointUrlFormat,
         summary: "Dead man's switch to ping; repeatable",
         isRepeatable: true,
-        details:
-          "It is requested once a minute while this node has quorum and is not blocked.",
+        details: "It is requested once a minute while this node has quorum and is not blocked.",
       },
       {
         name: "alertmanager.config.file",
@@ -221,11 +201,7 @@ export const flagTable = {
   status: {
     flags: [
       { name: "cluster", summary: "Query all nodes and compare their views" },
-      {
-        name: "json",
-        summary: "Print the status as JSON",
-        details: "The exit code is the same.",
-      },
+      { name: "json", summary: "Print the status as JSON", details: "The exit code is the same." },
       ...clientFlags,
     ],
   },
@@ -243,8 +219,7 @@ export const flagTable = {
       {
         name: "debug",
         summary: "Also print which rule decided each fault, and its evidence",
-        details:
-          "For bug reports. The format can change. No effect with `--json`.",
+        details: "For bug reports. The format can change. No effect with `--json`.",
       },
       ...clientFlags,
     ],
@@ -252,11 +227,7 @@ export const flagTable = {
   "ok-to-stop": {
     words: "[NODE...]",
     flags: [
-      {
-        name: "json",
-        summary: "Print the answer as JSON",
-        details: "The exit code is the same.",
-      },
+      { name: "json", summary: "Print the answer as JSON", details: "The exit code is the same." },
       ...clientFlags,
     ],
   },
@@ -269,8 +240,7 @@ export const flagTable = {
         format: oneOf(severities),
         default: "info",
         summary: "One of info, warning, critical",
-        details:
-          "With `critical`, the alert takes the route of a real page, and is then resolved.",
+        details: "With `critical`, the alert takes the route of a real page, and is then resolved.",
       },
     ],
   },
@@ -286,10 +256,7 @@ export const flagTable = {
         default: "/run/corosync-qnetd/corosync-qnetd.sock",
         summary: "Control socket of corosync-qnetd",
       },
-      journalPathFlag(
-        "Where to store the known clusters",
-        "votequorum-exporter-qnetd",
-      ),
+      journalPathFlag("Where to store the known clusters", "votequorum-exporter-qnetd"),
       ...logFlags,
       configCheckFlag,
     ],

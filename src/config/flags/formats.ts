@@ -5,25 +5,14 @@ import { parseDuration } from "../duration.ts";
 import { normalizeUrl } from "../receivers/receivers-file.ts";
 import type { ValueFormat } from "./command-line.ts";
 
-export const textFormat: ValueFormat<string> = {
-  accepted: "text",
-  parse: (text) => text,
-};
+export const textFormat: ValueFormat<string> = { accepted: "text", parse: (text) => text };
 
-export function oneOf<const Word extends string>(
-  words: readonly Word[],
-): ValueFormat<Word> {
-  return {
-    accepted: words.join(", "),
-    parse: (text) => words.find((word) => word === text.toLowerCase()),
-  };
+export function oneOf<const Word extends string>(words: readonly Word[]): ValueFormat<Word> {
+  return { accepted: words.join(", "), parse: (text) => words.find((word) => word === text.toLowerCase()) };
 }
 
 /** The parsed value is in milliseconds. */
-export const durationFormat: ValueFormat<number> = {
-  accepted: "a duration like 90m, 24h or 7d",
-  parse: parseDuration,
-};
+export const durationFormat: ValueFormat<number> = { accepted: "a duration like 90m, 24h or 7d", parse: parseDuration };
 
 /** The parsed value is in milliseconds. */
 export const intervalFormat: ValueFormat<number> = {
@@ -44,8 +33,7 @@ export const telemetryPathFormat: ValueFormat<string> = {
 
 /** The value ends with a slash. */
 export const externalUrlFormat: ValueFormat<string> = {
-  accepted:
-    "a URL such as https://node1.example.com:10064, without login, query or fragment",
+  accepted: "a URL such as https://node1.example.com:10064, without login, query or fragment",
   parse: (text) => normalizeUrl(text)?.concat("/"),
 };
 

@@ -25,9 +25,7 @@ function parseListenAddress(text: string): ListenAddress | undefined {
   if (text.startsWith("unix:")) {
     const path = text.slice("unix:".length);
     const isPath = /^\/.*[^/]$/.test(path);
-    return isPath && Buffer.byteLength(path) <= MAX_SOCKET_PATH_BYTES
-      ? { kind: "unix", path }
-      : undefined;
+    return isPath && Buffer.byteLength(path) <= MAX_SOCKET_PATH_BYTES ? { kind: "unix", path } : undefined;
   }
   const match = /^(?:\[(.+)\]|([\w.-]*)):(\d{1,5})$/.exec(text);
   if (match === null || Number(match[3]) > 65535) return undefined;
@@ -47,17 +45,12 @@ export function formatListenAddress(address: ListenAddress): string {
     case "systemd":
       return `fd ${address.fd} of systemd`;
     case "tcp":
-      return isIPv6(address.host)
-        ? `[${address.host}]:${address.port}`
-        : `${address.host}:${address.port}`;
+      return isIPv6(address.host) ? `[${address.host}]:${address.port}` : `${address.host}:${address.port}`;
   }
 }
 
 /** The sockets of a .socket unit. */
-export function systemdSockets({
-  LISTEN_FDS,
-  LISTEN_PID,
-}: Environment): readonly ListenAddress[] {
+export function systemdSockets({ LISTEN_FDS, LISTEN_PID }: Environment): readonly ListenAddress[] {
   const count = LISTEN_PID === String(process.pid) ? Number(LISTEN_FDS) : 0;
   if (!(count > 0)) {
     throw new UsageError(

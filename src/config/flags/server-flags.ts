@@ -17,10 +17,7 @@ export interface ServerConfig {
   readonly warnings: readonly string[];
 }
 
-export function readServerFlags(
-  { flags, warnings }: CommandLine<ServerFlags>,
-  env: Environment,
-): ServerConfig {
+export function readServerFlags({ flags, warnings }: CommandLine<ServerFlags>, env: Environment): ServerConfig {
   const isCheck = flags["config.check"];
   // systemd passes its sockets only to the service, not to --config.check.
   const isSocketUnit = flags["web.systemd-socket"] && !isCheck;

@@ -4,11 +4,7 @@ import { InvalidValueError } from "../usage-error.ts";
 import { type ValueFormat, parseOrThrow } from "../flags/command-line.ts";
 import { groupBy } from "../../groups.ts";
 import { decodeText } from "../files/read.ts";
-import {
-  type HttpClient,
-  httpClientKeys,
-  readHttpClient,
-} from "../client/http-client.ts";
+import { type HttpClient, httpClientKeys, readHttpClient } from "../client/http-client.ts";
 import {
   readReferencedFile,
   type YamlItem,
@@ -33,12 +29,7 @@ export type EndpointConfig<To extends ReceiverTarget = ReceiverTarget> = To & {
   readonly copy?: number;
 };
 
-export const endpointKeys = [
-  "url",
-  "url_file",
-  "http_config",
-  ...httpClientKeys,
-] as const;
+export const endpointKeys = ["url", "url_file", "http_config", ...httpClientKeys] as const;
 
 type EndpointYamlFields = YamlFields<(typeof endpointKeys)[number]>;
 
@@ -52,32 +43,19 @@ export async function readEndpoint<To extends ReceiverTarget>(
   format: ValueFormat<To>,
 ): Promise<EndpointConfig<To>> {
   // Accept client settings both under `http_config`, as Alertmanager does, and next to the URL, as Prometheus does.
-  const settings = {
-    ...map,
-    ...readKnownKeys(map.http_config, httpClientKeys),
-  };
-  const reload = async () => ({
-    ...(await readUrl(item, map, format)),
-    client: await readHttpClient(settings),
-  });
+  const settings = { ...map, ...readKnownKeys(map.http_config, httpClientKeys) };
+  const reload = async () => ({ ...(await readUrl(item, map, format)), client: await readHttpClient(settings) });
   return { ...(await reload()), reload };
 }
 
-async function readUrl<To>(
-  item: YamlItem,
-  map: EndpointYamlFields,
-  format: ValueFormat<To>,
-): Promise<To> {
+async function readUrl<To>(item: YamlItem, map: EndpointYamlFields, format: ValueFormat<To>): Promise<To> {
   const source = map.url_file ?? map.url;
   if (source === undefined || (map.url && map.url_file)) {
     throw invalidItemError(source ?? item, "either url or url_file");
   }
   const content = await readReferencedFile(map.url_file);
-  return parseOrThrow(
-    format,
-    content ? decodeText(content) : readString(map.url),
-    (expected) =>
-      invalidItemError(source, content ? `a file with ${expected}` : expected),
+  return parseOrThrow(format, content ? decodeText(content) : readString(map.url), (expected) =>
+    invalidItemError(source, content ? `a file with ${expected}` : expected),
   );
 }
 
@@ -85,8 +63,7 @@ async function readUrl<To>(
 export function parseSecretUrl(input: string): URL | undefined {
   const text = input.trim();
   if (!/^\w+:\/\/[^/]/.test(text)) return undefined;
-  if (/[,\s][\w+]+:\/\//.test(text))
-    throw new InvalidValueError("one URL: give each its own entry or flag");
+  if (/[,\s][\w+]+:\/\//.test(text)) throw new InvalidValueError("one URL: give each its own entry or flag");
   if (/\s/.test(text)) throw new InvalidValueError("a URL without spaces");
   if (text.includes("\ufffd")) throw new InvalidValueError("a URL in UTF-8");
   if (!URL.canParse(text)) {
@@ -101,14 +78,10 @@ export function parseSecretUrl(input: string): URL | undefined {
   // Refuse an unescaped / in the login: in https://to/ken@example.org, part of the secret would be logged and resolved as
   // the host. A host with a domain is accepted, because Microsoft's webhooks have an @ in their path.
   if (/^[^.:]+$/.test(hostname) && pathname.includes("@"))
-    throw new InvalidValueError(
-      "%2F for a / in the login, or %40 for an @ in the path",
-    );
+    throw new InvalidValueError("%2F for a / in the login, or %40 for an @ in the path");
   // Refuse an IPv4 address that the URL parser changed: it reads a leading zero as octal, so 10.0.0.010 becomes 10.0.0.8.
   if (isIPv4(hostname) && !text.includes(hostname))
-    throw new InvalidValueError(
-      "an IPv4 address of four numbers without leading zeros",
-    );
+    throw new InvalidValueError("an IPv4 address of four numbers without leading zeros");
   return url;
 }
 
@@ -119,30 +92,20 @@ export function parseSecretUrl(input: string): URL | undefined {
 export function mergeReceivers<Config extends EndpointConfig>(
   sources: readonly (readonly Config[])[],
 ): readonly Config[] {
-  const byUrl = new Map(
-    sources.flatMap((configs) => [...groupBy(configs, ({ url }) => url)]),
-  );
+  const byUrl = new Map(sources.flatMap((configs) => [...groupBy(configs, ({ url }) => url)]));
   return withDistinctNames([...byUrl.values()].flatMap(deduplicateByHeaders));
 }
 
-function deduplicateByHeaders<Config extends EndpointConfig>(
-  configs: readonly Config[],
-): readonly Config[] {
-  const byHeaders = new Map(
-    configs.map((each) => [JSON.stringify(each.client.headers), each]),
-  );
-  return [...byHeaders.values()].map((each, index) =>
-    byHeaders.size === 1 ? each : { ...each, copy: index + 1 },
-  );
+function deduplicateByHeaders<Config extends EndpointConfig>(configs: readonly Config[]): readonly Config[] {
+  const byHeaders = new Map(configs.map((each) => [JSON.stringify(each.client.headers), each]));
+  return [...byHeaders.values()].map((each, index) => (byHeaders.size === 1 ? each : { ...each, copy: index + 1 }));
 }
 
 /**
  * Numbers the receivers that share a name, as in "https://ntfy.sh (2)". Names are metric labels and must be unique, so a
  * receiver is numbered again when its `url_file` changes to another host.
  */
-function withDistinctNames<Config extends EndpointConfig>(
-  configs: readonly Config[],
-): readonly Config[] {
+function withDistinctNames<Config extends EndpointConfig>(configs: readonly Config[]): readonly Config[] {
   const taken = new Set<string>();
 
   function take(name: string, count = 1): string {
@@ -164,10 +127,6 @@ function withDistinctNames<Config extends EndpointConfig>(
       return { ...target, name };
     }
     const { reload } = config;
-    return {
-      ...config,
-      name,
-      ...(reload && { reload: () => reload().then(rename) }),
-    };
+    return { ...config, name, ...(reload && { reload: () => reload().then(rename) }) };
   });
 }

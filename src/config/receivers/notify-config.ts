@@ -11,11 +11,7 @@ import { defaultClient } from "../client/http-client.ts";
 import { type YamlItem, readKnownKeys } from "../files/item.ts";
 import { InvalidValueError } from "../usage-error.ts";
 import { listText } from "../../text.ts";
-import {
-  detectServiceFromUrl,
-  type WebService,
-  webServices,
-} from "./services.ts";
+import { detectServiceFromUrl, type WebService, webServices } from "./services.ts";
 import { endpointUrlFormat } from "./webhook-config.ts";
 
 /** A service that is reached by HTTP. Its URL has no prefix such as `ntfy+`. */
@@ -40,39 +36,21 @@ export const notifyUrlFormat: ValueFormat<NotifyTarget> = {
 
 /** An entry of `notify`. */
 export async function readNotifier(item: YamlItem): Promise<NotifierConfig> {
-  const config = await readEndpoint(
-    item,
-    readKnownKeys(item, endpointKeys),
-    notifyUrlFormat,
-  );
+  const config = await readEndpoint(item, readKnownKeys(item, endpointKeys), notifyUrlFormat);
   // SMTP has no use for a proxy, a token or headers, so they are refused rather than ignored.
-  if (config.service === "mail")
-    readKnownKeys(item, [
-      "url",
-      "url_file",
-      "basic_auth",
-      "tls_config",
-      "timeout",
-    ]);
+  if (config.service === "mail") readKnownKeys(item, ["url", "url_file", "basic_auth", "tls_config", "timeout"]);
   return config;
 }
 
 function parseWebUrl(text: string): WebTarget | undefined {
-  const scheme = webServices.find((each) =>
-    new RegExp(`^${each}s?://`, "i").test(text.trim()),
-  );
-  if (scheme !== undefined)
-    throw new InvalidValueError(
-      `${scheme}+https:// or ${scheme}+http:// before the host`,
-    );
+  const scheme = webServices.find((each) => new RegExp(`^${each}s?://`, "i").test(text.trim()));
+  if (scheme !== undefined) throw new InvalidValueError(`${scheme}+https:// or ${scheme}+http:// before the host`);
   const [, prefix, rest = text] = /^\s*(\w+)\+(.*)$/s.exec(text) ?? [];
   const target = endpointUrlFormat.parse(rest);
   if (target === undefined) return undefined;
   const url = new URL(target.url);
   const service =
-    prefix === undefined
-      ? detectServiceFromUrl(url)
-      : webServices.find((each) => each === prefix.toLowerCase());
+    prefix === undefined ? detectServiceFromUrl(url) : webServices.find((each) => each === prefix.toLowerCase());
   if (service === undefined) {
     const prefixes = webServices.map((each) => `${each}+`);
     throw new InvalidValueError(
@@ -84,19 +62,14 @@ function parseWebUrl(text: string): WebTarget | undefined {
   return { ...target, service };
 }
 
-function describeMissingUrlPart(
-  service: WebService,
-  url: URL,
-): string | undefined {
+function describeMissingUrlPart(service: WebService, url: URL): string | undefined {
   switch (service) {
     case "ntfy":
       if (/\/[\w-]{1,64}\/*$/.test(url.pathname)) return undefined;
       return "a topic after the host: /TOPIC, of up to 64 letters, digits, - and _";
     case "telegram":
       if (!/\/bot[^/]/.test(url.pathname)) return "/botTOKEN after the host";
-      return url.searchParams.get("chat_id")
-        ? undefined
-        : "?chat_id=ID after the token";
+      return url.searchParams.get("chat_id") ? undefined : "?chat_id=ID after the token";
     // These URLs need no particular part: Gotify's token can be in a header, and servers that are compatible with Slack
     // or Discord can use any path.
     case "gotify":
@@ -114,18 +87,13 @@ function parseMailUrl(text: string): MailTarget | undefined {
   const to = query.getAll("to").flatMap((list) => list.split(","));
   const from = query.getAll("from");
   if (url.pathname.length > 1 || url.hash !== "")
-    throw new InvalidValueError(
-      "?to=ADDRESS directly after the host, and no #",
-    );
+    throw new InvalidValueError("?to=ADDRESS directly after the host, and no #");
   if ([...query.keys()].some((key) => key !== "to" && key !== "from"))
     throw new InvalidValueError("no parameters other than to and from");
-  if (to.length === 0)
-    throw new InvalidValueError("?to=ADDRESS after the host");
+  if (to.length === 0) throw new InvalidValueError("?to=ADDRESS after the host");
   if (from.length > 1) throw new InvalidValueError("only one from=ADDRESS");
   if (![...to, ...from].every(isMailAddress))
-    throw new InvalidValueError(
-      "plain addresses, as in to=a@example.com,b@example.com",
-    );
+    throw new InvalidValueError("plain addresses, as in to=a@example.com,b@example.com");
   return {
     service: "mail",
     name: `${url.protocol}//${url.host}`,

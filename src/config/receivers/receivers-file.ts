@@ -1,17 +1,8 @@
 // The configuration file: Alertmanagers and external labels as in prometheus.yml, and all other receivers.
 import { isIPv4 } from "node:net";
-import {
-  type Environment,
-  type ValueFormat,
-  closestName,
-  parseOrThrow,
-} from "../flags/command-line.ts";
+import { type Environment, type ValueFormat, closestName, parseOrThrow } from "../flags/command-line.ts";
 import type { EndpointConfig } from "./endpoint-config.ts";
-import {
-  defaultClient,
-  httpClientKeys,
-  readHttpClient,
-} from "../client/http-client.ts";
+import { defaultClient, httpClientKeys, readHttpClient } from "../client/http-client.ts";
 import {
   readMapEntries,
   type YamlItem,
@@ -25,11 +16,7 @@ import {
 import { type NotifierConfig, readNotifier } from "./notify-config.ts";
 import { readRelabelRules } from "./relabel-config.ts";
 import type { RelabelRule } from "./relabel.ts";
-import {
-  readHeartbeat,
-  readWebhook,
-  type WebhookConfig,
-} from "./webhook-config.ts";
+import { readHeartbeat, readWebhook, type WebhookConfig } from "./webhook-config.ts";
 import { InvalidValueError, UsageError } from "../usage-error.ts";
 import { type ReadOptions, readYaml } from "../files/yaml.ts";
 
@@ -63,24 +50,17 @@ export interface AlertmanagerConfig extends EndpointConfig {
 
 /** The format of `--alertmanager.url`. */
 export const alertmanagerUrlFormat: ValueFormat<AlertmanagerConfig> = {
-  accepted:
-    "one http://HOST:PORT or https://HOST:PORT, then a path if it has one",
+  accepted: "one http://HOST:PORT or https://HOST:PORT, then a path if it has one",
   parse(text) {
     if (!text.includes("@")) return alertmanagerFromUrl(text);
-    throw new InvalidValueError(
-      "a URL without user and password: put them under basic_auth in the configuration file",
-    );
+    throw new InvalidValueError("a URL without user and password: put them under basic_auth in the configuration file");
   },
 };
 
 /** Returns undefined if the URL is invalid. */
-export function alertmanagerFromUrl(
-  text: string,
-): AlertmanagerConfig | undefined {
+export function alertmanagerFromUrl(text: string): AlertmanagerConfig | undefined {
   const url = normalizeUrl(text);
-  return url === undefined
-    ? undefined
-    : { name: url, url, client: defaultClient };
+  return url === undefined ? undefined : { name: url, url, client: defaultClient };
 }
 
 /** The URL without a slash at the end. Returns undefined if invalid. */
@@ -125,9 +105,7 @@ export async function readReceiversFile(
   const { skipsMistakes = false } = options;
 
   /** Reads one part of the file. With `skipsMistakes`, an invalid part yields undefined instead of an error. */
-  async function part<Value>(
-    read: () => Value | Promise<Value>,
-  ): Promise<Value | undefined> {
+  async function part<Value>(read: () => Value | Promise<Value>): Promise<Value | undefined> {
     try {
       return await read();
     } catch (error) {
@@ -146,16 +124,11 @@ export async function readReceiversFile(
   }
 
   const root = await readYaml(path, options);
-  const unknownKeys = [
-    ...readMapEntries(skipsMistakes ? root : undefined).keys(),
-  ].filter((key) => !topLevelKeys.some((section) => section === key));
-  const map = readKnownKeys(root, topLevelKeys, [
-    ...ignoredKeys,
-    ...unknownKeys,
-  ]);
-  const alerting = await part(() =>
-    readKnownKeys(map.alerting, ["alertmanagers", "alert_relabel_configs"]),
+  const unknownKeys = [...readMapEntries(skipsMistakes ? root : undefined).keys()].filter(
+    (key) => !topLevelKeys.some((section) => section === key),
   );
+  const map = readKnownKeys(root, topLevelKeys, [...ignoredKeys, ...unknownKeys]);
+  const alerting = await part(() => readKnownKeys(map.alerting, ["alertmanagers", "alert_relabel_configs"]));
   return {
     path,
     alertmanagers: [
@@ -169,18 +142,14 @@ export async function readReceiversFile(
       ...(await part(() => readGlobalLabels(map.global, env))),
       ...(await part(() => readLabels(map.external_labels, env))),
     },
-    relabelRules:
-      (await part(() => readRelabelRules(alerting?.alert_relabel_configs))) ??
-      [],
+    relabelRules: (await part(() => readRelabelRules(alerting?.alert_relabel_configs))) ?? [],
     // Copy the map to keep the files as they were validated, because receivers overwrite its entries when they read their
     // secrets again.
     files: new Map(root.files),
   };
 }
 
-export function allReceivers(
-  config: ReceiversConfig,
-): readonly EndpointConfig[] {
+export function allReceivers(config: ReceiversConfig): readonly EndpointConfig[] {
   const { alertmanagers, notifiers, webhooks, heartbeats } = config;
   return [...alertmanagers, ...notifiers, ...webhooks, ...heartbeats];
 }
@@ -189,10 +158,7 @@ export function allReceivers(
  * Reads `global.external_labels`. Other keys of `global` are ignored, because each Prometheus release adds some, unless
  * they look like a misspelt `external_labels`.
  */
-function readGlobalLabels(
-  item: YamlItem | undefined,
-  env: Environment,
-): Readonly<Record<string, string>> {
+function readGlobalLabels(item: YamlItem | undefined, env: Environment): Readonly<Record<string, string>> {
   const global = readMapEntries(item);
   for (const [key, value] of global) {
     const meant = closestName(key, ["external_labels"]);
@@ -202,9 +168,7 @@ function readGlobalLabels(
 }
 
 /** Reads one entry, and returns an Alertmanager for each of its targets. */
-async function readAlertmanager(
-  item: YamlItem,
-): Promise<readonly AlertmanagerConfig[]> {
+async function readAlertmanager(item: YamlItem): Promise<readonly AlertmanagerConfig[]> {
   const map = readKnownKeys(item, [
     "url",
     "static_configs",
@@ -233,21 +197,14 @@ function readAlertmanagerUrls(
 ): readonly string[] {
   if (map.url !== undefined) {
     const other = map.static_configs ?? map.scheme ?? map.path_prefix;
-    if (other !== undefined)
-      throw invalidItemError(other, `either url or ${other.name}, not both`);
+    if (other !== undefined) throw invalidItemError(other, `either url or ${other.name}, not both`);
     const { url } = map;
-    return [
-      parseOrThrow(alertmanagerUrlFormat, readString(url), (expected) =>
-        invalidItemError(url, expected),
-      ).url,
-    ];
+    return [parseOrThrow(alertmanagerUrlFormat, readString(url), (expected) => invalidItemError(url, expected)).url];
   }
-  const scheme =
-    readChoice(map.scheme, { http: "http", https: "https" }) ?? "http";
+  const scheme = readChoice(map.scheme, { http: "http", https: "https" }) ?? "http";
   const prefix = readString(map.path_prefix).replace(/^\/*/, "/");
   const groups = readList(map.static_configs);
-  if (groups.length === 0)
-    throw invalidItemError(item, "static_configs or url");
+  if (groups.length === 0) throw invalidItemError(item, "static_configs or url");
   const targets = groups.flatMap((group) => {
     // A target's `labels` are accepted but ignored, because only target relabelling would use them.
     const { targets } = readKnownKeys(group, ["targets", "labels"]);
@@ -261,15 +218,11 @@ function readAlertmanagerUrls(
   });
 }
 
-function readLabels(
-  item: YamlItem | undefined,
-  env: Environment,
-): Readonly<Record<string, string>> {
+function readLabels(item: YamlItem | undefined, env: Environment): Readonly<Record<string, string>> {
   const labels = [...readMapEntries(item, "a map of label names and values")];
   return Object.fromEntries(
     labels.map(([name, value]) => {
-      if (/^[a-zA-Z_]\w*$/.test(name))
-        return [name, expandVariables(readString(value), env)];
+      if (/^[a-zA-Z_]\w*$/.test(name)) return [name, expandVariables(readString(value), env)];
       throw invalidItemError(value, "a label name of letters, digits and _");
     }),
   );

@@ -13,22 +13,9 @@ import {
   readString,
 } from "../files/item.ts";
 import { findLostIdentifyingLabel } from "./relabel-effects.ts";
-import {
-  type LabelSet,
-  type RelabelAction,
-  relabelActions,
-  type RelabelRule,
-} from "./relabel.ts";
+import { type LabelSet, type RelabelAction, relabelActions, type RelabelRule } from "./relabel.ts";
 
-const ruleKeys = [
-  "action",
-  "source_labels",
-  "separator",
-  "regex",
-  "modulus",
-  "target_label",
-  "replacement",
-] as const;
+const ruleKeys = ["action", "source_labels", "separator", "regex", "modulus", "target_label", "replacement"] as const;
 
 type RuleYamlFields = YamlFields<(typeof ruleKeys)[number]>;
 type CompileRegex = (regex: string) => RE2JS;
@@ -47,9 +34,7 @@ const MAX_EXPANDED_REGEX_LENGTH = 100_000;
 const MAX_REGEX_REPETITIONS = 1_000;
 
 /** Rejects with a `UsageError`. */
-export async function readRelabelRules(
-  item: YamlItem | undefined,
-): Promise<readonly RelabelRule[]> {
+export async function readRelabelRules(item: YamlItem | undefined): Promise<readonly RelabelRule[]> {
   const entries = readList(item);
   if (item === undefined || entries.length === 0) return [];
   // The library is loaded only if there are rules, because it takes memory.
@@ -60,10 +45,7 @@ export async function readRelabelRules(
     const rule = readRule(entry, compile);
     instructions += rule.regex.programSize();
     if (instructions <= MAX_REGEX_INSTRUCTIONS) return rule;
-    throw invalidItemError(
-      entry,
-      "fewer rules, or simpler regular expressions",
-    );
+    throw invalidItemError(entry, "fewer rules, or simpler regular expressions");
   });
   const lost = findLostIdentifyingLabel(rules);
   if (lost === undefined) return rules;
@@ -85,8 +67,7 @@ export function externalLabelWarnings(labels: LabelSet): readonly string[] {
 }
 
 function readRule(item: YamlItem, compile: CompileRegex): RelabelRule {
-  if (item.value === undefined)
-    throw invalidItemError(item, "a rule after the dash");
+  if (item.value === undefined) throw invalidItemError(item, "a rule after the dash");
   const map = readKnownKeys(item, ruleKeys);
   // For Prometheus, a key without a value is an empty text, not the default.
   const textOr = (key: keyof RuleYamlFields, byDefault: string) =>
@@ -112,28 +93,19 @@ function readAction(item: YamlItem, word: string): RelabelAction {
 
 function readRegex(item: YamlItem, text: string, compile: CompileRegex): RE2JS {
   if (text.length * estimateRepetitions(text) > MAX_EXPANDED_REGEX_LENGTH)
-    throw invalidItemError(
-      item,
-      "a shorter regular expression, or smaller counts",
-    );
+    throw invalidItemError(item, "a shorter regular expression, or smaller counts");
   try {
     return compile(text);
   } catch (error) {
     const reason = errorText(error).replace("error parsing regexp: ", "");
-    throw invalidItemError(
-      item,
-      `RE2 syntax, as in Prometheus (${printable(reason)})`,
-    );
+    throw invalidItemError(item, `RE2 syntax, as in Prometheus (${printable(reason)})`);
   }
 }
 
 /** Returns an upper bound on how often RE2 copies any part of the expression to expand repetitions such as {500}. */
 function estimateRepetitions(regex: string): number {
   const counts = [...regex.matchAll(/\{(?:\d+,)?(\d+),?\}/g)];
-  const product = counts.reduce(
-    (soFar, [, count]) => soFar * Math.max(Number(count), 1),
-    1,
-  );
+  const product = counts.reduce((soFar, [, count]) => soFar * Math.max(Number(count), 1), 1);
   return Math.min(product, MAX_REGEX_REPETITIONS);
 }
 
@@ -142,23 +114,13 @@ function readModulus(item: YamlItem | undefined): bigint {
   const text = readString(item);
   // Refuse a leading zero, because Prometheus would read the number as octal.
   if (/^(?:0|[1-9]\d{0,18})$/.test(text)) return BigInt(text);
-  throw invalidItemError(
-    item,
-    "a whole number without a leading zero",
-    printable(text),
-  );
+  throw invalidItemError(item, "a whole number without a leading zero", printable(text));
 }
 
 /** Throws if a rule lacks a key that its action needs, or sets one that it would ignore. Prometheus refuses these too. */
-function assertKeysValidForAction(
-  item: YamlItem,
-  map: RuleYamlFields,
-  rule: RelabelRule,
-): void {
+function assertKeysValidForAction(item: YamlItem, map: RuleYamlFields, rule: RelabelRule): void {
   const { action } = rule;
-  const isSet: Readonly<
-    Record<Exclude<keyof RuleYamlFields, "action">, boolean>
-  > = {
+  const isSet: Readonly<Record<Exclude<keyof RuleYamlFields, "action">, boolean>> = {
     source_labels: map.source_labels !== undefined,
     separator: rule.separator !== ";",
     regex: map.regex !== undefined,
@@ -169,11 +131,7 @@ function assertKeysValidForAction(
 
   function forbid(...keys: readonly (keyof typeof isSet)[]): void {
     const key = keys.find((each) => isSet[each]);
-    if (key !== undefined)
-      throw invalidItemError(
-        map[key] ?? item,
-        `no ${key} with the action ${action}`,
-      );
+    if (key !== undefined) throw invalidItemError(map[key] ?? item, `no ${key} with the action ${action}`);
   }
 
   // Accept only a classic label name as target: Prometheus 2 and 3 treat other names, and variables, differently.
@@ -195,11 +153,7 @@ function assertKeysValidForAction(
       return;
     case "hashmod":
       requireTarget();
-      if (getFips() === 1)
-        throw invalidItemError(
-          item,
-          "no hashmod, whose MD5 is forbidden in FIPS mode",
-        );
+      if (getFips() === 1) throw invalidItemError(item, "no hashmod, whose MD5 is forbidden in FIPS mode");
       if (isSet.modulus) return;
       throw invalidItemError(item, "a modulus above 0 for the action hashmod");
     case "lowercase":

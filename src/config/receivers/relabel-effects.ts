@@ -5,32 +5,15 @@ import { type LabelSet, relabel, type RelabelRule } from "./relabel.ts";
 /** corosync supplies the values of these labels, which are not known yet when the rules are read. */
 const labelsFromCorosync = ["node_name", "peer_name", "cluster_name"];
 
-const sampleNodeLabels = {
-  cluster_name: "cluster",
-  node_name: "node1",
-  source: "node",
-};
-const sampleQuorumLostAlert: LabelSet = {
-  ...sampleNodeLabels,
-  alertname: "CorosyncQuorumLost",
-  severity: "critical",
-};
+const sampleNodeLabels = { cluster_name: "cluster", node_name: "node1", source: "node" };
+const sampleQuorumLostAlert: LabelSet = { ...sampleNodeLabels, alertname: "CorosyncQuorumLost", severity: "critical" };
 
 /** The labels of each alert that goes to Alertmanager, before the external labels are added. */
 const sampleAlerts: readonly LabelSet[] = [
   sampleQuorumLostAlert,
-  {
-    ...sampleNodeLabels,
-    alertname: "CorosyncMembershipStuck",
-    severity: "critical",
-  },
+  { ...sampleNodeLabels, alertname: "CorosyncMembershipStuck", severity: "critical" },
   { ...sampleNodeLabels, alertname: "CorosyncNodeReset", severity: "warning" },
-  {
-    ...sampleNodeLabels,
-    alertname: "CorosyncPeerVanished",
-    severity: "warning",
-    peer_name: "node2",
-  },
+  { ...sampleNodeLabels, alertname: "CorosyncPeerVanished", severity: "warning", peer_name: "node2" },
 ];
 
 /**
@@ -38,9 +21,7 @@ const sampleAlerts: readonly LabelSet[] = [
  * by its labels, and a node resolves each of its own alerts that is no longer true. If two alerts got the same labels,
  * resolving one would resolve the other, even another node's page.
  */
-export function findLostIdentifyingLabel(
-  rules: readonly RelabelRule[],
-): string | undefined {
+export function findLostIdentifyingLabel(rules: readonly RelabelRule[]): string | undefined {
   // Ignore keep and drop rules: one that selects by cluster name would drop the sample alerts, but not the real ones.
   const changes = rules.filter((rule) => !isKeepOrDrop(rule));
   const areMerged = (a: LabelSet, b: LabelSet) =>
@@ -48,41 +29,25 @@ export function findLostIdentifyingLabel(
 
   function isLost(name: string, alert: LabelSet): boolean {
     // A rule may set `cluster_name` to a constant, because all nodes that use this file are in the same cluster.
-    const isNamed =
-      name === "cluster_name" && relabel(alert, changes)?.[name] !== undefined;
-    return (
-      name in alert &&
-      !isNamed &&
-      areMerged(alert, { ...alert, [name]: "node3" })
-    );
+    const isNamed = name === "cluster_name" && relabel(alert, changes)?.[name] !== undefined;
+    return name in alert && !isNamed && areMerged(alert, { ...alert, [name]: "node3" });
   }
 
-  if (sampleAlerts.some((a) => sampleAlerts.some((b) => areMerged(a, b))))
-    return "alertname";
-  return labelsFromCorosync.find((name) =>
-    sampleAlerts.some((alert) => isLost(name, alert)),
-  );
+  if (sampleAlerts.some((a) => sampleAlerts.some((b) => areMerged(a, b)))) return "alertname";
+  return labelsFromCorosync.find((name) => sampleAlerts.some((alert) => isLost(name, alert)));
 }
 
 /** Whether these rules drop the alert CorosyncQuorumLost, regardless of the names of cluster and node. */
-export function dropsQuorumLostAlert(
-  rules: readonly RelabelRule[],
-  externalLabels: LabelSet,
-): boolean {
+export function dropsQuorumLostAlert(rules: readonly RelabelRule[], externalLabels: LabelSet): boolean {
   const unknown = new Set(labelsFromCorosync);
   const decidable: RelabelRule[] = [];
   for (const rule of rules) {
     const { sourceLabels, targetLabel } = rule;
-    const inputs = isKeepOrDrop(rule)
-      ? [...sourceLabels, targetLabel]
-      : sourceLabels;
+    const inputs = isKeepOrDrop(rule) ? [...sourceLabels, targetLabel] : sourceLabels;
     if (!inputs.some((name) => unknown.has(name))) decidable.push(rule);
     else if (!isKeepOrDrop(rule)) unknown.add(targetLabel);
   }
-  return (
-    relabel({ ...externalLabels, ...sampleQuorumLostAlert }, decidable) ===
-    undefined
-  );
+  return relabel({ ...externalLabels, ...sampleQuorumLostAlert }, decidable) === undefined;
 }
 
 function isKeepOrDrop({ action }: RelabelRule): boolean {

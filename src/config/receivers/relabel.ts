@@ -38,30 +38,22 @@ type LabelMap = ReadonlyMap<string, string>;
 const MAX_LABEL_SET_CHARACTERS = 8_192;
 
 /** Returns undefined if a rule drops the alert. */
-export function relabel(
-  labels: LabelSet,
-  rules: readonly RelabelRule[],
-): LabelSet | undefined {
+export function relabel(labels: LabelSet, rules: readonly RelabelRule[]): LabelSet | undefined {
   if (rules.length === 0) return labels;
   let result = withoutEmptyLabels(new Map(), Object.entries(labels));
   for (const rule of rules) {
     const next = applyRelabelRule(rule, result);
     if (next === undefined) return undefined;
-    if ([...next].flat().join("").length <= MAX_LABEL_SET_CHARACTERS)
-      result = next;
+    if ([...next].flat().join("").length <= MAX_LABEL_SET_CHARACTERS) result = next;
   }
   return Object.fromEntries(result);
 }
 
-function applyRelabelRule(
-  rule: RelabelRule,
-  labels: LabelMap,
-): LabelMap | undefined {
+function applyRelabelRule(rule: RelabelRule, labels: LabelMap): LabelMap | undefined {
   const { action, regex, targetLabel } = rule;
   const valueOf = (name: string) => labels.get(name) ?? "";
   const source = rule.sourceLabels.map(valueOf).join(rule.separator);
-  const withTarget = (value: string) =>
-    withoutEmptyLabels(labels, [[targetLabel, value]]);
+  const withTarget = (value: string) => withoutEmptyLabels(labels, [[targetLabel, value]]);
   switch (action) {
     case "replace": {
       const value = expandReplacement(rule, source);
@@ -91,19 +83,13 @@ function applyRelabelRule(
 }
 
 /** Adds `values` to the labels, and removes labels with an empty value, which Prometheus treats as absent. */
-function withoutEmptyLabels(
-  labels: LabelMap,
-  values: readonly (readonly [string, string])[],
-): LabelMap {
+function withoutEmptyLabels(labels: LabelMap, values: readonly (readonly [string, string])[]): LabelMap {
   const all = new Map([...labels, ...values]);
   return new Map([...all].filter(([, value]) => value !== ""));
 }
 
 /** If two labels get the same new name, the last one in alphabetical order wins. */
-function mappedLabels(
-  rule: RelabelRule,
-  labels: LabelMap,
-): readonly (readonly [string, string])[] {
+function mappedLabels(rule: RelabelRule, labels: LabelMap): readonly (readonly [string, string])[] {
   return [...labels]
     .sort(([a], [b]) => (a < b ? -1 : 1))
     .flatMap(([name, value]) => {
@@ -113,26 +99,18 @@ function mappedLabels(
 }
 
 /** In Go's templates, a name is as long as possible: `$1x` means `${1x}`, not `${1}x`. */
-const REPLACEMENT_VARIABLE =
-  /\$(?:\$|\{([\p{L}\p{Nd}_]+)\}|([\p{L}\p{Nd}_]+))/gu;
+const REPLACEMENT_VARIABLE = /\$(?:\$|\{([\p{L}\p{Nd}_]+)\}|([\p{L}\p{Nd}_]+))/gu;
 
 /** The replacement with its variables expanded. Returns undefined if the text does not match. */
-function expandReplacement(
-  { regex, replacement }: RelabelRule,
-  text: string,
-): string | undefined {
+function expandReplacement({ regex, replacement }: RelabelRule, text: string): string | undefined {
   const match = regex.matcher(text);
   if (!match.matches()) return undefined;
   const groups = new Map(Object.entries(match.getNamedGroups()));
-  for (let index = 0; index <= match.groupCount(); index += 1)
-    groups.set(String(index), match.group(index));
-  return replacement.replace(
-    REPLACEMENT_VARIABLE,
-    (_, braced?: string, plain?: string) => {
-      const name = braced ?? plain;
-      return name === undefined ? "$" : (groups.get(name) ?? "");
-    },
-  );
+  for (let index = 0; index <= match.groupCount(); index += 1) groups.set(String(index), match.group(index));
+  return replacement.replace(REPLACEMENT_VARIABLE, (_, braced?: string, plain?: string) => {
+    const name = braced ?? plain;
+    return name === undefined ? "$" : (groups.get(name) ?? "");
+  });
 }
 
 /** The last 8 bytes of the MD5 digest. */

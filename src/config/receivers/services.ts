@@ -1,23 +1,13 @@
 // The phone and chat services, and how their URLs are recognised.
 
-export const webServices = [
-  "ntfy",
-  "gotify",
-  "slack",
-  "discord",
-  "telegram",
-] as const;
+export const webServices = ["ntfy", "gotify", "slack", "discord", "telegram"] as const;
 
 export type WebService = (typeof webServices)[number];
 
 /** Matches the hosts of Microsoft Teams webhooks: connectors, Logic Apps and Power Automate. */
-const TEAMS_WEBHOOK_HOST =
-  /\.(?:webhook\.office|logic\.azure|api\.powerplatform)\.com$/;
+const TEAMS_WEBHOOK_HOST = /\.(?:webhook\.office|logic\.azure|api\.powerplatform)\.com$/;
 
-export function detectServiceFromUrl({
-  hostname,
-  pathname,
-}: URL): WebService | undefined {
+export function detectServiceFromUrl({ hostname, pathname }: URL): WebService | undefined {
   if (hostname === "ntfy.sh") return "ntfy";
   if (hostname === "api.telegram.org") return "telegram";
   if (/^hooks\.slack(?:-gov)?\.com$/.test(hostname)) return "slack";

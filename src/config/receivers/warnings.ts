@@ -29,9 +29,7 @@ function placeholderWarnings(config: ReceiversConfig): readonly string[] {
     const [placeholder] = /YOUR-(?:TOPIC|TOKEN|UUID|PASSWORD)/.exec(url) ?? [];
     return placeholder === undefined
       ? []
-      : [
-          `The URL for ${name} still has the placeholder ${placeholder}: replace it with your own value`,
-        ];
+      : [`The URL for ${name} still has the placeholder ${placeholder}: replace it with your own value`];
   });
 }
 
@@ -39,15 +37,10 @@ function placeholderWarnings(config: ReceiversConfig): readonly string[] {
  * Warns if relabelling drops the quorum alert for every Alertmanager. Dropping it for only some is fine, because those
  * may be meant for warnings only.
  */
-function droppedQuorumAlertWarnings({
-  alertmanagers,
-  externalLabels,
-}: ReceiversConfig): readonly string[] {
+function droppedQuorumAlertWarnings({ alertmanagers, externalLabels }: ReceiversConfig): readonly string[] {
   const isDropped =
     alertmanagers.length > 0 &&
-    alertmanagers.every(({ relabelRules = [] }) =>
-      dropsQuorumLostAlert(relabelRules, externalLabels),
-    );
+    alertmanagers.every(({ relabelRules = [] }) => dropsQuorumLostAlert(relabelRules, externalLabels));
   return isDropped
     ? [
         "alert_relabel_configs drops every alert about lost quorum, so no Alertmanager gets a page from this node: its alerts lack the labels of Prometheus' targets, unless external_labels adds them",

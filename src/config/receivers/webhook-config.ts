@@ -38,17 +38,10 @@ export const webhookUrlFormat: ValueFormat<WebhookConfig> = {
 export async function readWebhook(item: YamlItem): Promise<WebhookConfig> {
   const map = readKnownKeys(item, [...endpointKeys, "send_resolved"]);
   const sendResolved = readBoolean(map.send_resolved, true);
-  return {
-    ...(await readEndpoint(item, map, endpointUrlFormat)),
-    sendResolved,
-  };
+  return { ...(await readEndpoint(item, map, endpointUrlFormat)), sendResolved };
 }
 
 /** An entry of `heartbeats`. */
 export async function readHeartbeat(item: YamlItem): Promise<EndpointConfig> {
-  return readEndpoint(
-    item,
-    readKnownKeys(item, endpointKeys),
-    endpointUrlFormat,
-  );
+  return readEndpoint(item, readKnownKeys(item, endpointKeys), endpointUrlFormat);
 }

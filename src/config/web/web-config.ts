@@ -41,19 +41,11 @@ export const unrestrictedWebConfig: WebConfig = {
 };
 
 /** Rejects with a `UsageError`, also if a certificate or key cannot be used. */
-export async function readWebConfig(
-  path: string,
-  options: Pick<ReadOptions, "read"> = {},
-): Promise<WebConfig> {
+export async function readWebConfig(path: string, options: Pick<ReadOptions, "read"> = {}): Promise<WebConfig> {
   // Loaded on demand, because node:tls takes memory.
   const { readTls } = await import("./web-tls.ts");
   const file = await readYaml(path, options);
-  const map = readKnownKeys(file, [
-    "tls_server_config",
-    "http_server_config",
-    "basic_auth_users",
-    "rate_limit",
-  ]);
+  const map = readKnownKeys(file, ["tls_server_config", "http_server_config", "basic_auth_users", "rate_limit"]);
   return {
     tls: await readTls(map.tls_server_config),
     users: readUsers(map.basic_auth_users),
@@ -67,21 +59,16 @@ const EXPECTED_USER_SYNTAX =
   "USER: HASH, as `htpasswd -nBC 10 USER` prints it, but with a space after the colon, and without a dash before it";
 
 function readUsers(item: YamlItem | undefined): ReadonlyMap<string, string> {
-  const users = [...readMapEntries(item, EXPECTED_USER_SYNTAX)].map(
-    ([user, value]) => {
-      const hash = readString(value);
-      const isHash =
-        /^\$2[aby]\$(?:0[4-9]|[12]\d|3[01])\$[./A-Za-z0-9]{53}$/.test(hash);
-      if (isHash) return [user, hash] as const;
-      throw invalidItemError(value, EXPECTED_USER_SYNTAX);
-    },
-  );
+  const users = [...readMapEntries(item, EXPECTED_USER_SYNTAX)].map(([user, value]) => {
+    const hash = readString(value);
+    const isHash = /^\$2[aby]\$(?:0[4-9]|[12]\d|3[01])\$[./A-Za-z0-9]{53}$/.test(hash);
+    if (isHash) return [user, hash] as const;
+    throw invalidItemError(value, EXPECTED_USER_SYNTAX);
+  });
   return new Map(users);
 }
 
-function readHeaders(
-  item: YamlItem | undefined,
-): Readonly<Record<string, string>> {
+function readHeaders(item: YamlItem | undefined): Readonly<Record<string, string>> {
   // http2 has no effect: only HTTP/1.1 is supported.
   const map = readKnownKeys(item, ["http2", "headers"]);
   readBoolean(map.http2, true);
@@ -94,12 +81,7 @@ function readHeaders(
   ]);
   readChoice(headers["X-Content-Type-Options"], { nosniff: true });
   readChoice(headers["X-Frame-Options"], { deny: true, sameorigin: true });
-  return Object.fromEntries(
-    Object.entries(headers).map(([name, value]) => [
-      name,
-      readHeaderValue(value),
-    ]),
-  );
+  return Object.fromEntries(Object.entries(headers).map(([name, value]) => [name, readHeaderValue(value)]));
 }
 
 function readRateLimit(item: YamlItem | undefined): RateLimit | undefined {
@@ -107,11 +89,7 @@ function readRateLimit(item: YamlItem | undefined): RateLimit | undefined {
   const intervalMs = readDurationMs(map.interval);
   const burst = Number(readString(map.burst));
   if (map.burst !== undefined && !(Number.isInteger(burst) && burst >= 0)) {
-    throw invalidItemError(
-      map.burst,
-      "a whole number from 0",
-      readString(map.burst),
-    );
+    throw invalidItemError(map.burst, "a whole number from 0", readString(map.burst));
   }
   return intervalMs > 0 ? { intervalMs, burst } : undefined;
 }

@@ -26,11 +26,7 @@ interface ClientAuth {
   readonly isVerified: boolean;
 }
 
-const optionalClientCert: ClientAuth = {
-  isRequested: true,
-  isRequired: false,
-  isVerified: false,
-};
+const optionalClientCert: ClientAuth = { isRequested: true, isRequired: false, isVerified: false };
 
 const clientAuthTypes = {
   NoClientCert: { ...optionalClientCert, isRequested: false },
@@ -39,23 +35,13 @@ const clientAuthTypes = {
   /** This is a deprecated alias of RequireAnyClientCert. */
   RequireClientCert: { ...optionalClientCert, isRequired: true },
   VerifyClientCertIfGiven: { ...optionalClientCert, isVerified: true },
-  RequireAndVerifyClientCert: {
-    ...optionalClientCert,
-    isRequired: true,
-    isVerified: true,
-  },
+  RequireAndVerifyClientCert: { ...optionalClientCert, isRequired: true, isVerified: true },
 } satisfies Record<string, ClientAuth>;
 
-const curves = {
-  CurveP256: "P-256",
-  CurveP384: "P-384",
-  CurveP521: "P-521",
-  X25519: "X25519",
-} as const;
+const curves = { CurveP256: "P-256", CurveP384: "P-384", CurveP521: "P-521", X25519: "X25519" } as const;
 
 /** The ciphers of TLS 1.3 are always enabled, as in Go. Without them Node.js would disable TLS 1.3. */
-const TLS13_CIPHERS =
-  "TLS_AES_128_GCM_SHA256:TLS_AES_256_GCM_SHA384:TLS_CHACHA20_POLY1305_SHA256";
+const TLS13_CIPHERS = "TLS_AES_128_GCM_SHA256:TLS_AES_256_GCM_SHA384:TLS_CHACHA20_POLY1305_SHA256";
 
 const ciphers = {
   TLS_AES_128_GCM_SHA256: "",
@@ -69,15 +55,12 @@ const ciphers = {
   TLS_ECDHE_ECDSA_WITH_AES_256_GCM_SHA384: "ECDHE-ECDSA-AES256-GCM-SHA384",
   TLS_ECDHE_RSA_WITH_AES_128_GCM_SHA256: "ECDHE-RSA-AES128-GCM-SHA256",
   TLS_ECDHE_RSA_WITH_AES_256_GCM_SHA384: "ECDHE-RSA-AES256-GCM-SHA384",
-  TLS_ECDHE_ECDSA_WITH_CHACHA20_POLY1305_SHA256:
-    "ECDHE-ECDSA-CHACHA20-POLY1305",
+  TLS_ECDHE_ECDSA_WITH_CHACHA20_POLY1305_SHA256: "ECDHE-ECDSA-CHACHA20-POLY1305",
   TLS_ECDHE_RSA_WITH_CHACHA20_POLY1305_SHA256: "ECDHE-RSA-CHACHA20-POLY1305",
 } as const;
 
 /** Resolves with undefined if no option enables TLS. */
-export async function readTls(
-  item: YamlItem | undefined,
-): Promise<TlsConfig | undefined> {
+export async function readTls(item: YamlItem | undefined): Promise<TlsConfig | undefined> {
   if (item === undefined) return undefined;
   const map = readKnownKeys(item, [
     "cert",
@@ -108,8 +91,7 @@ export async function readTls(
   );
   const pair = await readKeyPair(item, map);
   if (pair === undefined) {
-    const checksClients =
-      ca !== undefined || clientAuthType !== undefined || sans.length > 0;
+    const checksClients = ca !== undefined || clientAuthType !== undefined || sans.length > 0;
     if (checksClients) throw invalidItemError(item, "cert or cert_file");
     return undefined;
   }
@@ -117,10 +99,7 @@ export async function readTls(
     throw invalidItemError(item, "a client_auth_type for the client CA");
   }
   if (sans.length > 0 && !clientAuth.isRequired) {
-    throw invalidItemError(
-      item,
-      "client_auth_type RequireAndVerifyClientCert for client_allowed_sans",
-    );
+    throw invalidItemError(item, "client_auth_type RequireAndVerifyClientCert for client_allowed_sans");
   }
   const options = {
     ...pair,
@@ -136,8 +115,7 @@ export async function readTls(
       suites.map((suite) => readChoice(suite, ciphers) ?? ""),
       minVersion,
     ),
-    ecdhCurve:
-      curveNames.map((name) => readChoice(name, curves)).join(":") || "auto",
+    ecdhCurve: curveNames.map((name) => readChoice(name, curves)).join(":") || "auto",
     honorCipherOrder: readBoolean(map.prefer_server_cipher_suites, true),
     ALPNProtocols: ["http/1.1"],
     handshakeTimeout: 10_000,
@@ -151,8 +129,7 @@ export async function readTls(
  */
 function cipherList(chosen: readonly string[], minVersion: string): string {
   const older = chosen.filter(Boolean);
-  const list =
-    chosen.length > 0 ? [TLS13_CIPHERS, ...older] : [DEFAULT_CIPHERS];
+  const list = chosen.length > 0 ? [TLS13_CIPHERS, ...older] : [DEFAULT_CIPHERS];
   // OpenSSL refuses TLS 1.0 and 1.1 at higher security levels.
   const isOld = ["TLSv1", "TLSv1.1"].includes(minVersion);
   return [...list, ...(isOld ? ["@SECLEVEL=0"] : [])].join(":");

@@ -28,11 +28,7 @@ const securityHeaders = {
   "X-Content-Type-Options": "nosniff",
 };
 
-export function createApp(
-  options: AppOptions,
-  warn: Warn,
-  addRoutes: AddRoutes,
-): RequestListener {
+export function createApp(options: AppOptions, warn: Warn, addRoutes: AddRoutes): RequestListener {
   const { web } = options;
   const app = express();
   app.disable("x-powered-by").disable("etag").enable("strict routing");
@@ -60,11 +56,7 @@ export function createApp(
   };
 }
 
-export function sendText(
-  response: Response,
-  status: number,
-  text: string,
-): void {
+export function sendText(response: Response, status: number, text: string): void {
   response.status(status).type("text").send(`${text}\n`);
 }
 

@@ -11,10 +11,7 @@ interface Credentials {
 }
 
 /** @param client the IP address of the client */
-type CheckLogin = (
-  client: string,
-  credentials: Credentials,
-) => Promise<boolean>;
+type CheckLogin = (client: string, credentials: Credentials) => Promise<boolean>;
 
 /**
  * The login cache also holds pending attempts. It is larger than the bcrypt queues, so that a flood of password guesses
@@ -26,8 +23,7 @@ const MAX_CACHED_LOGINS = 2_000;
  */
 const MAX_QUICK_BCRYPT_COST = 12;
 /** This hash is compared for unknown users, so that they take as long as known ones; as in exporter-toolkit. */
-const UNKNOWN_USER_HASH =
-  "$2y$10$QOauhQNbBCuQDKes6eFzPeMqBSjb7Mr5DUmpZ/VcEd00UAV/LDeSi";
+const UNKNOWN_USER_HASH = "$2y$10$QOauhQNbBCuQDKes6eFzPeMqBSjb7Mr5DUmpZ/VcEd00UAV/LDeSi";
 
 export function basicAuth(web: () => WebConfig, warn: Warn): RequestHandler {
   const isValid = createLoginChecker(web);
@@ -53,9 +49,7 @@ export function basicAuth(web: () => WebConfig, warn: Warn): RequestHandler {
 function readCredentials(header = ""): Credentials | undefined {
   const [, encoded] = /^Basic +([\w+/=-]+)$/i.exec(header) ?? [];
   if (encoded === undefined) return undefined;
-  const [user = "", ...rest] = Buffer.from(encoded, "base64")
-    .toString()
-    .split(":");
+  const [user = "", ...rest] = Buffer.from(encoded, "base64").toString().split(":");
   return { user, password: rest.join(":") };
 }
 

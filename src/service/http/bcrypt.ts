@@ -5,11 +5,7 @@ import { createSerialTask } from "../../runtime/background.ts";
 import { HttpError } from "./http-error.ts";
 
 /** @param client the IP address of the client */
-type ComparePassword = (
-  client: string,
-  password: string,
-  hash: string,
-) => Promise<boolean>;
+type ComparePassword = (client: string, password: string, hash: string) => Promise<boolean>;
 
 const MAX_CLIENTS = 64;
 const MAX_WAITING_PER_CLIENT = 8;
@@ -44,9 +40,7 @@ export function createBcryptQueue(): ComparePassword {
   return (client, password, hash) =>
     new Promise<boolean>((resolve, reject) => {
       const own = waiting.get(client) ?? [];
-      const isFull =
-        own.length >= MAX_WAITING_PER_CLIENT ||
-        (own.length === 0 && waiting.size >= MAX_CLIENTS);
+      const isFull = own.length >= MAX_WAITING_PER_CLIENT || (own.length === 0 && waiting.size >= MAX_CLIENTS);
       if (isFull) {
         reject(new HttpError(503, "Too many logins, try again"));
         return;

@@ -7,11 +7,7 @@ import type { TlsConfig } from "../../config/web/web-tls.ts";
 import type { Warn } from "./http-error.ts";
 
 /** Closes connections of clients that are not allowed, and logs address and reason. */
-export function enforceClientCertificates(
-  server: Server,
-  tls: TlsConfig,
-  warn: Warn,
-): void {
+export function enforceClientCertificates(server: Server, tls: TlsConfig, warn: Warn): void {
   function refuse(client: TLSSocket, reason: string): void {
     warn({ client: client.remoteAddress ?? "", reason }, "TLS client refused");
     client.destroy();
@@ -29,10 +25,7 @@ export function enforceClientCertificates(
 }
 
 /** Returns undefined if the client is allowed. */
-function clientRefusalReason(
-  { clientAuth, clientAllowedSans }: TlsConfig,
-  client: TLSSocket,
-): string | undefined {
+function clientRefusalReason({ clientAuth, clientAllowedSans }: TlsConfig, client: TLSSocket): string | undefined {
   const certificate = client.getPeerX509Certificate();
   if (certificate === undefined) {
     return clientAuth.isRequired ? "no client certificate" : undefined;
@@ -40,25 +33,17 @@ function clientRefusalReason(
   if (clientAuth.isVerified && !client.authorized) {
     return `client certificate: ${String(client.authorizationError)}`;
   }
-  const isAllowed =
-    clientAllowedSans.length === 0 ||
-    clientAllowedSans.some((san) => hasSan(certificate, san));
-  return isAllowed
-    ? undefined
-    : "no name of the client certificate is in client_allowed_sans";
+  const isAllowed = clientAllowedSans.length === 0 || clientAllowedSans.some((san) => hasSan(certificate, san));
+  return isAllowed ? undefined : "no name of the client certificate is in client_allowed_sans";
 }
 
 /** Exact match only: no wildcards, no common name. */
 function hasSan(certificate: X509Certificate, san: string): boolean {
   if (isIP(san) !== 0) return certificate.checkIP(san) !== undefined;
   if (san.includes("://")) {
-    return (certificate.subjectAltName ?? "")
-      .split(", ")
-      .includes(`URI:${san}`);
+    return (certificate.subjectAltName ?? "").split(", ").includes(`URI:${san}`);
   }
   const options = { subject: "never", wildcards: false } as const;
-  const match = san.includes("@")
-    ? certificate.checkEmail(san, options)
-    : certificate.checkHost(san, options);
+  const match = san.includes("@") ? certificate.checkEmail(san, options) : certificate.checkHost(san, options);
   return match !== undefined;
 }

@@ -2,20 +2,14 @@
 import type { Request, RequestHandler, Response } from "express";
 import { defaultEventKinds } from "../../api/events.ts";
 import type { WebConfig } from "../../config/web/web-config.ts";
-import {
-  changeKinds,
-  isChangeKind,
-  type RecordedEvent,
-} from "../../state/quorum/change.ts";
+import { changeKinds, isChangeKind, type RecordedEvent } from "../../state/quorum/change.ts";
 import { HttpError } from "./http-error.ts";
 
 export interface EventFeed {
   /** Returns the journal's events, oldest first, including unknown kinds that a newer exporter version wrote. */
   readonly events: () => readonly RecordedEvent[];
   /** Returns a function that unsubscribes. */
-  readonly subscribe: (
-    listener: (events: readonly RecordedEvent[]) => void,
-  ) => () => void;
+  readonly subscribe: (listener: (events: readonly RecordedEvent[]) => void) => () => void;
 }
 
 type EventFilter = (event: RecordedEvent) => boolean;
@@ -51,9 +45,7 @@ export function queryOf(request: Request): URLSearchParams {
 }
 
 function refuseUnknownParameters(query: URLSearchParams): void {
-  const unknown = [...query.keys()].find(
-    (name) => !QUERY_PARAMETERS.includes(name),
-  );
+  const unknown = [...query.keys()].find((name) => !QUERY_PARAMETERS.includes(name));
   if (unknown === undefined) return;
   throw new HttpError(
     400,
@@ -65,11 +57,7 @@ function readKindFilter(query: URLSearchParams): EventFilter {
   const named = query.getAll("kind").flatMap((text) => text.split(","));
   const unknown = named.find((kind) => kind !== "all" && !isChangeKind(kind));
   if (unknown !== undefined) {
-    throw invalidParameterError(
-      "kind",
-      unknown,
-      `${changeKinds.join(", ")} or all`,
-    );
+    throw invalidParameterError("kind", unknown, `${changeKinds.join(", ")} or all`);
   }
   const kinds = new Set<string>(named.length > 0 ? named : defaultEventKinds);
   return ({ kind }) => kinds.has("all") || kinds.has(kind);
@@ -82,10 +70,7 @@ function readLimit(query: URLSearchParams): number {
   throw invalidParameterError("limit", text, `a number from 1 to ${MAX_LIMIT}`);
 }
 
-export function readEventId(
-  name: string,
-  text: string | null = null,
-): number | undefined {
+export function readEventId(name: string, text: string | null = null): number | undefined {
   if (text === null) return undefined;
   if (/^\d{1,15}$/.test(text)) return Number(text);
   throw invalidParameterError(name, text, "the id of an event");
@@ -101,23 +86,12 @@ function readTime(query: URLSearchParams, name: string): string | undefined {
   if ((isUnix || isDate) && !Number.isNaN(time)) {
     return new Date(time).toISOString();
   }
-  throw invalidParameterError(
-    name,
-    text,
-    "2026-01-31T12:00:00Z, or Unix time in seconds",
-  );
+  throw invalidParameterError(name, text, "2026-01-31T12:00:00Z, or Unix time in seconds");
 }
 
-function invalidParameterError(
-  name: string,
-  value: string,
-  expected: string,
-): HttpError {
+function invalidParameterError(name: string, value: string, expected: string): HttpError {
   const shown = JSON.stringify(value.slice(0, 100));
-  return new HttpError(
-    400,
-    `${name}: ${shown} is not accepted, expected ${expected}`,
-  );
+  return new HttpError(400, `${name}: ${shown} is not accepted, expected ${expected}`);
 }
 
 /** This interval is shorter than the server's timeout for idle connections. */
@@ -126,10 +100,7 @@ const MAX_REPLAYED_EVENTS = 1000;
 const MAX_UNSENT_BYTES = 256 * 1024;
 
 /** Server-sent events. A client that reconnects with `Last-Event-ID` receives the events that it missed. */
-export function streamEvents(
-  source: EventFeed,
-  web: () => WebConfig,
-): RequestHandler {
+export function streamEvents(source: EventFeed, web: () => WebConfig): RequestHandler {
   return (request, response) => {
     const config = web();
     const lastId = readEventId("Last-Event-ID", request.get("Last-Event-ID"));
@@ -141,14 +112,9 @@ export function streamEvents(
     }
     if (lastId !== undefined) {
       const missed = source.events().filter(({ id }) => id > lastId);
-      writeEventsToStream(
-        response,
-        missed.filter(hasKind).slice(-MAX_REPLAYED_EVENTS),
-      );
+      writeEventsToStream(response, missed.filter(hasKind).slice(-MAX_REPLAYED_EVENTS));
     }
-    const unsubscribe = source.subscribe((events) =>
-      writeEventsToStream(response, events.filter(hasKind)),
-    );
+    const unsubscribe = source.subscribe((events) => writeEventsToStream(response, events.filter(hasKind)));
     const heartbeat = setInterval(() => {
       response.write(":\n\n");
       // End the stream if the web config has changed, so that the client has to authenticate again.
@@ -167,14 +133,8 @@ export function streamEvents(
   };
 }
 
-function writeEventsToStream(
-  response: Response,
-  events: readonly RecordedEvent[],
-): void {
-  const frames = events.map(
-    (event) =>
-      `id: ${event.id}\nevent: ${event.kind}\ndata: ${JSON.stringify(event)}\n\n`,
-  );
+function writeEventsToStream(response: Response, events: readonly RecordedEvent[]): void {
+  const frames = events.map((event) => `id: ${event.id}\nevent: ${event.kind}\ndata: ${JSON.stringify(event)}\n\n`);
   response.write(frames.join(""));
   // Flush now, because Node.js buffers the write until the end of this tick, in which the alerts are evaluated too.
   response.socket?.uncork();

@@ -10,10 +10,7 @@ export class HttpError extends Error {
   }
 }
 
-export type Warn = (
-  fields: Readonly<Record<string, string>>,
-  message: string,
-) => void;
+export type Warn = (fields: Readonly<Record<string, string>>, message: string) => void;
 
 const MAX_LINES_PER_MINUTE = 50;
 

@@ -3,10 +3,7 @@ import dns from "node:dns/promises";
 import { once } from "node:events";
 import { chmodSync, lstatSync, readFileSync, unlinkSync } from "node:fs";
 import { connect, createServer, type Server } from "node:net";
-import {
-  formatListenAddress,
-  type ListenAddress,
-} from "../../config/flags/listen-address.ts";
+import { formatListenAddress, type ListenAddress } from "../../config/flags/listen-address.ts";
 import { errorCodeOf, errorText } from "../../text.ts";
 import { limitConnections } from "./connection-limit.ts";
 import type { Warn } from "./http-error.ts";
@@ -33,17 +30,13 @@ const reasonByErrorCode: Readonly<Record<string, string>> = {
 };
 
 /** All addresses of a host name: `localhost` is 127.0.0.1 and ::1. */
-export async function resolveAddress(
-  address: ListenAddress,
-): Promise<readonly ListenAddress[]> {
+export async function resolveAddress(address: ListenAddress): Promise<readonly ListenAddress[]> {
   if (address.kind !== "tcp" || address.host === "") return [address];
   try {
     const found = await dns.lookup(address.host, { all: true });
     // Skip IPv6 addresses if IPv6 is disabled, because /etc/hosts lists ::1 even then.
     const usable = found.filter(({ family }) => family === 4 || hasIpv6());
-    const hosts = new Set(
-      (usable.length > 0 ? usable : found).map((each) => each.address),
-    );
+    const hosts = new Set((usable.length > 0 ? usable : found).map((each) => each.address));
     return [...hosts].map((host) => ({ ...address, host }));
   } catch (error) {
     throw toListenError(address, error);
@@ -92,10 +85,7 @@ export async function listen(
   });
   const info = listener.address();
   return {
-    address:
-      typeof info === "object" && info !== null
-        ? { kind: "tcp", host: info.address, port: info.port }
-        : address,
+    address: typeof info === "object" && info !== null ? { kind: "tcp", host: info.address, port: info.port } : address,
     async close() {
       const closed = once(listener, "close");
       listener.close();
@@ -107,9 +97,7 @@ export async function listen(
 
 function toListenError(address: ListenAddress, error: unknown): ListenError {
   const reason = reasonByErrorCode[errorCodeOf(error)] ?? errorText(error);
-  return new ListenError(
-    `Cannot listen on ${formatListenAddress(address)}: ${reason}`,
-  );
+  return new ListenError(`Cannot listen on ${formatListenAddress(address)}: ${reason}`);
 }
 
 /** Removes the socket that a crashed process left behind. */

@@ -9,11 +9,7 @@ import { findPageIncidents } from "../pages/incidents.ts";
 import { shownNodes } from "../pages/nodes.ts";
 import { renderStatusPage } from "../pages/status-page.ts";
 import { yieldToEventLoop } from "../pages/steps.ts";
-import {
-  type TimelineRange,
-  timelineRanges,
-  renderTimeline,
-} from "../pages/timeline.ts";
+import { type TimelineRange, timelineRanges, renderTimeline } from "../pages/timeline.ts";
 import type { ExplainedIncident } from "../../why/text/text.ts";
 import { type EventFeed, queryOf, readEventId } from "./events.ts";
 import { HttpError } from "./http-error.ts";
@@ -61,32 +57,18 @@ function createStatusPage(deps: PageDeps): RenderPage {
     const interval = Math.floor(Date.parse(status.time) / PAGE_CACHE_TTL_MS);
     const key = [events.at(-1)?.id, status.summary, interval].join();
     if (shared?.key !== key) {
-      shared = {
-        key,
-        incidents: await findPageIncidents(state, events),
-        timelines: new Map(),
-      };
+      shared = { key, incidents: await findPageIncidents(state, events), timelines: new Map() };
     }
     const { incidents, timelines } = shared;
-    const timeline =
-      timelines.get(range) ??
-      (await renderTimeline(status, nodes, events, range));
+    const timeline = timelines.get(range) ?? (await renderTimeline(status, nodes, events, range));
     timelines.set(range, timeline);
     const { telemetryPath } = deps;
-    return renderStatusPage({
-      status,
-      nodes,
-      events,
-      incidents,
-      timeline,
-      telemetryPath,
-    });
+    return renderStatusPage({ status, nodes, events, incidents, timeline, telemetryPath });
   };
 }
 
 function eventsPage(request: Request, { status, events }: PageDeps): string {
-  const beforeId =
-    readEventId("before", queryOf(request).get("before")) ?? Infinity;
+  const beforeId = readEventId("before", queryOf(request).get("before")) ?? Infinity;
   return renderEventsPage(
     events().filter(({ id }) => id < beforeId),
     shownNodes(status(), hostOf(request)),

@@ -18,15 +18,10 @@ export interface RouteDeps extends PageDeps {
   readonly reports?: () => readonly ReceiverReport[];
 }
 
-export function addRoutes(
-  app: Express,
-  { web }: AppOptions,
-  deps: RouteDeps,
-): void {
+export function addRoutes(app: Express, { web }: AppOptions, deps: RouteDeps): void {
   const { telemetryPath } = deps;
   app.get("/-/ready", (_request, response) => {
-    if (deps.isReady())
-      sendText(response, 200, "votequorum-exporter is ready.");
+    if (deps.isReady()) sendText(response, 200, "votequorum-exporter is ready.");
     else sendText(response, 503, "corosync has not answered yet.");
   });
   app.get(telemetryPath, async (_request, response) => {

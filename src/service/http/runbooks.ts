@@ -25,10 +25,7 @@ const pageRedirects: Readonly<Record<string, string>> = {
 export function addDocsAndAssetRoutes(app: Express): void {
   // Keep these files in memory, because a request must not wait for a stuck disk.
   for (const name of ["page.css", "page.js", "zone.js", "docs.css"]) {
-    const text = readFileSync(
-      new URL(`../pages/${name}`, import.meta.url),
-      "utf8",
-    );
+    const text = readFileSync(new URL(`../pages/${name}`, import.meta.url), "utf8");
     app.get(`/${name}`, (_request, response) => {
       response.type(name).send(text);
     });

@@ -1,14 +1,7 @@
 // Serves HTTP, or HTTPS if the web config has a certificate, on all listen addresses.
-import {
-  createServer,
-  type RequestListener,
-  type Server as HttpServer,
-} from "node:http";
+import { createServer, type RequestListener, type Server as HttpServer } from "node:http";
 import type { StatusListener } from "../../api/status.ts";
-import {
-  formatListenAddress,
-  type ListenAddress,
-} from "../../config/flags/listen-address.ts";
+import { formatListenAddress, type ListenAddress } from "../../config/flags/listen-address.ts";
 import { unrestrictedWebConfig } from "../../config/web/web-config.ts";
 import type { TlsConfig } from "../../config/web/web-tls.ts";
 import type { Log } from "../../runtime/log.ts";
@@ -57,22 +50,13 @@ export async function startServer(
 ): Promise<Server> {
   const warn = createRateLimitedWarn(log);
   const { webConfigFile, webConfigIntervalMs = 3_000 } = options;
-  const web = await watchWebConfig(
-    webConfigFile,
-    webConfigIntervalMs,
-    log,
-    async () => {
-      const next = await createHttpServer(app, web.current().tls, warn);
-      // New connections use the new settings. Existing ones are closed after their next response.
-      server.keepAliveTimeout = 1;
-      server = next;
-    },
-  );
-  const app = createApp(
-    { web: web.current, isControl: false },
-    warn,
-    addRoutes,
-  );
+  const web = await watchWebConfig(webConfigFile, webConfigIntervalMs, log, async () => {
+    const next = await createHttpServer(app, web.current().tls, warn);
+    // New connections use the new settings. Existing ones are closed after their next response.
+    server.keepAliveTimeout = 1;
+    server = next;
+  });
+  const app = createApp({ web: web.current, isControl: false }, warn, addRoutes);
   let server = await createHttpServer(app, web.current().tls, warn);
 
   const problems: string[] = [];
@@ -97,11 +81,7 @@ export async function startServer(
   log.info({ addresses, tls: isTls() }, "Listening");
 
   if (options.controlSocket !== undefined) {
-    const controlApp = createApp(
-      { web: () => unrestrictedWebConfig, isControl: true },
-      warn,
-      addRoutes,
-    );
+    const controlApp = createApp({ web: () => unrestrictedWebConfig, isControl: true }, warn, addRoutes);
     const control = await createHttpServer(controlApp, undefined, warn);
     const address = { kind: "unix", path: options.controlSocket } as const;
     try {
@@ -132,20 +112,11 @@ export async function startServer(
 }
 
 /** Creates an HTTP or HTTPS server without binding it. `listen` passes connections to it. */
-async function createHttpServer(
-  app: RequestListener,
-  tls: TlsConfig | undefined,
-  warn: Warn,
-): Promise<HttpServer> {
-  const options = {
-    IncomingMessage: NonPipelinedRequest,
-    keepAliveTimeout: KEEP_ALIVE_MS,
-  };
+async function createHttpServer(app: RequestListener, tls: TlsConfig | undefined, warn: Warn): Promise<HttpServer> {
+  const options = { IncomingMessage: NonPipelinedRequest, keepAliveTimeout: KEEP_ALIVE_MS };
   // Load node:https only for TLS, because it takes memory.
   const https = tls && (await import("node:https"));
-  const server: HttpServer =
-    https?.createServer({ ...options, ...tls?.options }, app) ??
-    createServer(options, app);
+  const server: HttpServer = https?.createServer({ ...options, ...tls?.options }, app) ?? createServer(options, app);
   server.timeout = IDLE_TIMEOUT_MS;
   server.on("upgrade", (_request, socket) => socket.destroy());
   if (tls !== undefined) enforceClientCertificates(server, tls, warn);

@@ -4,11 +4,7 @@ import { setTimeout as sleep } from "node:timers/promises";
 import { isDeepStrictEqual } from "node:util";
 import { UsageError } from "../../config/usage-error.ts";
 import { readBytes, readErrorText } from "../../config/files/read.ts";
-import {
-  unrestrictedWebConfig,
-  readWebConfig,
-  type WebConfig,
-} from "../../config/web/web-config.ts";
+import { unrestrictedWebConfig, readWebConfig, type WebConfig } from "../../config/web/web-config.ts";
 import { createSerialTask } from "../../runtime/background.ts";
 import type { Log } from "../../runtime/log.ts";
 import { errorText } from "../../text.ts";
@@ -31,8 +27,7 @@ export async function watchWebConfig(
   log: Log,
   onChange: () => Promise<void>,
 ): Promise<WebConfigWatch> {
-  let config =
-    path === undefined ? unrestrictedWebConfig : await readWebConfig(path);
+  let config = path === undefined ? unrestrictedWebConfig : await readWebConfig(path);
   let problem: string | undefined;
   /**
    * The file contents at the previous check. Starting a watch resets this to undefined to force another check, because
@@ -48,8 +43,7 @@ export async function watchWebConfig(
     // Wait until two checks read the same. Certificate and key are rarely replaced at the same moment, and an editor
     // may not have finished writing.
     const isSettled = isDeepStrictEqual(now, seen);
-    const isNew =
-      !isDeepStrictEqual(now, config.files) || problem !== undefined;
+    const isNew = !isDeepStrictEqual(now, config.files) || problem !== undefined;
     seen = now;
     if (isSettled && isNew) await reload(file);
     return isSettled && !isNew;
@@ -61,9 +55,7 @@ export async function watchWebConfig(
       if (hasNeitherTlsNorUsers(next) && !hasNeitherTlsNorUsers(config)) {
         // An empty file is a valid config without TLS or login. Refuse to switch to that, because a full disk can
         // truncate a file while it is being saved.
-        throw new UsageError(
-          `${file} has neither TLS nor users any more; restart the exporter to use it like that`,
-        );
+        throw new UsageError(`${file} has neither TLS nor users any more; restart the exporter to use it like that`);
       }
       config = next;
       watchFiles();

@@ -20,11 +20,7 @@ const COLUMNS = 400;
 /** Only this many of the newest periods of each layer get a tooltip. */
 const MAX_TOOLTIPS = 6;
 
-export function renderBar(
-  label: string,
-  layers: readonly BarLayer[],
-  window: TimeSpan,
-): Html {
+export function renderBar(label: string, layers: readonly BarLayer[], window: TimeSpan): Html {
   const columns = new Array<BarFill>(COLUMNS).fill("unknown");
   for (const { fill, periods } of layers) {
     for (const period of periods) {
@@ -36,10 +32,7 @@ export function renderBar(
   const fills: readonly BarFill[] = ["plain", "good", "warning", "bad"];
   const paths = fills
     .filter((fill) => columns.includes(fill))
-    .map(
-      (fill) =>
-        html`<path class="${fill}" d="${svgPathForFill(columns, fill)}" />`,
-    );
+    .map((fill) => html`<path class="${fill}" d="${svgPathForFill(columns, fill)}" />`);
   return html`<svg
     class="bar"
     role="img"
@@ -83,18 +76,12 @@ function screenReaderSummary(layers: readonly BarLayer[]): string {
   return counts.join(", ") || "nothing to report";
 }
 
-function renderTooltips(
-  { title, periods }: BarLayer,
-  window: TimeSpan,
-): readonly Html[] {
+function renderTooltips({ title, periods }: BarLayer, window: TimeSpan): readonly Html[] {
   if (title === undefined) return [];
   return periods.slice(-MAX_TOOLTIPS).map((period) => {
     const { start, end } = columnRangeOf(period, window);
-    const until =
-      period.endMs === window.endMs ? "now" : utcDateTimeText(period.endMs);
+    const until = period.endMs === window.endMs ? "now" : utcDateTimeText(period.endMs);
     const text = `${title}: ${utcDateTimeText(period.startMs)} to ${until}`;
-    return html`<rect x="${start}" width="${end - start}" height="1"
-      ><title>${text}</title></rect
-    >`;
+    return html`<rect x="${start}" width="${end - start}" height="1"><title>${text}</title></rect>`;
   });
 }

@@ -20,19 +20,13 @@ const EVENTS_PER_PAGE = 100;
 const MAX_UNKNOWN_EVENT_LENGTH = 200;
 const COMMON_FIELDS = ["id", "time", "kind"];
 
-export function renderRecentEvents(
-  events: readonly RecordedEvent[],
-  nodes: Nodes,
-): Html {
+export function renderRecentEvents(events: readonly RecordedEvent[], nodes: Nodes): Html {
   return html`<h2>Events</h2>
     ${renderNewestEvents(RECENT_EVENTS, events, nodes)}`;
 }
 
 /** Renders one page of events. `events` must exclude the newer ones that previous pages have shown. */
-export function renderEventsPage(
-  events: readonly RecordedEvent[],
-  nodes: Nodes,
-): string {
+export function renderEventsPage(events: readonly RecordedEvent[], nodes: Nodes): string {
   const title = `Events on ${nodes.find(({ isOwn }) => isOwn)?.name ?? "this node"}`;
   return renderLayout({
     title,
@@ -45,11 +39,7 @@ export function renderEventsPage(
   });
 }
 
-function renderNewestEvents(
-  count: number,
-  events: readonly RecordedEvent[],
-  nodes: Nodes,
-): Html {
+function renderNewestEvents(count: number, events: readonly RecordedEvent[], nodes: Nodes): Html {
   const shown = events.slice(-count).reverse();
   const oldest = shown.at(-1);
   if (oldest === undefined) return html`<p class="quiet">None recorded.</p>`;
@@ -89,9 +79,7 @@ function unknownEventText(event: RecordedEvent): string {
     .filter(([name]) => !COMMON_FIELDS.includes(name))
     .map(([name, value]) => `${name}=${JSON.stringify(value)}`);
   const text = [event.kind, ...fields].join(" ");
-  return text.length > MAX_UNKNOWN_EVENT_LENGTH
-    ? `${text.slice(0, MAX_UNKNOWN_EVENT_LENGTH)}…`
-    : text;
+  return text.length > MAX_UNKNOWN_EVENT_LENGTH ? `${text.slice(0, MAX_UNKNOWN_EVENT_LENGTH)}…` : text;
 }
 
 function eventDetailsText(change: KnownEvent, nodes: Nodes): string {
@@ -107,9 +95,7 @@ function eventDetailsText(change: KnownEvent, nodes: Nodes): string {
       return `from ${change.from} to ${change.to}`;
     case "node-joined":
     case "node-left":
-      return (
-        peerName(change, nodes) + (since ? `, some time after ${since}` : "")
-      );
+      return peerName(change, nodes) + (since ? `, some time after ${since}` : "");
     case "node-added":
       return peerName(change, nodes);
     case "link-up":
@@ -135,20 +121,15 @@ function eventDetailsText(change: KnownEvent, nodes: Nodes): string {
       return `from node ${previous.nodeId} of "${previous.clusterName}" to node ${current.nodeId} of "${current.clusterName}"`;
     }
     case "events-evicted":
-      return change.scope === "links"
-        ? "links, also during incidents"
-        : "links and token, between incidents";
+      return change.scope === "links" ? "links, also during incidents" : "links and token, between incidents";
     case "token-late":
       return `${change.count}×, at worst ${change.gapSeconds.toFixed(1)} of ${change.tokenTimeoutSeconds.toFixed(1)} s`;
     case "token-back":
       return `after ${change.gapSeconds.toFixed(1)} s`;
     case "ring-degraded":
-      return [
-        ...change.signs,
-        ...change.links.map(
-          (each) => `link ${each.link} to ${peerName(each, nodes)}`,
-        ),
-      ].join(", ");
+      return [...change.signs, ...change.links.map((each) => `link ${each.link} to ${peerName(each, nodes)}`)].join(
+        ", ",
+      );
     case "token-lost":
     case "corosync-back":
     case "exporter-started":
@@ -157,10 +138,7 @@ function eventDetailsText(change: KnownEvent, nodes: Nodes): string {
 }
 
 /** Returns the node name that the event recorded. If it recorded only the ID, the node's current name is used. */
-function peerName(
-  { nodeId, nodeName }: Pick<DegradedLink, "nodeId" | "nodeName">,
-  nodes: Nodes,
-): string {
+function peerName({ nodeId, nodeName }: Pick<DegradedLink, "nodeId" | "nodeName">, nodes: Nodes): string {
   if (nodeName !== String(nodeId)) return nodeName;
   return nodes.find((node) => node.nodeId === nodeId)?.name ?? nodeName;
 }

@@ -13,10 +13,7 @@ const severityLabels: Readonly<Record<Severity, Html>> = {
 };
 
 export function renderFindings(status: StatusDocument): Html {
-  const items = [
-    ...status.findings.map(renderFinding),
-    ...problemsNotInFindings(status).map(renderProblem),
-  ];
+  const items = [...status.findings.map(renderFinding), ...problemsNotInFindings(status).map(renderProblem)];
   if (items.length === 0) return html``;
   return html`<h2>Findings</h2>
     <ul class="rows">

@@ -8,14 +8,10 @@ export class Html {
 }
 
 /** `false` and `null` render nothing: `${isOpen && html`…`}` */
-type TemplateValue =
-  Html | string | number | false | null | undefined | readonly Html[];
+type TemplateValue = Html | string | number | false | null | undefined | readonly Html[];
 
 /** Escapes the values, because names and errors can contain anything. */
-export function html(
-  parts: TemplateStringsArray,
-  ...values: TemplateValue[]
-): Html {
+export function html(parts: TemplateStringsArray, ...values: TemplateValue[]): Html {
   // Unlike join(), concatenation does not copy the markup again at each level of nesting.
   let text = "";
   for (const [index, part] of parts.entries()) {
@@ -28,8 +24,5 @@ function toMarkup(value: TemplateValue): string {
   if (value === false || value === null || value === undefined) return "";
   if (value instanceof Html) return value.text;
   if (typeof value === "object") return value.map(({ text }) => text).join("");
-  return String(value).replace(
-    /[&<>"']/g,
-    (character) => `&#${character.charCodeAt(0)};`,
-  );
+  return String(value).replace(/[&<>"']/g, (character) => `&#${character.charCodeAt(0)};`);
 }

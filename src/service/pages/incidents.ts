@@ -2,16 +2,9 @@
 import type { StatusDocument } from "../../api/status.ts";
 import { evictExcessEvents } from "../../state/history/eviction.ts";
 import { eventsOfCurrentIdentity } from "../../state/history/identity.ts";
-import {
-  isKnownEvent,
-  type KnownEvent,
-  type RecordedEvent,
-} from "../../state/quorum/change.ts";
+import { isKnownEvent, type KnownEvent, type RecordedEvent } from "../../state/quorum/change.ts";
 import type { State } from "../../state/quorum/state.ts";
-import {
-  MAX_EVENTS_FOR_STATUS_PAGE,
-  incidentsInLocalJournal,
-} from "../../why/own-journal.ts";
+import { MAX_EVENTS_FOR_STATUS_PAGE, incidentsInLocalJournal } from "../../why/own-journal.ts";
 import { isAnalyzedEvent } from "../../why/events.ts";
 import type { ExplainedFault, ExplainedIncident } from "../../why/text/text.ts";
 import { type Html, html } from "./html.ts";
@@ -34,14 +27,8 @@ export async function findPageIncidents(
   state: State,
   events: readonly RecordedEvent[],
 ): Promise<readonly ExplainedIncident[]> {
-  const own = eventsOfCurrentIdentity(
-    events.filter(isKnownEvent),
-    state.config?.ownNodeId,
-  ).filter(isAnalyzedEvent);
-  const limits = {
-    maxEvents: MAX_EVENTS_FOR_STATUS_PAGE,
-    newestKept: MAX_EVENTS_FOR_STATUS_PAGE / 2,
-  };
+  const own = eventsOfCurrentIdentity(events.filter(isKnownEvent), state.config?.ownNodeId).filter(isAnalyzedEvent);
+  const limits = { maxEvents: MAX_EVENTS_FOR_STATUS_PAGE, newestKept: MAX_EVENTS_FOR_STATUS_PAGE / 2 };
   let chosen: readonly KnownEvent[] = [];
   for await (const batch of inYieldingBatches(own, EVENTS_PER_BATCH))
     chosen = evictExcessEvents([...chosen, ...batch], limits);
@@ -50,10 +37,7 @@ export async function findPageIncidents(
 }
 
 /** @param incidents oldest first */
-export function renderIncidents(
-  incidents: readonly ExplainedIncident[],
-  { time, counters }: StatusDocument,
-): Html {
+export function renderIncidents(incidents: readonly ExplainedIncident[], { time, counters }: StatusDocument): Html {
   const nowMs = Date.parse(time);
   // Always show the incident of the last quorum loss, which a rolling reboot would otherwise push off the page.
   const lossMs = Date.parse(counters?.lastQuorumLoss ?? "");
@@ -72,21 +56,12 @@ export function renderIncidents(
     <div class="rows">${items}</div>
     <p class="more quiet">
       ${items.length === 0 ? "None in this node's recent events." : "From this node's recent events only."}
-      <a href="docs/why"><code>votequorum-exporter why</code></a> asks all nodes
-      and looks further back.
+      <a href="docs/why"><code>votequorum-exporter why</code></a> asks all nodes and looks further back.
     </p>`;
 }
 
-function isMinorIncident({
-  affectsQuorum,
-  faults,
-}: ExplainedIncident): boolean {
-  return (
-    !affectsQuorum &&
-    faults.every(({ cause }) =>
-      ["link", "stalled", "interrupted"].includes(cause),
-    )
-  );
+function isMinorIncident({ affectsQuorum, faults }: ExplainedIncident): boolean {
+  return !affectsQuorum && faults.every(({ cause }) => ["link", "stalled", "interrupted"].includes(cause));
 }
 
 function renderIncident(
@@ -97,13 +72,9 @@ function renderIncident(
   const shown = faults.slice(0, MAX_FAULTS_PER_INCIDENT);
   const omitted = faults.length - shown.length;
   const steps = [...new Set(shown.flatMap(({ nextSteps }) => nextSteps))];
-  const happened = [...new Set(shown.map(({ summary }) => summary))]
-    .slice(0, MAX_SUMMARIES_PER_TITLE)
-    .join(". ");
+  const happened = [...new Set(shown.map(({ summary }) => summary))].slice(0, MAX_SUMMARIES_PER_TITLE).join(". ");
   // If quorum was not affected, use the cause as the title, because the headlines of such incidents are nearly identical.
-  const [title, subtitle] = affectsQuorum
-    ? [headline, happened]
-    : [happened, headline];
+  const [title, subtitle] = affectsQuorum ? [headline, happened] : [happened, headline];
   return html`<details id="incident-${startMs}" ${isNewest && "open"}>
     <summary>
       <b>${title}</b> <span class="cause">${subtitle}</span>

@@ -10,13 +10,7 @@ export interface Layout {
   readonly footer?: Html;
 }
 
-export function renderLayout({
-  title,
-  root,
-  head,
-  main,
-  footer,
-}: Layout): string {
+export function renderLayout({ title, root, head, main, footer }: Layout): string {
   return html`<!doctype html>
     <html lang="en">
       <head>

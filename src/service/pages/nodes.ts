@@ -1,10 +1,6 @@
 // The table of nodes and links, and the cluster's details below it.
 import { namedNodes, ownNodeId } from "../../api/node-names.ts";
-import type {
-  StatusDocument,
-  StatusLink,
-  StatusNode,
-} from "../../api/status.ts";
+import type { StatusDocument, StatusLink, StatusNode } from "../../api/status.ts";
 import { type Html, html } from "./html.ts";
 import { peerStatusPageUrl } from "./peer-link.ts";
 import { inYieldingBatches } from "./steps.ts";
@@ -28,35 +24,23 @@ const NODES_PER_BATCH = 16;
  * Returns the nodes to display. While corosync does not answer, these are the last known nodes, because links to their
  * status pages are most useful then.
  */
-export function shownNodes(
-  status: StatusDocument,
-  host: string,
-): readonly ShownNode[] {
+export function shownNodes(status: StatusDocument, host: string): readonly ShownNode[] {
   const named = new Map(namedNodes(status).map((node) => [node.nodeId, node]));
   const seen = new Map(status.quorum?.nodes.map((node) => [node.nodeId, node]));
   const ownId = ownNodeId(status);
-  const own = {
-    node: ownId === undefined ? undefined : named.get(ownId),
-    listeners: status.listeners ?? [],
-    host,
-  };
-  return (status.quorum?.nodes ?? [...named.values()]).map(
-    ({ nodeId, name }) => {
-      const node = named.get(nodeId);
-      const isOwn = nodeId === ownId;
-      return {
-        nodeId,
-        name: node?.name ?? name,
-        isOwn,
-        url:
-          isOwn || node === undefined
-            ? undefined
-            : peerStatusPageUrl(own, node),
-        seen: seen.get(nodeId),
-        links: status.links.filter((link) => link.nodeId === nodeId),
-      };
-    },
-  );
+  const own = { node: ownId === undefined ? undefined : named.get(ownId), listeners: status.listeners ?? [], host };
+  return (status.quorum?.nodes ?? [...named.values()]).map(({ nodeId, name }) => {
+    const node = named.get(nodeId);
+    const isOwn = nodeId === ownId;
+    return {
+      nodeId,
+      name: node?.name ?? name,
+      isOwn,
+      url: isOwn || node === undefined ? undefined : peerStatusPageUrl(own, node),
+      seen: seen.get(nodeId),
+      links: status.links.filter((link) => link.nodeId === nodeId),
+    };
+  });
 }
 
 export function isMissing({ seen }: ShownNode): boolean {
@@ -67,16 +51,10 @@ export function renderNodeName({ name, url }: ShownNode): Html {
   return url === undefined ? html`${name}` : html`<a href="${url}">${name}</a>`;
 }
 
-export async function renderNodes(
-  status: StatusDocument,
-  nodes: readonly ShownNode[],
-): Promise<Html> {
+export async function renderNodes(status: StatusDocument, nodes: readonly ShownNode[]): Promise<Html> {
   if (nodes.length === 0) return html``;
   const linkNumbers = [...new Set(status.links.map(({ link }) => link))].sort();
-  const missingFirst = [
-    ...nodes.filter(isMissing),
-    ...nodes.filter((node) => !isMissing(node)),
-  ];
+  const missingFirst = [...nodes.filter(isMissing), ...nodes.filter((node) => !isMissing(node))];
   const rows: Html[] = [];
   for await (const batch of inYieldingBatches(missingFirst, NODES_PER_BATCH)) {
     rows.push(...batch.map((node) => renderNode(node, linkNumbers)));
@@ -101,9 +79,7 @@ export async function renderNodes(
 }
 
 function renderNode(node: ShownNode, linkNumbers: readonly number[]): Html {
-  const links = linkNumbers.map((number) =>
-    node.links.find(({ link }) => link === number),
-  );
+  const links = linkNumbers.map((number) => node.links.find(({ link }) => link === number));
   return html`<tr>
     <th scope="row">${renderNodeName(node)}</th>
     <td>${renderState(node)}</td>
@@ -126,43 +102,26 @@ function renderState({ seen, isOwn }: ShownNode): Html {
   }
 }
 
-function renderLink({
-  connected,
-  recentLatencySeconds,
-  lossRatio,
-}: StatusLink): Html {
+function renderLink({ connected, recentLatencySeconds, lossRatio }: StatusLink): Html {
   if (!connected) return withToneSymbol("bad", "down");
   // Show the recent latency, not knet's long-term average, which hides a link that has become slow.
-  const latency =
-    typeof recentLatencySeconds === "number"
-      ? `${(recentLatencySeconds * 1000).toFixed(1)} ms`
-      : "up";
+  const latency = typeof recentLatencySeconds === "number" ? `${(recentLatencySeconds * 1000).toFixed(1)} ms` : "up";
   const lossPercent = Math.round((lossRatio ?? 0) * 100);
   return html`${latency}${lossPercent > 0 && html`<br /><b class="marked warning">${lossPercent}% loss</b>`}`;
 }
 
-function renderClusterDetails({
-  quorum,
-  counters,
-  config,
-  time,
-}: StatusDocument): Html {
+function renderClusterDetails({ quorum, counters, config, time }: StatusDocument): Html {
   const qdevice = quorum?.qdevice;
   const totem = config?.totem;
   const lastLoss = counters?.lastQuorumLoss;
   const values = {
     "Quorum device":
       qdevice &&
-      (qdevice.voting
-        ? withToneSymbol("good", `voting (${qdevice.votes})`)
-        : withToneSymbol("bad", "not voting")),
+      (qdevice.voting ? withToneSymbol("good", `voting (${qdevice.votes})`) : withToneSymbol("bad", "not voting")),
     "Partition led by": quorum?.ringRepresentative,
-    Timeouts:
-      totem &&
-      `token ${totem.tokenTimeoutSeconds} s, consensus ${totem.consensusTimeoutSeconds} s`,
+    Timeouts: totem && `token ${totem.tokenTimeoutSeconds} s, consensus ${totem.consensusTimeoutSeconds} s`,
     "Quorum losses": counters && String(counters.quorumLost),
-    "Last loss":
-      lastLoss && renderTimeWithAge(Date.parse(lastLoss), Date.parse(time)),
+    "Last loss": lastLoss && renderTimeWithAge(Date.parse(lastLoss), Date.parse(time)),
   };
   const items = Object.entries(values)
     .filter(([, value]) => value)

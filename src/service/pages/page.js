@@ -14,10 +14,9 @@ async function refresh() {
   isFetching = true;
   clearTimeout(timer);
   try {
-    const response = await fetch(
-      location.origin + location.pathname + location.search,
-      { signal: AbortSignal.timeout(TIMEOUT_MS) },
-    );
+    const response = await fetch(location.origin + location.pathname + location.search, {
+      signal: AbortSignal.timeout(TIMEOUT_MS),
+    });
     if (!response.ok) throw new Error(response.statusText);
     show(new DOMParser().parseFromString(await response.text(), "text/html"));
   } catch {
@@ -29,10 +28,7 @@ async function refresh() {
 
 function show(page) {
   // The footer has the exporter's version. If it changed, reload to get the matching styles and script.
-  if (
-    !document.querySelector("footer").isEqualNode(page.querySelector("footer"))
-  )
-    location.reload();
+  if (!document.querySelector("footer").isEqualNode(page.querySelector("footer"))) location.reload();
   convertTimes(page);
   document.title = page.title;
   update(document.querySelector("main"), page.querySelector("main"));
@@ -49,10 +45,7 @@ function showOutdated() {
 
 function update(shown, next) {
   if (shown.isEqualNode(next)) return;
-  const isSameElement =
-    shown instanceof Element &&
-    shown.nodeName === next.nodeName &&
-    shown.id === next.id;
+  const isSameElement = shown instanceof Element && shown.nodeName === next.nodeName && shown.id === next.id;
   if (!isSameElement) {
     shown.replaceWith(next);
     return;
@@ -62,8 +55,7 @@ function update(shown, next) {
   for (const name of shown.getAttributeNames()) {
     if (!next.hasAttribute(name)) shown.removeAttribute(name);
   }
-  for (const { name, value } of next.attributes)
-    shown.setAttribute(name, value);
+  for (const { name, value } of next.attributes) shown.setAttribute(name, value);
 
   const children = [...next.childNodes];
   while (shown.childNodes.length > children.length) shown.lastChild.remove();

@@ -18,10 +18,7 @@ const HOST_NAME = /^(?!\d+$)[\w.-]+$/;
  * Returns the URL of a peer's status page. It is undefined if this exporter does not listen on the network, or the peer
  * has neither a usable name nor an address.
  */
-export function peerStatusPageUrl(
-  own: LocalPageAddress,
-  peer: NamedNode,
-): string | undefined {
+export function peerStatusPageUrl(own: LocalPageAddress, peer: NamedNode): string | undefined {
   const listener = own.listeners.find(({ host }) => !LOOPBACK.test(host ?? ""));
   const host = [guessPeerHost(own, peer) ?? peer.name, ...peer.addresses].find(
     (each) => HOST_NAME.test(each) || isIPv6(each),
@@ -33,10 +30,7 @@ export function peerStatusPageUrl(
 /**
  * Addresses the peer as the browser addressed this node: by its address on the same ring, or by name in the same domain.
  */
-function guessPeerHost(
-  { node, host }: LocalPageAddress,
-  peer: NamedNode,
-): string | undefined {
+function guessPeerHost({ node, host }: LocalPageAddress, peer: NamedNode): string | undefined {
   if (node === undefined) return undefined;
   const ring = node.addresses.indexOf(host);
   if (ring !== -1) return peer.addresses[ring];

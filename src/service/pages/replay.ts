@@ -3,19 +3,10 @@
 import type { StatusDocument } from "../../api/status.ts";
 import { createEventUpgrader } from "../../api/upgrade-journal.ts";
 import { eventsOfCurrentIdentity } from "../../state/history/identity.ts";
-import {
-  isKnownEvent,
-  type KnownEvent,
-  type RecordedEvent,
-} from "../../state/quorum/change.ts";
+import { isKnownEvent, type KnownEvent, type RecordedEvent } from "../../state/quorum/change.ts";
 import { inYieldingBatches } from "./steps.ts";
 
-export type TimelineSeriesKey =
-  | "quorum"
-  | "token"
-  | "qdevice"
-  | `node ${number}`
-  | `link ${number} to ${number}`;
+export type TimelineSeriesKey = "quorum" | "token" | "qdevice" | `node ${number}` | `link ${number} to ${number}`;
 
 export interface TimeSpan {
   readonly startMs: number;
@@ -42,14 +33,8 @@ interface ReplayState {
   readonly window: TimeSpan;
   readonly nodeIds: readonly number[];
   /** The current up or down state of quorum, token, nodes and links, where known. A gap in observation clears it. */
-  readonly states: Map<
-    TimelineSeriesKey,
-    { readonly isUp: boolean; readonly sinceMs: number }
-  >;
-  readonly periods: Map<
-    TimelineSeriesKey,
-    { readonly up: TimeSpan[]; readonly down: TimeSpan[] }
-  >;
+  readonly states: Map<TimelineSeriesKey, { readonly isUp: boolean; readonly sinceMs: number }>;
+  readonly periods: Map<TimelineSeriesKey, { readonly up: TimeSpan[]; readonly down: TimeSpan[] }>;
   /** The keys of `states` that have been up at any time, even before the window. */
   readonly wereUp: Set<TimelineSeriesKey>;
   readonly nearMisses: TokenNearMiss[];
@@ -69,10 +54,7 @@ export async function replayJournal(
   status: StatusDocument,
   window: TimeSpan,
 ): Promise<ReplayedJournal> {
-  const events = eventsOfCurrentIdentity(
-    journal.filter(isKnownEvent),
-    status.nodeId ?? undefined,
-  );
+  const events = eventsOfCurrentIdentity(journal.filter(isKnownEvent), status.nodeId ?? undefined);
   const nodes = status.quorum?.nodes ?? status.config?.nodes ?? [];
   const replay: ReplayState = {
     window,
@@ -90,11 +72,7 @@ export async function replayJournal(
     for (const change of batch) replayEvent(replay, upgrade(change));
   }
   if (status.quorum === null) {
-    markUnobserved(
-      replay,
-      Date.parse(events.at(-1)?.time ?? status.time),
-      window.endMs,
-    );
+    markUnobserved(replay, Date.parse(events.at(-1)?.time ?? status.time), window.endMs);
   } else {
     inferStatesFromStatus(replay, status);
     stopObserving(replay, window.endMs);
@@ -127,21 +105,11 @@ function replayEvent(replay: ReplayState, change: KnownEvent): void {
       break;
     case "qdevice-vote-lost":
     case "qdevice-vote-gained":
-      applyStateChange(
-        replay,
-        "qdevice",
-        change.kind === "qdevice-vote-gained",
-        when,
-      );
+      applyStateChange(replay, "qdevice", change.kind === "qdevice-vote-gained", when);
       break;
     case "link-down":
     case "link-up":
-      setState(
-        replay,
-        `link ${change.link} to ${change.nodeId}`,
-        change.kind === "link-up",
-        atMs,
-      );
+      setState(replay, `link ${change.link} to ${change.nodeId}`, change.kind === "link-up", atMs);
       break;
     case "token-lost":
       setState(replay, "token", false, sinceMs);
@@ -154,8 +122,7 @@ function replayEvent(replay: ReplayState, change: KnownEvent): void {
       // The event is written up to an hour after the late token, so a single one ends after its measured gap. If the
       // event combines several, only the start of the first is known, so the period extends to the event's time.
       const { count, gapSeconds } = change;
-      const endMs =
-        count === 1 ? Math.min(atMs, sinceMs + gapSeconds * 1000) : atMs;
+      const endMs = count === 1 ? Math.min(atMs, sinceMs + gapSeconds * 1000) : atMs;
       addPeriod(replay, replay.nearMisses, { ...when, endMs, count });
       break;
     }
@@ -171,12 +138,7 @@ function replayEvent(replay: ReplayState, change: KnownEvent): void {
       markUnobserved(replay, sinceMs, atMs);
       setState(replay, "quorum", change.quorate, atMs);
       for (const nodeId of replay.nodeIds) {
-        setState(
-          replay,
-          `node ${nodeId}`,
-          change.members.includes(nodeId),
-          atMs,
-        );
+        setState(replay, `node ${nodeId}`, change.members.includes(nodeId), atMs);
       }
       break;
     case "expected-votes-changed":
@@ -197,12 +159,7 @@ function replayEvent(replay: ReplayState, change: KnownEvent): void {
 }
 
 /** Clears the history of a node ID, so that a new node does not inherit the periods of a former node with that ID. */
-function resetNodeHistory(
-  replay: ReplayState,
-  subject: TimelineSeriesKey,
-  isUp: boolean,
-  atMs: number,
-): void {
+function resetNodeHistory(replay: ReplayState, subject: TimelineSeriesKey, isUp: boolean, atMs: number): void {
   replay.periods.delete(subject);
   replay.states.delete(subject);
   setState(replay, subject, isUp, atMs);
@@ -215,8 +172,7 @@ function resetNodeHistory(
 function resetNeverJoinedNodes(replay: ReplayState, atMs: number): void {
   for (const nodeId of replay.nodeIds) {
     const subject: TimelineSeriesKey = `node ${nodeId}`;
-    if (!replay.wereUp.has(subject) && replay.states.has(subject))
-      resetNodeHistory(replay, subject, false, atMs);
+    if (!replay.wereUp.has(subject) && replay.states.has(subject)) resetNodeHistory(replay, subject, false, atMs);
   }
 }
 
@@ -239,49 +195,28 @@ function discardLastNearMiss(replay: ReplayState, atMs: number): void {
  * Records a change to up or down, and infers the opposite state before it. `when` is an instant, or the interval in which
  * the change happened if it was not observed directly.
  */
-function applyStateChange(
-  replay: ReplayState,
-  subject: TimelineSeriesKey,
-  isUp: boolean,
-  when: TimeSpan,
-): void {
+function applyStateChange(replay: ReplayState, subject: TimelineSeriesKey, isUp: boolean, when: TimeSpan): void {
   if (when.startMs > replay.sinceMs) inferState(replay, subject, !isUp);
   // Mark a gap in observation only once, even if several changes happened in it. Marking it again would clear the states
   // that the earlier changes have set.
-  if (when.startMs < when.endMs && when.endMs !== replay.sinceMs)
-    markUnobserved(replay, when.startMs, when.endMs);
+  if (when.startMs < when.endMs && when.endMs !== replay.sinceMs) markUnobserved(replay, when.startMs, when.endMs);
   setState(replay, subject, isUp, when.endMs);
 }
 
-function inferStatesFromStatus(
-  replay: ReplayState,
-  { quorum, links }: StatusDocument,
-): void {
+function inferStatesFromStatus(replay: ReplayState, { quorum, links }: StatusDocument): void {
   if (quorum === null) return;
   inferState(replay, "quorum", quorum.quorate);
   if (quorum.qdevice) inferState(replay, "qdevice", quorum.qdevice.voting);
-  for (const { nodeId, state } of quorum.nodes)
-    inferState(replay, `node ${nodeId}`, state === "member");
-  for (const { nodeId, link, connected } of links)
-    inferState(replay, `link ${link} to ${nodeId}`, connected);
+  for (const { nodeId, state } of quorum.nodes) inferState(replay, `node ${nodeId}`, state === "member");
+  for (const { nodeId, link, connected } of links) inferState(replay, `link ${link} to ${nodeId}`, connected);
 }
 
 /** Sets a state that no event has set, assuming that it has held since observation last began. */
-function inferState(
-  { states, isObserving, sinceMs }: ReplayState,
-  subject: TimelineSeriesKey,
-  isUp: boolean,
-): void {
-  if (isObserving && !states.has(subject))
-    states.set(subject, { isUp, sinceMs });
+function inferState({ states, isObserving, sinceMs }: ReplayState, subject: TimelineSeriesKey, isUp: boolean): void {
+  if (isObserving && !states.has(subject)) states.set(subject, { isUp, sinceMs });
 }
 
-function setState(
-  replay: ReplayState,
-  subject: TimelineSeriesKey,
-  isUp: boolean,
-  atMs: number,
-): void {
+function setState(replay: ReplayState, subject: TimelineSeriesKey, isUp: boolean, atMs: number): void {
   const state = replay.states.get(subject);
   if (isUp || state?.isUp) replay.wereUp.add(subject);
   if (state?.isUp === isUp) return;
@@ -293,36 +228,24 @@ function setState(
   if (replay.isObserving) replay.states.set(subject, { isUp, sinceMs: atMs });
 }
 
-function closePeriod(
-  replay: ReplayState,
-  subject: TimelineSeriesKey,
-  endMs: number,
-): void {
+function closePeriod(replay: ReplayState, subject: TimelineSeriesKey, endMs: number): void {
   const state = replay.states.get(subject);
   if (state === undefined) return;
   const periods = replay.periods.get(subject) ?? { up: [], down: [] };
   replay.periods.set(subject, periods);
-  addPeriod(replay, state.isUp ? periods.up : periods.down, {
-    startMs: state.sinceMs,
-    endMs,
-  });
+  addPeriod(replay, state.isUp ? periods.up : periods.down, { startMs: state.sinceMs, endMs });
 }
 
 function stopObserving(replay: ReplayState, atMs: number): void {
   if (!replay.isObserving) return;
-  for (const subject of replay.states.keys())
-    closePeriod(replay, subject, atMs);
+  for (const subject of replay.states.keys()) closePeriod(replay, subject, atMs);
   replay.states.clear();
   replay.isObserving = false;
   replay.sinceMs = atMs;
 }
 
 /** Records that corosync was not observed from `startMs` to `endMs`, and resumes observation at `endMs`. */
-function markUnobserved(
-  replay: ReplayState,
-  startMs: number,
-  endMs: number,
-): void {
+function markUnobserved(replay: ReplayState, startMs: number, endMs: number): void {
   stopObserving(replay, startMs);
   const { unobserved, sinceMs } = replay;
   // Merge overlapping gaps, because several events can report the same gap, or parts of it.
@@ -336,11 +259,7 @@ function markUnobserved(
   replay.sinceMs = endMs;
 }
 
-function addPeriod<Kept extends TimeSpan>(
-  { window }: ReplayState,
-  list: Kept[],
-  period: Kept,
-): void {
+function addPeriod<Kept extends TimeSpan>({ window }: ReplayState, list: Kept[], period: Kept): void {
   const startMs = Math.max(period.startMs, window.startMs);
   const endMs = Math.min(period.endMs, window.endMs);
   if (startMs <= endMs) list.push(period);

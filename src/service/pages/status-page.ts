@@ -8,12 +8,7 @@ import { renderFindings } from "./findings.ts";
 import { type Html, html } from "./html.ts";
 import { renderIncidents } from "./incidents.ts";
 import { renderLayout } from "./layout.ts";
-import {
-  isMissing,
-  renderNodeName,
-  renderNodes,
-  type ShownNode,
-} from "./nodes.ts";
+import { isMissing, renderNodeName, renderNodes, type ShownNode } from "./nodes.ts";
 import { renderReceivers } from "./receivers.ts";
 import { yieldToEventLoop } from "./steps.ts";
 import { durationText } from "../../text.ts";
@@ -35,11 +30,7 @@ export async function renderStatusPage(content: PageContent): Promise<string> {
   const { status, events, incidents, nodes, timeline, telemetryPath } = content;
   const nowMs = Date.parse(status.time);
   const verdict = statusPageVerdict(status);
-  const ownName =
-    nodes.find(({ isOwn }) => isOwn)?.name ??
-    status.nodeName ??
-    status.hostname ??
-    "this node";
+  const ownName = nodes.find(({ isOwn }) => isOwn)?.name ?? status.nodeName ?? status.hostname ?? "this node";
   const nodeTable = await renderNodes(status, nodes);
   await yieldToEventLoop();
   return renderLayout({
@@ -49,10 +40,7 @@ export async function renderStatusPage(content: PageContent): Promise<string> {
       <noscript><meta http-equiv="refresh" content="5" /></noscript>`,
     main: html`<p id="stale" role="alert" hidden></p>
       <p id="who">
-        <span
-          >Cluster <b>${status.clusterName}</b> as seen from
-          <b>${ownName}</b></span
-        >
+        <span>Cluster <b>${status.clusterName}</b> as seen from <b>${ownName}</b></span>
         ${renderTime(nowMs)}
       </p>
       ${renderVerdict(verdict, nodes.filter(isMissing), status)}
@@ -60,9 +48,7 @@ export async function renderStatusPage(content: PageContent): Promise<string> {
       <section id="timeline">${timeline}</section>
       <div class="columns">
         <div>
-          <section id="incidents">
-            ${renderIncidents(incidents, status)}
-          </section>
+          <section id="incidents">${renderIncidents(incidents, status)}</section>
           <section id="events">${renderRecentEvents(events, nodes)}</section>
         </div>
         <div>
@@ -83,15 +69,12 @@ function renderVerdict(
   missing: readonly ShownNode[],
   status: StatusDocument,
 ): Html {
-  const names = missing.map(
-    (node, index) => html`${index > 0 && ", "}${renderNodeName(node)}`,
-  );
+  const names = missing.map((node, index) => html`${index > 0 && ", "}${renderNodeName(node)}`);
   return html`<section id="verdict" class="${tone}">
     <div>
       <h1 aria-live="polite">${withToneSymbol(tone, headline)}</h1>
       <p>${detail}</p>
-      ${names.length > 0 && html`<p><b>Missing: ${names}</b></p>`}
-      ${renderRecentQuorumLoss(status)}
+      ${names.length > 0 && html`<p><b>Missing: ${names}</b></p>`} ${renderRecentQuorumLoss(status)}
     </div>
     ${help && html`<a class="button" href="${help}">What to do</a>`}
   </section>`;

@@ -10,10 +10,7 @@ export function yieldToEventLoop(): Promise<void> {
 }
 
 /** Yields `size` items at a time, and lets the event loop run before each batch. */
-export async function* inYieldingBatches<Item>(
-  items: readonly Item[],
-  size: number,
-): AsyncGenerator<readonly Item[]> {
+export async function* inYieldingBatches<Item>(items: readonly Item[], size: number): AsyncGenerator<readonly Item[]> {
   for (let start = 0; start < items.length; start += size) {
     await yieldToEventLoop();
     yield items.slice(start, start + size);

@@ -22,11 +22,7 @@ export function utcDateTimeText(ms: number): string {
 }
 
 export function renderTime(ms: number, text = utcDateTimeText(ms)): Html {
-  return html`<time
-    datetime="${new Date(ms).toISOString()}"
-    title="${utcDateTimeText(ms)}"
-    >${text}</time
-  >`;
+  return html`<time datetime="${new Date(ms).toISOString()}" title="${utcDateTimeText(ms)}">${text}</time>`;
 }
 
 /** Renders a time with its age, unless the clock has been set back since. */

@@ -4,20 +4,10 @@ import type { RecordedEvent } from "../../state/quorum/change.ts";
 import { type BarLayer, renderBar } from "./bar.ts";
 import { type Html, html } from "./html.ts";
 import type { ShownNode } from "./nodes.ts";
-import {
-  type ReplayedJournal,
-  type TimeSpan,
-  replayJournal,
-} from "./replay.ts";
+import { type ReplayedJournal, type TimeSpan, replayJournal } from "./replay.ts";
 import { inYieldingBatches } from "./steps.ts";
 import { durationText } from "../../text.ts";
-import {
-  timeOfDayText,
-  DAY_MS,
-  HOUR_MS,
-  MINUTE_MS,
-  renderTimeWithAge,
-} from "./time.ts";
+import { timeOfDayText, DAY_MS, HOUR_MS, MINUTE_MS, renderTimeWithAge } from "./time.ts";
 
 export interface TimelineRange {
   /** The value of the parameter `range`. */
@@ -40,12 +30,7 @@ const TEN_MINUTE_RANGE: TimelineRange = {
   lengthMs: 10 * MINUTE_MS,
   tickMs: 2 * MINUTE_MS,
 };
-const ONE_HOUR_RANGE: TimelineRange = {
-  name: "1h",
-  label: "Hour",
-  lengthMs: HOUR_MS,
-  tickMs: 15 * MINUTE_MS,
-};
+const ONE_HOUR_RANGE: TimelineRange = { name: "1h", label: "Hour", lengthMs: HOUR_MS, tickMs: 15 * MINUTE_MS };
 export const timelineRanges: readonly TimelineRange[] = [
   TEN_MINUTE_RANGE,
   ONE_HOUR_RANGE,
@@ -63,9 +48,7 @@ export async function renderTimeline(
 ): Promise<Html> {
   const nowMs = Date.parse(status.time);
   const journalMs = nowMs - Date.parse(events[0]?.time ?? status.time);
-  const range =
-    chosen ??
-    (journalMs < TEN_MINUTE_RANGE.lengthMs ? TEN_MINUTE_RANGE : ONE_HOUR_RANGE);
+  const range = chosen ?? (journalMs < TEN_MINUTE_RANGE.lengthMs ? TEN_MINUTE_RANGE : ONE_HOUR_RANGE);
   const window = { startMs: nowMs - range.lengthMs, endMs: nowMs };
   const past = await replayJournal(events, status, window);
   const rows = [
@@ -98,50 +81,33 @@ export async function renderTimeline(
 }
 
 /** Says until when events were evicted from the journal, because that time would otherwise look healthy. */
-function renderJournalFullNote(
-  events: readonly RecordedEvent[],
-  window: TimeSpan,
-): Html | false {
+function renderJournalFullNote(events: readonly RecordedEvent[], window: TimeSpan): Html | false {
   const marker = events.findLast(({ kind }) => kind === "events-evicted");
   const untilMs = marker === undefined ? -Infinity : Date.parse(marker.time);
   return (
     untilMs > window.startMs &&
     html`<p class="quiet">
-      The journal is full, and lacks link failures and late tokens up to
-      ${renderTimeWithAge(untilMs, window.endMs)}.
+      The journal is full, and lacks link failures and late tokens up to ${renderTimeWithAge(untilMs, window.endMs)}.
     </p>`
   );
 }
 
-function quorumRow(
-  past: ReplayedJournal,
-  window: TimeSpan,
-  { quorum }: StatusDocument,
-): TimelineRow {
+function quorumRow(past: ReplayedJournal, window: TimeSpan, { quorum }: StatusDocument): TimelineRow {
   const { up, down } = past.periodsOf("quorum");
-  const stuck = quorum?.blockedSince
-    ? [{ ...window, startMs: Date.parse(quorum.blockedSince) }]
-    : [];
+  const stuck = quorum?.blockedSince ? [{ ...window, startMs: Date.parse(quorum.blockedSince) }] : [];
   return {
     label: "Quorum",
     layers: [
       { fill: "good", periods: up },
       { fill: "unknown", periods: past.unobserved, title: "Not observed" },
-      {
-        fill: "warning",
-        periods: [...past.periodsOf("token").down, ...stuck],
-        title: "Blocked",
-      },
+      { fill: "warning", periods: [...past.periodsOf("token").down, ...stuck], title: "Blocked" },
       { fill: "bad", periods: down, title: "No quorum" },
     ],
     total: totalDurationText(down, window),
   };
 }
 
-function nearMissRow(
-  { periodsOf, nearMisses, unobserved }: ReplayedJournal,
-  { quorum }: StatusDocument,
-): TimelineRow {
+function nearMissRow({ periodsOf, nearMisses, unobserved }: ReplayedJournal, { quorum }: StatusDocument): TimelineRow {
   // If the token is not measured, draw the bar as unobserved. An empty bar would suggest that it was never late.
   const isMeasured = quorum?.token !== null;
   const { up, down } = periodsOf("quorum");
@@ -170,19 +136,13 @@ function qdeviceRow(past: ReplayedJournal, window: TimeSpan): TimelineRow {
   };
 }
 
-function nodeRow(
-  past: ReplayedJournal,
-  window: TimeSpan,
-  { nodeId, name, links }: ShownNode,
-): TimelineRow {
+function nodeRow(past: ReplayedJournal, window: TimeSpan, { nodeId, name, links }: ShownNode): TimelineRow {
   const { up, down } = past.periodsOf(`node ${nodeId}`);
   // While this node lacks quorum, draw the members of its partition as "No quorum". Draw the other nodes as "Out of
   // reach" rather than "Missing", because they may be healthy.
   const inquorate = past.periodsOf("quorum").down;
   const withoutQuorum = inquorate.filter((each) => isMostlyCoveredBy(each, up));
-  const unseen = new Set(
-    down.filter((each) => isMostlyCoveredBy(each, inquorate)),
-  );
+  const unseen = new Set(down.filter((each) => isMostlyCoveredBy(each, inquorate)));
   const missing = down.filter((each) => !unseen.has(each));
   return {
     label: name,
@@ -206,10 +166,7 @@ function nodeRow(
  * Whether `periods` cover more than half of a time span. Periods of quorum and of membership do not align exactly,
  * because quorum changes only at the end of a membership change.
  */
-function isMostlyCoveredBy(
-  { startMs, endMs }: TimeSpan,
-  periods: readonly TimeSpan[],
-): boolean {
+function isMostlyCoveredBy({ startMs, endMs }: TimeSpan, periods: readonly TimeSpan[]): boolean {
   let sharedMs = 0;
   for (const other of periods) {
     const ms = Math.min(endMs, other.endMs) - Math.max(startMs, other.startMs);
@@ -218,43 +175,25 @@ function isMostlyCoveredBy(
   return sharedMs > (endMs - startMs) / 2;
 }
 
-function totalDurationText(
-  periods: readonly TimeSpan[],
-  window: TimeSpan,
-): string {
+function totalDurationText(periods: readonly TimeSpan[], window: TimeSpan): string {
   if (periods.length === 0) return "";
-  const lengthOf = ({ startMs, endMs }: TimeSpan) =>
-    Math.min(endMs, window.endMs) - Math.max(startMs, window.startMs);
+  const lengthOf = ({ startMs, endMs }: TimeSpan) => Math.min(endMs, window.endMs) - Math.max(startMs, window.startMs);
   return durationText(periods.reduce((sum, each) => sum + lengthOf(each), 0));
 }
 
-function renderRow(
-  { label, layers, total }: TimelineRow,
-  window: TimeSpan,
-): Html {
+function renderRow({ label, layers, total }: TimelineRow, window: TimeSpan): Html {
   return html`<span class="label" title="${label}">${label}</span>
     ${renderBar(label, layers, window)}
     <span class="total">${total}</span>`;
 }
 
-function renderAxis(
-  { lengthMs, tickMs }: TimelineRange,
-  { startMs, endMs }: TimeSpan,
-): Html {
+function renderAxis({ lengthMs, tickMs }: TimelineRange, { startMs, endMs }: TimeSpan): Html {
   const ticks: Html[] = [];
-  for (
-    let ms = (Math.floor(startMs / tickMs) + 1) * tickMs;
-    ms <= endMs;
-    ms += tickMs
-  ) {
+  for (let ms = (Math.floor(startMs / tickMs) + 1) * tickMs; ms <= endMs; ms += tickMs) {
     const x = `${((100 * (ms - startMs)) / lengthMs).toFixed(1)}%`;
     const weekday = new Date(ms).toUTCString().slice(0, 3);
     const text = tickMs < DAY_MS ? timeOfDayText(ms).slice(0, 5) : weekday;
-    ticks.push(
-      html`<line x1="${x}" x2="${x}" y2="4" /><text x="${x}" y="16"
-          >${text}</text
-        >`,
-    );
+    ticks.push(html`<line x1="${x}" x2="${x}" y2="4" /><text x="${x}" y="16">${text}</text>`);
   }
   return html`<svg
     class="axis"

@@ -4,15 +4,8 @@ import { type Html, html } from "./html.ts";
 export type StatusTone = "good" | "warning" | "bad" | "unknown";
 
 /** These symbols are for readers who cannot tell the colours apart. */
-export const symbols: Readonly<Record<StatusTone, string>> = {
-  good: "✓",
-  warning: "▲",
-  bad: "✕",
-  unknown: "?",
-};
+export const symbols: Readonly<Record<StatusTone, string>> = { good: "✓", warning: "▲", bad: "✕", unknown: "?" };
 
 export function withToneSymbol(tone: StatusTone, text: string): Html {
-  return html`<span class="marked ${tone}"
-    ><span aria-hidden="true">${symbols[tone]}&nbsp;</span>${text}</span
-  >`;
+  return html`<span class="marked ${tone}"><span aria-hidden="true">${symbols[tone]}&nbsp;</span>${text}</span>`;
 }

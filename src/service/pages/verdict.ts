@@ -1,10 +1,7 @@
 // The headline of the status page: the most severe current problem, with a link to its runbook.
 import { worstFinding } from "../../api/health.ts";
 import type { StatusDocument, StatusQuorum } from "../../api/status.ts";
-import {
-  type FindingEffect,
-  findingDefinitionOf,
-} from "../../state/health/table.ts";
+import { type FindingEffect, findingDefinitionOf } from "../../state/health/table.ts";
 import { capitalized } from "../../state/health/finding.ts";
 import type { StatusTone } from "./tone.ts";
 
@@ -28,72 +25,40 @@ const toneByEffect: Readonly<Record<FindingEffect, StatusTone>> = {
 export function statusPageVerdict(status: StatusDocument): PageVerdict {
   const { quorum, summary } = status;
   if (quorum === null) {
-    return {
-      tone: "unknown",
-      headline: "Quorum unknown",
-      detail: `${summary}.`,
-      help: "docs/troubleshooting",
-    };
+    return { tone: "unknown", headline: "Quorum unknown", detail: `${summary}.`, help: "docs/troubleshooting" };
   }
   const worst = worstFinding(status);
-  if (worst === undefined)
-    return {
-      ...exporterHealthVerdict(status),
-      detail: toleratedFailuresText(quorum),
-    };
+  if (worst === undefined) return { ...exporterHealthVerdict(status), detail: toleratedFailuresText(quorum) };
   const { effect, headline, runbook, isInSummary } = findingDefinitionOf(worst);
   // If the summary covers this finding, show the summary: it omits the tolerated failures while a member may be failing.
-  const state = isInSummary
-    ? `${capitalized(summary)}.`
-    : toleratedFailuresText(quorum);
+  const state = isInSummary ? `${capitalized(summary)}.` : toleratedFailuresText(quorum);
   return {
     tone: toneByEffect[effect],
     headline: capitalized(headline),
     detail: effect === "outage" ? outageText(quorum) : state,
-    help:
-      runbook === null
-        ? "docs/troubleshooting#headlines"
-        : `runbooks/${runbook}`,
+    help: runbook === null ? "docs/troubleshooting#headlines" : `runbooks/${runbook}`,
   };
 }
 
 /** If the cluster is healthy, the headline reports problems of the exporter itself. */
-function exporterHealthVerdict({
-  problems,
-}: StatusDocument): Omit<PageVerdict, "detail"> {
-  if (problems.length > 0)
-    return {
-      tone: "warning",
-      headline: "The exporter has a problem",
-      help: "#findings",
-    };
+function exporterHealthVerdict({ problems }: StatusDocument): Omit<PageVerdict, "detail"> {
+  if (problems.length > 0) return { tone: "warning", headline: "The exporter has a problem", help: "#findings" };
   return { tone: "good", headline: "Quorate and healthy" };
 }
 
 function outageText(quorum: StatusQuorum): string {
-  if (quorum.quorate)
-    return "corosync still reports quorum, but delivers no messages, so cluster services hang.";
-  const others =
-    quorum.missing.length > 0
-      ? " Check whether the missing nodes have quorum."
-      : "";
+  if (quorum.quorate) return "corosync still reports quorum, but delivers no messages, so cluster services hang.";
+  const others = quorum.missing.length > 0 ? " Check whether the missing nodes have quorum." : "";
   return `This node sees ${votesText(quorum)}.${others}`;
 }
 
 function toleratedFailuresText(quorum: StatusQuorum): string {
   const { nodeFailuresTolerated: failures } = quorum;
-  const margin =
-    failures === 0
-      ? "no node failure"
-      : pluralizeCount(failures, "node failure");
+  const margin = failures === 0 ? "no node failure" : pluralizeCount(failures, "node failure");
   return `The cluster has ${votesText(quorum)}. It tolerates ${margin}.`;
 }
 
-function votesText({
-  totalVotes,
-  expectedVotes,
-  quorumVotes,
-}: StatusQuorum): string {
+function votesText({ totalVotes, expectedVotes, quorumVotes }: StatusQuorum): string {
   return `${totalVotes} of ${pluralizeCount(expectedVotes, "vote")} and needs ${quorumVotes}`;
 }
 

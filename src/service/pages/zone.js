@@ -13,19 +13,13 @@ addSwitch();
 export function convertTimes(page) {
   const main = page.querySelector("main");
   if (wantsUtc) {
-    for (const link of main.querySelectorAll(
-      'a[href^="?"], a[href^="events?"]',
-    ))
-      link.setAttribute(
-        "href",
-        link.getAttribute("href").replace("?", "?utc&"),
-      );
+    for (const link of main.querySelectorAll('a[href^="?"], a[href^="events?"]'))
+      link.setAttribute("href", link.getAttribute("href").replace("?", "?utc&"));
     return;
   }
   convertTexts(main);
   for (const time of main.querySelectorAll("time")) {
-    if (TIME_OF_DAY.test(time.textContent))
-      time.textContent = local(Date.parse(time.dateTime)).clock;
+    if (TIME_OF_DAY.test(time.textContent)) time.textContent = local(Date.parse(time.dateTime)).clock;
   }
   convertDays(main);
   for (const axis of main.querySelectorAll(".axis")) convertAxis(axis);
@@ -70,9 +64,7 @@ function convertDays(main) {
 
 /** Moves the axis ticks to round local times. All ticks use the current UTC offset, which the axis label shows. */
 function convertAxis(axis) {
-  const [endMs, lengthMs, tickMs] = ["endMs", "lengthMs", "tickMs"].map(
-    (name) => Number(axis.dataset[name]),
-  );
+  const [endMs, lengthMs, tickMs] = ["endMs", "lengthMs", "tickMs"].map((name) => Number(axis.dataset[name]));
   const { offsetMs, zone } = local(endMs);
   axis.previousElementSibling.textContent = zone;
   const localEndMs = endMs + offsetMs;
@@ -80,13 +72,9 @@ function convertAxis(axis) {
     const agoMs = (localEndMs % tickMs) + index * tickMs;
     const tick = new Date(localEndMs - agoMs);
     const x = `${(100 - (100 * agoMs) / lengthMs).toFixed(1)}%`;
-    text.textContent =
-      tickMs < DAY_MS
-        ? tick.toISOString().slice(11, 16)
-        : tick.toUTCString().slice(0, 3);
+    text.textContent = tickMs < DAY_MS ? tick.toISOString().slice(11, 16) : tick.toUTCString().slice(0, 3);
     text.setAttribute("x", x);
-    for (const end of ["x1", "x2"])
-      text.previousElementSibling.setAttribute(end, x);
+    for (const end of ["x1", "x2"]) text.previousElementSibling.setAttribute(end, x);
   }
 }
 

@@ -142,10 +142,7 @@ export function parseClusterConfig(values: CmapValues): ClusterConfig {
     clusterName: cmapString(values, "totem.cluster_name") ?? "",
     configVersion: cmapNumber(values, "totem.config_version"),
     tokenTimeoutSeconds: cmapMsAsSeconds(values, "runtime.config.totem.token"),
-    consensusTimeoutSeconds: cmapMsAsSeconds(
-      values,
-      "runtime.config.totem.consensus",
-    ),
+    consensusTimeoutSeconds: cmapMsAsSeconds(values, "runtime.config.totem.consensus"),
     knetPingTimeoutSeconds: longestPingTimeoutSeconds(values),
     transport: totemTransport(values),
     links: linkNumbers(values),
@@ -156,47 +153,23 @@ export function parseClusterConfig(values: CmapValues): ClusterConfig {
     nodes,
     ...(nodes.length === 0 && { discoveredNodes: discoveredNodes(values) }),
     hasQdevice: cmapString(values, "quorum.device.model") !== undefined,
-    isWaitingForAll: cmapBoolean(
-      values,
-      "runtime.votequorum.wait_for_all_status",
-    ),
+    isWaitingForAll: cmapBoolean(values, "runtime.votequorum.wait_for_all_status"),
     isReloadFailed: isReloadFailed(values),
-    quorum: Object.fromEntries(
-      Object.entries(values).filter(([key]) =>
-        /^(quorum|runtime\.votequorum)\./.test(key),
-      ),
-    ),
+    quorum: Object.fromEntries(Object.entries(values).filter(([key]) => /^(quorum|runtime\.votequorum)\./.test(key))),
   };
 }
 
-export function totemTimeouts(
-  config: ClusterConfig | undefined,
-): TotemTimeouts | undefined {
-  const { tokenTimeoutSeconds: token, consensusTimeoutSeconds: consensus } =
-    config ?? {};
+export function totemTimeouts(config: ClusterConfig | undefined): TotemTimeouts | undefined {
+  const { tokenTimeoutSeconds: token, consensusTimeoutSeconds: consensus } = config ?? {};
   if (token === undefined || consensus === undefined) return undefined;
-  return {
-    tokenMs: Math.round(token * 1e3),
-    consensusMs: Math.round(consensus * 1e3),
-  };
+  return { tokenMs: Math.round(token * 1e3), consensusMs: Math.round(consensus * 1e3) };
 }
 
-export function totemSettings(
-  config: ClusterConfig | undefined,
-): TotemSettings | undefined {
+export function totemSettings(config: ClusterConfig | undefined): TotemSettings | undefined {
   if (config?.transport === undefined) return undefined;
   const { tokenTimeoutSeconds, consensusTimeoutSeconds, links = [] } = config;
-  if (
-    tokenTimeoutSeconds === undefined ||
-    consensusTimeoutSeconds === undefined
-  )
-    return undefined;
-  return {
-    tokenTimeoutSeconds,
-    consensusTimeoutSeconds,
-    transport: config.transport,
-    links,
-  };
+  if (tokenTimeoutSeconds === undefined || consensusTimeoutSeconds === undefined) return undefined;
+  return { tokenTimeoutSeconds, consensusTimeoutSeconds, transport: config.transport, links };
 }
 
 export function isCorosync2(values: CmapValues): boolean {
@@ -204,10 +177,7 @@ export function isCorosync2(values: CmapValues): boolean {
 }
 
 export function totemTransport(values: CmapValues): string {
-  return (
-    cmapString(values, "totem.transport") ??
-    (isCorosync2(values) ? "udp" : "knet")
-  );
+  return cmapString(values, "totem.transport") ?? (isCorosync2(values) ? "udp" : "knet");
 }
 
 /**
@@ -215,9 +185,7 @@ export function totemTransport(values: CmapValues): string {
  * so `values` must include `settingKeys`, which reveal the version.
  */
 export function memberAddressesKey(values: CmapValues, nodeId: number): string {
-  const members = isCorosync2(values)
-    ? "runtime.totem.pg.mrp.srp.members"
-    : "runtime.members";
+  const members = isCorosync2(values) ? "runtime.totem.pg.mrp.srp.members" : "runtime.members";
   return `${members}.${nodeId}.ip`;
 }
 
@@ -227,18 +195,14 @@ export function nodeIdKey(position: number): string {
 
 /** The keys of a node in the node list, other than its ID. */
 export function nodeKeys(position: number): readonly string[] {
-  return [
-    "name",
-    "quorum_votes",
-    ...LINK_NUMBERS.map((link) => `ring${link}_addr`),
-  ].map((name) => `nodelist.node.${position}.${name}`);
+  return ["name", "quorum_votes", ...LINK_NUMBERS.map((link) => `ring${link}_addr`)].map(
+    (name) => `nodelist.node.${position}.${name}`,
+  );
 }
 
 /** Keys of the statistics that show which links knet has to a node. */
 export function knetLinkKeys(nodeId: number): readonly string[] {
-  return LINK_NUMBERS.map(
-    (link) => `stats.knet.node${nodeId}.link${link}.enabled`,
-  );
+  return LINK_NUMBERS.map((link) => `stats.knet.node${nodeId}.link${link}.enabled`);
 }
 
 /** The links to other nodes: those of the node list, and those that `knetLinkKeys()` have shown. */
@@ -246,43 +210,28 @@ export function configuredLinks(values: CmapValues): readonly LinkId[] {
   if (totemTransport(values) !== "knet") return [];
   const links = new Map<string, LinkId>();
   for (const key of Object.keys(values)) {
-    const id =
-      linkFromNodeListKey(values, key) ?? linkFromKnetStatsKey(values, key);
-    if (id !== undefined && id.nodeId !== ownNodeId(values))
-      links.set(`${id.nodeId} ${id.link}`, id);
+    const id = linkFromNodeListKey(values, key) ?? linkFromKnetStatsKey(values, key);
+    if (id !== undefined && id.nodeId !== ownNodeId(values)) links.set(`${id.nodeId} ${id.link}`, id);
   }
-  return [...links.values()].sort(
-    (a, b) => a.nodeId - b.nodeId || a.link - b.link,
-  );
+  return [...links.values()].sort((a, b) => a.nodeId - b.nodeId || a.link - b.link);
 }
 
-function linkFromNodeListKey(
-  values: CmapValues,
-  key: string,
-): LinkId | undefined {
-  const [, node, link] =
-    /^(nodelist\.node\.\d+)\.ring(\d)_addr$/.exec(key) ?? [];
+function linkFromNodeListKey(values: CmapValues, key: string): LinkId | undefined {
+  const [, node, link] = /^(nodelist\.node\.\d+)\.ring(\d)_addr$/.exec(key) ?? [];
   if (node === undefined) return undefined;
   const nodeId = cmapNumber(values, `${node}.nodeid`);
   return nodeId === undefined ? undefined : { nodeId, link: Number(link) };
 }
 
-function linkFromKnetStatsKey(
-  values: CmapValues,
-  key: string,
-): LinkId | undefined {
-  const [, nodeId, link] =
-    /^stats\.knet\.node(\d+)\.link(\d)\.enabled$/.exec(key) ?? [];
-  if (nodeId === undefined || cmapBoolean(values, key) !== true)
-    return undefined;
+function linkFromKnetStatsKey(values: CmapValues, key: string): LinkId | undefined {
+  const [, nodeId, link] = /^stats\.knet\.node(\d+)\.link(\d)\.enabled$/.exec(key) ?? [];
+  if (nodeId === undefined || cmapBoolean(values, key) !== true) return undefined;
   return { nodeId: Number(nodeId), link: Number(link) };
 }
 
 export function pingTimeoutKeys(values: CmapValues): readonly string[] {
   if (totemTransport(values) !== "knet") return [];
-  return linkNumbers(values).map(
-    (link) => `runtime.config.totem.interface.${link}.knet_ping_timeout`,
-  );
+  return linkNumbers(values).map((link) => `runtime.config.totem.interface.${link}.knet_ping_timeout`);
 }
 
 /**
@@ -305,9 +254,7 @@ export function configuredNodes(values: CmapValues): readonly ConfiguredNode[] {
     .flatMap(([key, nodeId]) => {
       const [, node] = /^(nodelist\.node\.\d+)\.nodeid$/.exec(key) ?? [];
       if (node === undefined || typeof nodeId === "string") return [];
-      const addresses = LINK_NUMBERS.flatMap(
-        (ring) => cmapString(values, `${node}.ring${ring}_addr`) ?? [],
-      );
+      const addresses = LINK_NUMBERS.flatMap((ring) => cmapString(values, `${node}.ring${ring}_addr`) ?? []);
       return [
         {
           nodeId,
@@ -330,9 +277,7 @@ function discoveredNodes(values: CmapValues): readonly DiscoveredNode[] {
 
 /** Reads the link numbers from the first node of the node list, because all nodes have the same links. */
 function linkNumbers(values: CmapValues): readonly number[] {
-  return LINK_NUMBERS.filter(
-    (link) => `nodelist.node.0.ring${link}_addr` in values,
-  );
+  return LINK_NUMBERS.filter((link) => `nodelist.node.0.ring${link}_addr` in values);
 }
 
 function isAuthenticated(values: CmapValues): boolean {
@@ -340,23 +285,16 @@ function isAuthenticated(values: CmapValues): boolean {
   if (hash !== undefined) return hash !== "none";
   const secauth = cmapString(values, "totem.secauth");
   if (secauth !== undefined) return secauth === "on";
-  return (
-    isCorosync2(values) || cmapBoolean(values, ENCRYPTED_PACKETS_KEY) === true
-  );
+  return isCorosync2(values) || cmapBoolean(values, ENCRYPTED_PACKETS_KEY) === true;
 }
 
 function longestPingTimeoutSeconds(values: CmapValues): number | undefined {
-  const timeouts = pingTimeoutKeys(values).flatMap(
-    (name) => cmapMsAsSeconds(values, name) ?? [],
-  );
+  const timeouts = pingTimeoutKeys(values).flatMap((name) => cmapMsAsSeconds(values, name) ?? []);
   return timeouts.length > 0 ? Math.max(...timeouts) : undefined;
 }
 
 /** Parses the addresses from "r(0) ip(10.0.0.1) r(1) ip(10.0.1.1) ". */
-function memberAddresses(
-  values: CmapValues,
-  nodeId: number,
-): readonly string[] {
+function memberAddresses(values: CmapValues, nodeId: number): readonly string[] {
   const addresses = cmapString(values, memberAddressesKey(values, nodeId));
   return addresses?.match(/(?<=ip\()[^)]+/g) ?? [];
 }
@@ -379,14 +317,9 @@ function cmapString(values: CmapValues, key: string): string | undefined {
 }
 
 /** Returns undefined if the key does not exist. */
-export function cmapNumber(
-  values: CmapValues,
-  key: string,
-): number | undefined {
+export function cmapNumber(values: CmapValues, key: string): number | undefined {
   const value = values[key];
-  return typeof value === "number" && Number.isFinite(value)
-    ? value
-    : undefined;
+  return typeof value === "number" && Number.isFinite(value) ? value : undefined;
 }
 
 function cmapMsAsSeconds(values: CmapValues, key: string): number | undefined {
@@ -394,10 +327,7 @@ function cmapMsAsSeconds(values: CmapValues, key: string): number | undefined {
   return ms && ms / 1e3;
 }
 
-export function cmapBoolean(
-  values: CmapValues,
-  key: string,
-): boolean | undefined {
+export function cmapBoolean(values: CmapValues, key: string): boolean | undefined {
   const value = cmapNumber(values, key);
   return value === undefined ? undefined : value !== 0;
 }

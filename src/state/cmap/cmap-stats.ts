@@ -80,17 +80,9 @@ interface StatsSource {
   readonly lagMs: number;
 }
 
-const COROSYNC_3_STATS_SOURCE: StatsSource = {
-  map: "stats",
-  totem: "stats.srp",
-  lagMs: 0,
-};
+const COROSYNC_3_STATS_SOURCE: StatsSource = { map: "stats", totem: "stats.srp", lagMs: 0 };
 /** corosync 2 copies its counters to cmap every 1.5 s. The rest of the lag allows for a late timer. */
-const COROSYNC_2_STATS_SOURCE: StatsSource = {
-  map: "icmap",
-  totem: "runtime.totem.pg.mrp.srp",
-  lagMs: 2_000,
-};
+const COROSYNC_2_STATS_SOURCE: StatsSource = { map: "icmap", totem: "runtime.totem.pg.mrp.srp", lagMs: 2_000 };
 
 const LINK_KEYS = [
   "connected",
@@ -117,21 +109,17 @@ const TOTEM_KEYS = [
 ] as const;
 
 const RING_NUMBERS = [0, 1];
-const PAUSE_KEY_PREFIXES = Array.from(
-  { length: 10 },
-  (_, index) => `stats.schedmiss.${index}`,
-);
+const PAUSE_KEY_PREFIXES = Array.from({ length: 10 }, (_, index) => `stats.schedmiss.${index}`);
 export const NEWEST_PAUSE_KEY = "stats.schedmiss.0.timestamp";
-export const pauseKeys: readonly string[] = PAUSE_KEY_PREFIXES.flatMap(
-  (pause) => [`${pause}.timestamp`, `${pause}.delay`],
-);
+export const pauseKeys: readonly string[] = PAUSE_KEY_PREFIXES.flatMap((pause) => [
+  `${pause}.timestamp`,
+  `${pause}.delay`,
+]);
 /** Until knet has probed a link, it assumes the smallest MTU of IPv4. */
 const UNPROBED_MTU_BYTES = 576;
 
 export function statsSource(config: CmapValues): StatsSource {
-  return isCorosync2(config)
-    ? COROSYNC_2_STATS_SOURCE
-    : COROSYNC_3_STATS_SOURCE;
+  return isCorosync2(config) ? COROSYNC_2_STATS_SOURCE : COROSYNC_3_STATS_SOURCE;
 }
 
 /** The key that counts the memberships that totem has formed. */
@@ -150,9 +138,7 @@ export function totemStatKeys(config: CmapValues): readonly string[] {
   const { totem } = statsSource(config);
   return [
     ...TOTEM_KEYS.map((key) => `${totem}.${key}`),
-    ...(isCorosync2(config)
-      ? RING_NUMBERS.map(faultyRingKey)
-      : [NEWEST_PAUSE_KEY]),
+    ...(isCorosync2(config) ? RING_NUMBERS.map(faultyRingKey) : [NEWEST_PAUSE_KEY]),
   ];
 }
 
@@ -168,21 +154,12 @@ export function linkCountersToWatch(
 }
 
 /** @param stats the values of `linkStatKeys()` */
-export function parseKnetLinks(
-  config: CmapValues,
-  stats: CmapValues,
-): readonly KnetLink[] {
-  return configuredLinks(config).flatMap(
-    (id) => parseKnetLink(id, stats) ?? [],
-  );
+export function parseKnetLinks(config: CmapValues, stats: CmapValues): readonly KnetLink[] {
+  return configuredLinks(config).flatMap((id) => parseKnetLink(id, stats) ?? []);
 }
 
 /** @param stats the values of `totemStatKeys()` and `pauseKeys` */
-export function parseCmapStats(
-  links: readonly KnetLink[],
-  config: CmapValues,
-  stats: CmapValues,
-): CmapStats {
+export function parseCmapStats(links: readonly KnetLink[], config: CmapValues, stats: CmapValues): CmapStats {
   const source = statsSource(config);
   return {
     links,
@@ -209,8 +186,7 @@ function parseKnetLink(id: LinkId, stats: CmapValues): KnetLink | undefined {
   const prefix = linkKeyPrefix(id);
   const connected = cmapBoolean(stats, `${prefix}.connected`);
   if (connected === undefined) return undefined;
-  const value = (key: (typeof LINK_KEYS)[number]) =>
-    cmapNumber(stats, `${prefix}.${key}`);
+  const value = (key: (typeof LINK_KEYS)[number]) => cmapNumber(stats, `${prefix}.${key}`);
   const latencyMicroseconds = value("latency_ave") ?? 0;
   const mtuBytes = value("mtu") ?? 0;
   const attempts = value("tx_ping_packets");
@@ -221,10 +197,7 @@ function parseKnetLink(id: LinkId, stats: CmapValues): KnetLink | undefined {
     nodeId: id.nodeId,
     link: id.link,
     connected,
-    latencySeconds:
-      connected && latencyMicroseconds > 0
-        ? latencyMicroseconds / 1e6
-        : undefined,
+    latencySeconds: connected && latencyMicroseconds > 0 ? latencyMicroseconds / 1e6 : undefined,
     downCount: value("down_count") ?? 0,
     upCount: value("up_count") ?? 0,
     rxBytes: value("rx_total_bytes"),
@@ -232,10 +205,7 @@ function parseKnetLink(id: LinkId, stats: CmapValues): KnetLink | undefined {
     txErrors: value("tx_total_errors"),
     mtuBytes: connected && mtuBytes > UNPROBED_MTU_BYTES ? mtuBytes : undefined,
     latencySamples: value("latency_samples"),
-    pings:
-      sent === undefined || answered === undefined
-        ? undefined
-        : { sent, answered },
+    pings: sent === undefined || answered === undefined ? undefined : { sent, answered },
   };
 }
 
@@ -250,10 +220,7 @@ function redundantRings(stats: CmapValues): readonly RedundantRing[] {
   });
 }
 
-function parseTotemStats(
-  { totem }: StatsSource,
-  stats: CmapValues,
-): TotemStats {
+function parseTotemStats({ totem }: StatsSource, stats: CmapValues): TotemStats {
   const key = (name: (typeof TOTEM_KEYS)[number]) => `${totem}.${name}`;
   return {
     tokenLost: cmapNumber(stats, key("operational_token_lost")),
@@ -261,10 +228,7 @@ function parseTotemStats(
     gathers: cmapNumber(stats, key("gather_entered")),
     retransmits: cmapNumber(stats, key("mcast_retx")),
     messagesReceived: cmapNumber(stats, key("mcast_rx")),
-    firewallEnabledOrNicFailure: cmapBoolean(
-      stats,
-      key("firewall_enabled_or_nic_failure"),
-    ),
+    firewallEnabledOrNicFailure: cmapBoolean(stats, key("firewall_enabled_or_nic_failure")),
   };
 }
 

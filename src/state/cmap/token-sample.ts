@@ -1,11 +1,7 @@
 // How the token is observed: by sampling the counter of received tokens. corosync's own
 // `time_since_token_last_received` is renewed only every 1.5 s, and is wrong after 49.7 days of uptime or a clear.
 import { type CmapValues, cmapNumber } from "./cluster-config.ts";
-import {
-  type CmapName,
-  membershipCountKey,
-  statsSource,
-} from "./cmap-stats.ts";
+import { type CmapName, membershipCountKey, statsSource } from "./cmap-stats.ts";
 import type { Instant } from "../../instant.ts";
 
 /**
@@ -59,18 +55,12 @@ const MAX_SAMPLE_INTERVAL_MS = 1_000;
 const TOKEN_HOLD_FACTOR = 1.25;
 
 /** Returns undefined if the token timeout is unknown. */
-export function tokenSamplingOptions(
-  config: CmapValues,
-): TokenSamplingOptions | undefined {
+export function tokenSamplingOptions(config: CmapValues): TokenSamplingOptions | undefined {
   const timeoutMs = cmapNumber(config, "runtime.config.totem.token");
   if (timeoutMs === undefined) return undefined;
   const holdMs = cmapNumber(config, "runtime.config.totem.hold") ?? 0;
   const { map, totem, lagMs } = statsSource(config);
-  const usefulMs = Math.max(
-    timeoutMs / SAMPLES_PER_TIMEOUT,
-    lagMs / 4,
-    MIN_SAMPLE_INTERVAL_MS,
-  );
+  const usefulMs = Math.max(timeoutMs / SAMPLES_PER_TIMEOUT, lagMs / 4, MIN_SAMPLE_INTERVAL_MS);
   return {
     map,
     // The keys are read one by one. In this order, the end of a membership change is never seen before its beginning.
@@ -95,12 +85,7 @@ export function parseTokenSample(
   const memberships = cmapNumber(values, membershipCountKey(config));
   const gathers = cmapNumber(values, `${totem}.gather_entered`);
   const timeouts = cmapNumber(values, `${totem}.operational_token_lost`);
-  if (
-    memberships === undefined ||
-    gathers === undefined ||
-    timeouts === undefined
-  )
-    return undefined;
+  if (memberships === undefined || gathers === undefined || timeouts === undefined) return undefined;
   return {
     hasArrived: stillMs === 0,
     seenAt: movedAt,

@@ -1,23 +1,13 @@
 // Describes the state to people: a summary, who is missing, and what this node's own facts show. Used by alerts, the
 // status page and commands.
 import type { Instant } from "../../instant.ts";
-import {
-  type CurrentQuorum,
-  currentConfig,
-  currentStats,
-  isMember,
-  lacksQdeviceVote,
-} from "../quorum/current.ts";
+import { type CurrentQuorum, currentConfig, currentStats, isMember, lacksQdeviceVote } from "../quorum/current.ts";
 import { type Finding, findingText } from "./finding.ts";
 import { displayName, nameWithIdIfAmbiguous } from "../quorum/names.ts";
 import { quorumFindings } from "./quorum-findings.ts";
 import { ringFindings } from "./ring-findings.ts";
 import { outageFindings } from "./outages.ts";
-import {
-  type MissingNodesReason,
-  type RedundancyFacts,
-  redundancyFindings,
-} from "./redundancy-findings.ts";
+import { type MissingNodesReason, type RedundancyFacts, redundancyFindings } from "./redundancy-findings.ts";
 import { type FindingCode, sortFindingsWorstFirst } from "./table.ts";
 import type { State } from "../quorum/state.ts";
 
@@ -29,14 +19,11 @@ export function quorumSummaryText(quorum: CurrentQuorum): string {
   if (quorum.blockedSince !== undefined) {
     return "quorate, but services are blocked: cluster membership is stuck";
   }
-  if (quorum.token?.state === "lost")
-    return "quorate, but services are blocked: the token is lost";
+  if (quorum.token?.state === "lost") return "quorate, but services are blocked: the token is lost";
   if (quorum.isQuorumPending)
     return `quorum is undecided and services are blocked, ${votes} so far, ${neededVotes} needed`;
-  if (quorum.unreachable.length > 0)
-    return `quorate, but all links to ${quorum.unreachable.join(", ")} are down`;
-  if (quorum.token?.state === "overdue")
-    return "quorate, but the token is overdue";
+  if (quorum.unreachable.length > 0) return `quorate, but all links to ${quorum.unreachable.join(", ")} are down`;
+  if (quorum.token?.state === "overdue") return "quorate, but the token is overdue";
   const failures = quorum.nodeFailuresTolerated;
   const margin = `${failures || "no"} ${failures > 1 ? "failures" : "failure"}`;
   return `quorate, ${votes}, tolerates ${margin}`;
@@ -44,9 +31,7 @@ export function quorumSummaryText(quorum: CurrentQuorum): string {
 
 /** Names of the nodes that are not members of this partition. */
 export function nonMemberNames({ nodes }: CurrentQuorum): readonly string[] {
-  return nodes
-    .filter((node) => !isMember(node))
-    .map((node) => nameWithIdIfAmbiguous(node, nodes));
+  return nodes.filter((node) => !isMember(node)).map((node) => nameWithIdIfAmbiguous(node, nodes));
 }
 
 export function nonMemberIds({ nodes }: CurrentQuorum): readonly number[] {
@@ -65,10 +50,7 @@ export function detectAllFindings(
 ): readonly Finding<FindingCode>[] {
   return sortFindingsWorstFirst([
     ...outageFindings(quorum),
-    ...redundancyFindings({
-      ...collectRedundancyFacts(state, quorum, now),
-      absences,
-    }),
+    ...redundancyFindings({ ...collectRedundancyFacts(state, quorum, now), absences }),
     ...findingsAboutQuorum(state, quorum, now, absences),
     ...ringFindings(state, quorum, now),
   ]);
@@ -78,11 +60,7 @@ export function detectAllFindings(
  * The findings about quorum as text. Those about the ring are left out, because their figures would change an alert every
  * second.
  */
-export function quorumFindingTexts(
-  state: State,
-  quorum: CurrentQuorum,
-  now: Instant,
-): readonly string[] {
+export function quorumFindingTexts(state: State, quorum: CurrentQuorum, now: Instant): readonly string[] {
   return findingsAboutQuorum(state, quorum, now, []).map(findingText);
 }
 
@@ -97,21 +75,14 @@ function findingsAboutQuorum(
   return quorumFindings({ state, quorum, config, stats, absences });
 }
 
-function collectRedundancyFacts(
-  state: State,
-  quorum: CurrentQuorum,
-  now: Instant,
-): Omit<RedundancyFacts, "absences"> {
+function collectRedundancyFacts(state: State, quorum: CurrentQuorum, now: Instant): Omit<RedundancyFacts, "absences"> {
   const { config } = state;
   // corosync does not know the votes of a node that never joined.
-  const configuredVotes = new Map(
-    config?.nodes.map(({ nodeId, votes }) => [nodeId, votes]),
-  );
+  const configuredVotes = new Map(config?.nodes.map(({ nodeId, votes }) => [nodeId, votes]));
   return {
     quorate: quorum.quorate,
     nodeFailuresTolerated: quorum.nodeFailuresTolerated,
-    isQdeviceMissing:
-      config?.hasQdevice === true && quorum.nodes.some(lacksQdeviceVote),
+    isQdeviceMissing: config?.hasQdevice === true && quorum.nodes.some(lacksQdeviceVote),
     nodes: quorum.nodes.map((node) => ({
       nodeId: node.nodeId,
       name: displayName(config, node.nodeId),

@@ -31,64 +31,39 @@ interface ReceiverLastResult {
 
 /** @param problems whole sentences, each with its advice */
 export function configFindings(problems: readonly string[]): Findings {
-  return toFindings(
-    problems.map((message) => ({
-      code: "config-invalid",
-      message,
-      nextSteps: [],
-    })),
-  );
+  return toFindings(problems.map((message) => ({ code: "config-invalid", message, nextSteps: [] })));
 }
 
-export function receiverFindings(
-  receivers: readonly ReceiverLastResult[],
-): Findings {
+export function receiverFindings(receivers: readonly ReceiverLastResult[]): Findings {
   return toFindings(
     receivers
       .filter(({ error }) => error !== null)
       .map(({ kind, name, error }) => ({
         code: "receiver-failing",
         message: `The last attempt to reach ${name} (${kind}) failed: ${error}.`,
-        nextSteps: [
-          'After the repair, run "votequorum-exporter test-alert" on that node.',
-        ],
+        nextSteps: ['After the repair, run "votequorum-exporter test-alert" on that node.'],
       })),
   );
 }
 
-export function isDueForRenewal(
-  { notBeforeMs, notAfterMs }: Certificate,
-  realtimeMs: number,
-): boolean {
+export function isDueForRenewal({ notBeforeMs, notAfterMs }: Certificate, realtimeMs: number): boolean {
   const lifetimeMs = notAfterMs - notBeforeMs;
-  return (
-    notAfterMs - realtimeMs <
-    Math.min(CERT_EXPIRY_WARNING_MS, lifetimeMs * CERT_WARNING_LIFETIME_SHARE)
-  );
+  return notAfterMs - realtimeMs < Math.min(CERT_EXPIRY_WARNING_MS, lifetimeMs * CERT_WARNING_LIFETIME_SHARE);
 }
 
-export function certificateFindings(
-  certificates: readonly Certificate[],
-  realtimeMs: number,
-): Findings {
+export function certificateFindings(certificates: readonly Certificate[], realtimeMs: number): Findings {
   return toFindings(
     certificates
       .filter((certificate) => isDueForRenewal(certificate, realtimeMs))
       .map(({ name, notAfterMs }) => ({
         code: "certificate-expiring",
         message: `The ${name} ${notAfterMs < realtimeMs ? "expired" : "expires"} at ${dateText(notAfterMs)} UTC.`,
-        nextSteps: [
-          "Renew it, because no connection that depends on it works after that.",
-        ],
+        nextSteps: ["Renew it, because no connection that depends on it works after that."],
       })),
   );
 }
 
-export function silentExporterFindings(
-  nodeName: string,
-  forMs: number,
-  reason: string,
-): Findings {
+export function silentExporterFindings(nodeName: string, forMs: number, reason: string): Findings {
   return toFindings([
     {
       code: "exporter-silent",

@@ -18,7 +18,5 @@ export function findingText({ message, nextSteps }: Finding): string {
 
 /** Makes a clause the start of a sentence. Names of programs and options keep their spelling. */
 export function capitalized(clause: string): string {
-  return clause.replace(/^(?!corosync|\w+_)./, (letter) =>
-    letter.toUpperCase(),
-  );
+  return clause.replace(/^(?!corosync|\w+_)./, (letter) => letter.toUpperCase());
 }

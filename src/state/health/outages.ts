@@ -24,9 +24,7 @@ const quorumPendingFinding: DetectedFinding = {
 };
 
 /** The outages, the worst first. Empty if the cluster works. */
-export function outageFindings(
-  quorum: CurrentQuorum,
-): readonly Finding<FindingCode>[] {
+export function outageFindings(quorum: CurrentQuorum): readonly Finding<FindingCode>[] {
   const { quorate, blockedSince, isQuorumPending } = quorum;
   return toFindings([
     quorate ? undefined : noQuorumFinding,
@@ -36,9 +34,7 @@ export function outageFindings(
   ]);
 }
 
-function detectTokenLost({
-  token,
-}: CurrentQuorum): DetectedFinding | undefined {
+function detectTokenLost({ token }: CurrentQuorum): DetectedFinding | undefined {
   if (token?.state !== "lost") return undefined;
   return {
     code: "token-lost",
@@ -48,10 +44,6 @@ function detectTokenLost({
 }
 
 /** Whether there is an early sign of failure: a membership change, an overdue token or an unreachable member. */
-export function hasEarlyFailureSigns({
-  isSyncing,
-  token,
-  unreachable,
-}: CurrentQuorum): boolean {
+export function hasEarlyFailureSigns({ isSyncing, token, unreachable }: CurrentQuorum): boolean {
   return isSyncing || token?.state === "overdue" || unreachable.length > 0;
 }

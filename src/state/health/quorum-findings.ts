@@ -2,28 +2,13 @@
 import { listText } from "../../text.ts";
 import type { ClusterConfig } from "../cmap/cluster-config.ts";
 import type { CmapStats } from "../cmap/cmap-stats.ts";
-import {
-  type CurrentQuorum,
-  isMember,
-  lacksQdeviceVote,
-} from "../quorum/current.ts";
+import { type CurrentQuorum, isMember, lacksQdeviceVote } from "../quorum/current.ts";
 import type { Finding } from "./finding.ts";
-import {
-  type MissingNodesReason,
-  wasNodeStoppedCleanly,
-} from "./redundancy-findings.ts";
+import { type MissingNodesReason, wasNodeStoppedCleanly } from "./redundancy-findings.ts";
 import { transportAdvice } from "./transport.ts";
 import { type DetectedFinding, type FindingCode, toFindings } from "./table.ts";
-import {
-  adaptsExpectedVotes,
-  hasFlag,
-  isQdeviceVoting,
-} from "../quorum/flags.ts";
-import {
-  configuredExpectedVotes,
-  nodeListVotes,
-  mayVoteWithoutQnetd,
-} from "../quorum/margin.ts";
+import { adaptsExpectedVotes, hasFlag, isQdeviceVoting } from "../quorum/flags.ts";
+import { configuredExpectedVotes, nodeListVotes, mayVoteWithoutQnetd } from "../quorum/margin.ts";
 import { displayName } from "../quorum/names.ts";
 import type { State } from "../quorum/state.ts";
 
@@ -46,9 +31,7 @@ export const RELOAD_REFUSED_MESSAGE =
 const PAUSE_NEAR_QUORUM_LOSS_MS = 60_000;
 const QNETD_PORT = 5403;
 
-export function quorumFindings(
-  facts: QuorumFacts,
-): readonly Finding<FindingCode>[] {
+export function quorumFindings(facts: QuorumFacts): readonly Finding<FindingCode>[] {
   return toFindings([
     detectNoConsensus(facts),
     detectOwnNodeUnlisted(facts),
@@ -72,12 +55,8 @@ function detectNoConsensus({ stats, config }: QuorumFacts): OptionalFinding {
   if (stats?.totem.firewallEnabledOrNicFailure !== true) return undefined;
   return {
     code: "no-consensus",
-    message:
-      "corosync could not agree with the other nodes on a membership for a long time.",
-    nextSteps: [
-      "Check the firewall and the network interfaces.",
-      ...transportAdvice(config?.transport),
-    ],
+    message: "corosync could not agree with the other nodes on a membership for a long time.",
+    nextSteps: ["Check the firewall and the network interfaces.", ...transportAdvice(config?.transport)],
   };
 }
 
@@ -86,32 +65,21 @@ function detectOwnNodeUnlisted({ state }: QuorumFacts): OptionalFinding {
   return {
     code: "node-unlisted",
     message: `corosync.conf does not list the node ID ${state.infos[0]?.nodeId} of this node: it was removed, or its ID was changed.`,
-    nextSteps: [
-      "If the ID was changed, move this node's services away and restart corosync.",
-    ],
+    nextSteps: ["If the ID was changed, move this node's services away and restart corosync."],
   };
 }
 
 function detectReloadRefused({ config }: QuorumFacts): OptionalFinding {
   if (config?.isReloadFailed !== true) return undefined;
-  return {
-    code: "reload-refused",
-    message: RELOAD_REFUSED_MESSAGE,
-    nextSteps: [],
-  };
+  return { code: "reload-refused", message: RELOAD_REFUSED_MESSAGE, nextSteps: [] };
 }
 
-function detectBoundToLoopback({
-  config,
-  quorum,
-}: QuorumFacts): OptionalFinding {
+function detectBoundToLoopback({ config, quorum }: QuorumFacts): OptionalFinding {
   // Ignore a loopback address if other nodes are members: cmap can still show it after corosync has bound to
   // the right address.
   if (quorum.nodes.filter(isMember).length > 1) return undefined;
   if (config === undefined || config.nodes.length < 2) return undefined;
-  const loopback = config.boundAddresses?.find(
-    (address) => address.startsWith("127.") || address === "::1",
-  );
+  const loopback = config.boundAddresses?.find((address) => address.startsWith("127.") || address === "::1");
   if (loopback === undefined) return undefined;
   return {
     code: "bound-to-loopback",
@@ -126,22 +94,12 @@ function detectBoundToLoopback({
  * Reports the nodes that this corosync process has never seen. Nodes that were stopped cleanly according to the journal,
  * which can reach further back, are left out.
  */
-function detectNeverJoinedNodes({
-  state: { config },
-  quorum,
-  absences,
-}: QuorumFacts): OptionalFinding {
+function detectNeverJoinedNodes({ state: { config }, quorum, absences }: QuorumFacts): OptionalFinding {
   const names = quorum.nodes
-    .filter(
-      ({ nodeId, votes }) =>
-        votes === undefined && !wasNodeStoppedCleanly(absences, nodeId),
-    )
+    .filter(({ nodeId, votes }) => votes === undefined && !wasNodeStoppedCleanly(absences, nodeId))
     .map(({ nodeId }) => displayName(config, nodeId));
   if (names.length === 0) return undefined;
-  const files =
-    config?.isAuthenticated === true
-      ? "corosync.conf and /etc/corosync/authkey"
-      : "corosync.conf";
+  const files = config?.isAuthenticated === true ? "corosync.conf and /etc/corosync/authkey" : "corosync.conf";
   return {
     code: "never-joined",
     message: `${names.join(", ")} never joined since corosync started on this node.`,
@@ -156,17 +114,12 @@ function detectNeverJoinedNodes({
  * Reports an `expected_votes` in corosync.conf that differs from the votes of the node list, which it overrides. If it is
  * too low, two partitions that start without a connection both get quorum.
  */
-function detectExpectedVotesOverride({
-  config,
-  quorum: { flags },
-}: QuorumFacts): OptionalFinding {
+function detectExpectedVotesOverride({ config, quorum: { flags } }: QuorumFacts): OptionalFinding {
   if (config === undefined || config.hasQdevice) return undefined;
   const listed = nodeListVotes(config);
   const expected = configuredExpectedVotes(config);
   if (listed === 0 || expected === listed) return undefined;
-  const needed = hasFlag(flags, "wait_for_all")
-    ? expected
-    : majorityOf(expected);
+  const needed = hasFlag(flags, "wait_for_all") ? expected : majorityOf(expected);
   const canSplit = 2 * needed <= listed && !hasFlag(flags, "two_node");
   const fact = `corosync.conf lists ${listed} votes, but sets expected_votes: ${expected}.`;
   return {
@@ -175,9 +128,7 @@ function detectExpectedVotesOverride({
     message: canSplit
       ? `${fact} If two halves of the cluster start without a connection, both can run the services.`
       : fact,
-    nextSteps: canSplit
-      ? ["While all nodes are members, remove expected_votes on all nodes."]
-      : [],
+    nextSteps: canSplit ? ["While all nodes are members, remove expected_votes on all nodes."] : [],
   };
 }
 
@@ -185,25 +136,18 @@ function detectExpectedVotesOverride({
  * Reports expected votes that are lower than corosync.conf specifies. The comparison leaves out the votes of a quorum
  * device, because corosync may not expect them until they have been cast.
  */
-function detectExpectedVotesLowered({
-  state,
-  config,
-  quorum,
-}: QuorumFacts): OptionalFinding {
+function detectExpectedVotesLowered({ state, config, quorum }: QuorumFacts): OptionalFinding {
   const { expectedVotes, flags } = quorum;
   if (config === undefined || adaptsExpectedVotes(flags)) return undefined;
   const configured = configuredExpectedVotes(config);
   // When a node is removed, expected votes drop before the exporter reads the shorter node list. To avoid a false
   // finding, require that they were already too low at the last read of the configuration.
   const { expectedVotesAtConfig = configured } = state;
-  if (Math.max(expectedVotes, expectedVotesAtConfig) >= configured)
-    return undefined;
+  if (Math.max(expectedVotes, expectedVotesAtConfig) >= configured) return undefined;
   return {
     code: "expected-votes-lowered",
     message: `Expected votes are ${expectedVotes} instead of the ${configured} in corosync.conf, as after "corosync-quorumtool -e" or "pvecm expected". If the missing nodes run without a connection to this one, both sides can run the services.`,
-    nextSteps: [
-      "Keep them off until the network works: expected votes rise again as they join.",
-    ],
+    nextSteps: ["Keep them off until the network works: expected votes rise again as they join."],
   };
 }
 
@@ -228,8 +172,7 @@ function detectQuorumAboveMajority({ quorum }: QuorumFacts): OptionalFinding {
   const { quorumVotes, expectedVotes, highestExpectedVotes } = quorum;
   const usualVotes = majorityOf(expectedVotes);
   if (quorumVotes <= usualVotes) return undefined;
-  const higher =
-    highestExpectedVotes > expectedVotes ? highestExpectedVotes : "more";
+  const higher = highestExpectedVotes > expectedVotes ? highestExpectedVotes : "more";
   return {
     code: "quorum-raised",
     message: `${quorumVotes} votes are needed instead of ${usualVotes}, because another node expected ${higher}.`,
@@ -237,15 +180,10 @@ function detectQuorumAboveMajority({ quorum }: QuorumFacts): OptionalFinding {
   };
 }
 
-function detectCorosyncPaused({
-  state,
-  quorum,
-  stats,
-}: QuorumFacts): OptionalFinding {
+function detectCorosyncPaused({ state, quorum, stats }: QuorumFacts): OptionalFinding {
   const { lastQuorumLossMs } = state.counters;
   const pause = stats?.pauses?.find(
-    ({ realtimeMs }) =>
-      Math.abs(realtimeMs - lastQuorumLossMs) < PAUSE_NEAR_QUORUM_LOSS_MS,
+    ({ realtimeMs }) => Math.abs(realtimeMs - lastQuorumLossMs) < PAUSE_NEAR_QUORUM_LOSS_MS,
   );
   if (quorum.quorate || pause === undefined) return undefined;
   return {
@@ -256,8 +194,7 @@ function detectCorosyncPaused({
 }
 
 function detectWaitingForAll({ quorum }: QuorumFacts): OptionalFinding {
-  if (quorum.quorate || !hasFlag(quorum.flags, "wait_for_all"))
-    return undefined;
+  if (quorum.quorate || !hasFlag(quorum.flags, "wait_for_all")) return undefined;
   return {
     code: "waiting-for-all",
     message:
@@ -270,29 +207,20 @@ function detectWaitingForAll({ quorum }: QuorumFacts): OptionalFinding {
  * A quorum device that is configured but not registered means that corosync-qdevice is not running, because it registers
  * at its start. This misses a killed corosync-qdevice, which stays registered.
  */
-function detectQdeviceNotRunning({
-  config,
-  quorum: { qdevice },
-}: QuorumFacts): OptionalFinding {
+function detectQdeviceNotRunning({ config, quorum: { qdevice } }: QuorumFacts): OptionalFinding {
   if (config?.hasQdevice !== true || qdevice.isRegistered) return undefined;
   return {
     code: "qdevice-not-running",
-    message:
-      "The quorum device does not vote: corosync-qdevice is not running on this node.",
+    message: "The quorum device does not vote: corosync-qdevice is not running on this node.",
     nextSteps: ['Check "systemctl status corosync-qdevice".'],
   };
 }
 
-function detectQdeviceNotVoting({
-  config,
-  quorum: { qdevice },
-}: QuorumFacts): OptionalFinding {
+function detectQdeviceNotVoting({ config, quorum: { qdevice } }: QuorumFacts): OptionalFinding {
   if (config?.hasQdevice !== true || qdevice.castsVote) return undefined;
   const host = config.quorum["quorum.device.net.host"] ?? "its host";
   const port = config.quorum["quorum.device.net.port"] ?? QNETD_PORT;
-  const otherReason = qdevice.isAlive
-    ? "qnetd withholds the vote from this partition"
-    : "it has crashed or hangs";
+  const otherReason = qdevice.isAlive ? "qnetd withholds the vote from this partition" : "it has crashed or hangs";
   return {
     code: "qdevice-not-voting",
     message: `The quorum device does not vote: either corosync-qdevice is not connected to corosync-qnetd, or ${otherReason}.`,
@@ -304,31 +232,20 @@ function detectQdeviceNotVoting({
 }
 
 /** Reports members that lack the quorum device's vote, except during a sync, when nodes get that vote one by one. */
-function detectPeersWithoutQdeviceVote({
-  state,
-  quorum,
-}: QuorumFacts): OptionalFinding {
+function detectPeersWithoutQdeviceVote({ state, quorum }: QuorumFacts): OptionalFinding {
   if (!isQdeviceVoting(quorum.flags) || quorum.isSyncing) return undefined;
   const peers = quorum.nodes.filter(lacksQdeviceVote);
   if (peers.length === 0) return undefined;
-  const names = listText(
-    peers.map(({ nodeId }) => displayName(state.config, nodeId)),
-  );
+  const names = listText(peers.map(({ nodeId }) => displayName(state.config, nodeId)));
   return {
     code: "qdevice-not-voting-for-peer",
     message: `The quorum device does not vote for ${names}, so it cannot keep quorum there if other nodes fail.`,
-    nextSteps: [
-      `Check "systemctl status corosync-qdevice" and "corosync-qdevice-tool -s" on ${names}.`,
-    ],
+    nextSteps: [`Check "systemctl status corosync-qdevice" and "corosync-qdevice-tool -s" on ${names}.`],
   };
 }
 
-function detectUnconfirmedQdeviceVote({
-  config,
-  quorum: { flags },
-}: QuorumFacts): OptionalFinding {
-  if (!isQdeviceVoting(flags) || !mayVoteWithoutQnetd(flags, config))
-    return undefined;
+function detectUnconfirmedQdeviceVote({ config, quorum: { flags } }: QuorumFacts): OptionalFinding {
+  if (!isQdeviceVoting(flags) || !mayVoteWithoutQnetd(flags, config)) return undefined;
   return {
     code: "qdevice-unconfirmed",
     message:
@@ -341,11 +258,7 @@ function detectQuorumNeedsQdevice({ quorum }: QuorumFacts): OptionalFinding {
   const { quorate, flags, totalVotes, quorumVotes, qdevice } = quorum;
   if (!quorate || !isQdeviceVoting(flags)) return undefined;
   if (totalVotes - qdevice.votes >= quorumVotes) return undefined;
-  return {
-    code: "qdevice-needed",
-    message: "Without the quorum device there would be no quorum.",
-    nextSteps: [],
-  };
+  return { code: "qdevice-needed", message: "Without the quorum device there would be no quorum.", nextSteps: [] };
 }
 
 function majorityOf(votes: number): number {

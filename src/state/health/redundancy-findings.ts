@@ -15,11 +15,7 @@ export interface RedundancyFacts {
     readonly isMember: boolean;
     readonly isVoter: boolean;
   }[];
-  readonly links: readonly {
-    readonly nodeId: number;
-    readonly link: number;
-    readonly connected: boolean;
-  }[];
+  readonly links: readonly { readonly nodeId: number; readonly link: number; readonly connected: boolean }[];
   /** What the journal says about the missing nodes, if anything. */
   readonly absences: readonly MissingNodesReason[];
   /** Expected votes of nodes that are not in `nodes`. Each counts as one voter. */
@@ -34,36 +30,21 @@ export interface MissingNodesReason {
   readonly isStopped: boolean;
 }
 
-export function wasNodeStoppedCleanly(
-  absences: readonly MissingNodesReason[],
-  nodeId: number,
-): boolean {
-  return absences.some(
-    (each) => each.isStopped && each.nodeIds.includes(nodeId),
-  );
+export function wasNodeStoppedCleanly(absences: readonly MissingNodesReason[], nodeId: number): boolean {
+  return absences.some((each) => each.isStopped && each.nodeIds.includes(nodeId));
 }
 
 /** The same threshold as in the alert CorosyncQuorumAtRisk. One missing voter is ordinary maintenance. */
 const MISSING_VOTERS_AT_RISK = 2;
 
-export function redundancyFindings(
-  facts: RedundancyFacts,
-): readonly Finding<FindingCode>[] {
-  return toFindings([
-    ...detectMissingNodes(facts),
-    detectNoFailureTolerated(facts),
-    ...detectLinksDown(facts),
-  ]);
+export function redundancyFindings(facts: RedundancyFacts): readonly Finding<FindingCode>[] {
+  return toFindings([...detectMissingNodes(facts), detectNoFailureTolerated(facts), ...detectLinksDown(facts)]);
 }
 
-function detectMissingNodes(
-  facts: RedundancyFacts,
-): readonly DetectedFinding[] {
+function detectMissingNodes(facts: RedundancyFacts): readonly DetectedFinding[] {
   const { nodes, absences, unknownVotes } = facts;
   const explainedIds = absences.flatMap(({ nodeIds }) => nodeIds);
-  const unexplained = nodes.filter(
-    ({ nodeId, isMember }) => !isMember && !explainedIds.includes(nodeId),
-  );
+  const unexplained = nodes.filter(({ nodeId, isMember }) => !isMember && !explainedIds.includes(nodeId));
   const messages = absences.map(({ message }) => message);
   if (unexplained.length > 0) {
     const verb = unexplained.length === 1 ? "is" : "are";
@@ -76,16 +57,10 @@ function detectMissingNodes(
         : `${unknownVotes} expected votes belong to nodes that have`;
     messages.push(`${votes} not joined since corosync started on this node.`);
   }
-  return messages.map((message) => ({
-    code: "node-missing",
-    message,
-    nextSteps: [],
-  }));
+  return messages.map((message) => ({ code: "node-missing", message, nextSteps: [] }));
 }
 
-function detectNoFailureTolerated(
-  facts: RedundancyFacts,
-): DetectedFinding | undefined {
+function detectNoFailureTolerated(facts: RedundancyFacts): DetectedFinding | undefined {
   const { quorate, nodeFailuresTolerated, nodes, isQdeviceMissing } = facts;
   if (!quorate || nodeFailuresTolerated > 0) return undefined;
   const missingVoters =
@@ -110,17 +85,12 @@ function detectNoFailureTolerated(
 }
 
 /** Reports failed links to members that still have a working link. `member-unreachable` covers members without any. */
-function detectLinksDown({
-  nodes,
-  links,
-}: RedundancyFacts): readonly DetectedFinding[] {
+function detectLinksDown({ nodes, links }: RedundancyFacts): readonly DetectedFinding[] {
   const linksTo = groupBy(links, ({ nodeId }) => nodeId);
   const down = nodes.flatMap(({ nodeId, name, isMember }) => {
     const toNode = linksTo.get(nodeId) ?? [];
     if (!isMember || !toNode.some(({ connected }) => connected)) return [];
-    return toNode
-      .filter(({ connected }) => !connected)
-      .map(({ link }) => ({ link, name }));
+    return toNode.filter(({ connected }) => !connected).map(({ link }) => ({ link, name }));
   });
   return [...groupBy(down, ({ link }) => link)].map(([link, peers]) => ({
     code: "link-down",

@@ -27,16 +27,10 @@ const LATE_TOKENS_TO_WARN = 3;
 /** At most this many links are named, because a fault on this node affects all its links. */
 const MAX_NAMED_LINKS = 3;
 
-export function ringFindings(
-  state: State,
-  quorum: CurrentQuorum,
-  now: Instant,
-): readonly Finding<FindingCode>[] {
+export function ringFindings(state: State, quorum: CurrentQuorum, now: Instant): readonly Finding<FindingCode>[] {
   const stats = currentStats(state, now);
-  const links =
-    stats === undefined ? [] : assessLinks(state, LOSS_WINDOW_MS, now);
-  const showing = (sign: DegradationSign) =>
-    links.filter(({ signs }) => signs.includes(sign));
+  const links = stats === undefined ? [] : assessLinks(state, LOSS_WINDOW_MS, now);
+  const showing = (sign: DegradationSign) => links.filter(({ signs }) => signs.includes(sign));
   return toFindings([
     detectTokenOverdue(quorum),
     detectUnreachableMembers(quorum.unreachable),
@@ -59,9 +53,7 @@ function detectTokenOverdue({ token }: CurrentQuorum): OptionalFinding {
   };
 }
 
-export function detectUnreachableMembers(
-  unreachable: readonly string[],
-): OptionalFinding {
+export function detectUnreachableMembers(unreachable: readonly string[]): OptionalFinding {
   if (unreachable.length === 0) return undefined;
   return {
     code: "member-unreachable",
@@ -86,10 +78,7 @@ function detectLateTokens({ tokenGaps }: State, now: Instant): OptionalFinding {
   const { gapMs, timeoutMs } = late.longest;
   const timeout = `${(timeoutMs / 1e3).toFixed(1)} s`;
   const hasTimedOut = gapMs >= timeoutMs;
-  const howOften =
-    late.count === 1
-      ? "once in the last hour:"
-      : `${late.count} times in the last hour, at worst`;
+  const howOften = late.count === 1 ? "once in the last hour:" : `${late.count} times in the last hour, at worst`;
   const howLate = hasTimedOut
     ? `beyond its timeout of ${timeout}, but the cluster recovered`
     : `${(gapMs / 1e3).toFixed(1)} of ${timeout}`;
@@ -97,16 +86,11 @@ function detectLateTokens({ tokenGaps }: State, now: Instant): OptionalFinding {
     code: "token-late",
     isHarmless: !hasTimedOut && late.count < LATE_TOKENS_TO_WARN,
     message: `The token was late ${howOften} ${howLate}.`,
-    nextSteps: [
-      "Look for backups or migrations on the cluster network, and for overloaded or paused nodes.",
-    ],
+    nextSteps: ["Look for backups or migrations on the cluster network, and for overloaded or paused nodes."],
   };
 }
 
-function detectLinkPacketLoss(
-  state: State,
-  links: readonly LinkAssessment[],
-): OptionalFinding {
+function detectLinkPacketLoss(state: State, links: readonly LinkAssessment[]): OptionalFinding {
   if (links.length === 0) return undefined;
   const worstFirst = [...links].sort((a, b) => b.loss.lost - a.loss.lost);
   return {
@@ -114,25 +98,20 @@ function detectLinkPacketLoss(
     message: describeLinks(
       state,
       worstFirst,
-      ({ loss }) =>
-        `lost ${Math.round(100 * (lossRatio(loss) ?? 0))}% of its recent pings`,
+      ({ loss }) => `lost ${Math.round(100 * (lossRatio(loss) ?? 0))}% of its recent pings`,
     ),
     nextSteps: ["Check cables, switch ports and the load on that network."],
   };
 }
 
-function detectSlowLinks(
-  state: State,
-  links: readonly LinkAssessment[],
-): OptionalFinding {
+function detectSlowLinks(state: State, links: readonly LinkAssessment[]): OptionalFinding {
   if (links.length === 0) return undefined;
   return {
     code: "link-slow",
     message: describeLinks(
       state,
       links,
-      ({ recentLatencySeconds = 0 }) =>
-        `has slowed to a round trip of ${Math.round(recentLatencySeconds * 1e3)} ms`,
+      ({ recentLatencySeconds = 0 }) => `has slowed to a round trip of ${Math.round(recentLatencySeconds * 1e3)} ms`,
     ),
     nextSteps: ["Look for other traffic on that network."],
   };
@@ -161,18 +140,14 @@ function detectRetransmitStorm(state: State, now: Instant): OptionalFinding {
   };
 }
 
-function detectMtuMismatch(
-  state: State,
-  links: readonly LinkAssessment[],
-): OptionalFinding {
+function detectMtuMismatch(state: State, links: readonly LinkAssessment[]): OptionalFinding {
   if (links.length === 0) return undefined;
   return {
     code: "mtu-differs",
     message: describeLinks(
       state,
       links,
-      ({ link, usualMtuBytes }) =>
-        `has an MTU of ${link.mtuBytes} instead of ${usualMtuBytes} bytes`,
+      ({ link, usualMtuBytes }) => `has an MTU of ${link.mtuBytes} instead of ${usualMtuBytes} bytes`,
     ),
     nextSteps: ["Compare the MTU of the interfaces and switch ports."],
   };
@@ -188,7 +163,6 @@ function describeLinks(
     const { link, nodeId } = each.link;
     return `Link ${link} to ${displayName(config, nodeId)} ${predicate(each)}.`;
   });
-  if (links.length > MAX_NAMED_LINKS)
-    sentences.push(`In all, ${links.length} links are affected.`);
+  if (links.length > MAX_NAMED_LINKS) sentences.push(`In all, ${links.length} links are affected.`);
   return sentences.join(" ");
 }

@@ -27,12 +27,7 @@ interface FindingDefinition {
 
 /** All findings, the most urgent first. The codes are part of the API. */
 export const healthTable = {
-  "no-quorum": {
-    effect: "outage",
-    headline: "no quorum",
-    runbook: "CorosyncQuorumLost",
-    isInSummary: true,
-  },
+  "no-quorum": { effect: "outage", headline: "no quorum", runbook: "CorosyncQuorumLost", isInSummary: true },
   "membership-stuck": {
     effect: "outage",
     headline: "cluster membership is stuck",
@@ -68,22 +63,14 @@ export const healthTable = {
     headline: "messages are not getting through",
     runbook: "CorosyncRetransmitting",
   },
-  "expected-votes-lowered": {
-    effect: "risk",
-    headline: "expected votes were lowered",
-    runbook: null,
-  },
+  "expected-votes-lowered": { effect: "risk", headline: "expected votes were lowered", runbook: null },
   "quorum-at-risk": {
     effect: "risk",
     headline: "quorum is at risk",
     runbook: "CorosyncQuorumAtRisk",
     isInSummary: true,
   },
-  "bound-to-loopback": {
-    effect: "fault",
-    headline: "corosync is bound to loopback",
-    runbook: null,
-  },
+  "bound-to-loopback": { effect: "fault", headline: "corosync is bound to loopback", runbook: null },
   "qdevice-not-voting": {
     effect: "fault",
     headline: "the quorum device does not vote",
@@ -99,16 +86,8 @@ export const healthTable = {
     headline: "the quorum device does not vote for every node",
     runbook: "CorosyncQdeviceNotVoting",
   },
-  "node-missing": {
-    effect: "risk",
-    headline: "a node is missing",
-    runbook: "CorosyncNodeLost",
-  },
-  "reload-refused": {
-    effect: "fault",
-    headline: "corosync refused the last reload",
-    runbook: "CorosyncReloadFailed",
-  },
+  "node-missing": { effect: "risk", headline: "a node is missing", runbook: "CorosyncNodeLost" },
+  "reload-refused": { effect: "fault", headline: "corosync refused the last reload", runbook: "CorosyncReloadFailed" },
   "no-consensus": {
     effect: "risk",
     headline: "the nodes cannot agree on a membership",
@@ -119,11 +98,7 @@ export const healthTable = {
     headline: "corosync.conf does not list a running node",
     runbook: "CorosyncConfigMismatch",
   },
-  "two-node-misused": {
-    effect: "risk",
-    headline: "two_node allows a split brain",
-    runbook: "CorosyncSplitBrain",
-  },
+  "two-node-misused": { effect: "risk", headline: "two_node allows a split brain", runbook: "CorosyncSplitBrain" },
   "expected-votes-overridden": {
     effect: "risk",
     headline: "expected_votes allows a split brain",
@@ -134,42 +109,13 @@ export const healthTable = {
     headline: "quorum needs more votes than usual",
     runbook: "CorosyncConfigMismatch",
   },
-  "no-margin": {
-    effect: "risk",
-    headline: "the next failure stops the cluster",
-    runbook: null,
-    isInSummary: true,
-  },
-  "link-down": {
-    effect: "degraded",
-    headline: "a link is down",
-    runbook: "CorosyncLinkDown",
-  },
-  "ring-faulty": {
-    effect: "degraded",
-    headline: "a ring is faulty",
-    runbook: "CorosyncRingFaulty",
-  },
-  "token-late": {
-    effect: "degraded",
-    headline: "the token was late",
-    runbook: "CorosyncTokenLate",
-  },
-  "link-loss": {
-    effect: "degraded",
-    headline: "a link has been losing packets",
-    runbook: "CorosyncLinkDegraded",
-  },
-  "link-slow": {
-    effect: "degraded",
-    headline: "a link is slow",
-    runbook: "CorosyncLinkDegraded",
-  },
-  retransmits: {
-    effect: "degraded",
-    headline: "messages are being retransmitted",
-    runbook: "CorosyncRetransmitting",
-  },
+  "no-margin": { effect: "risk", headline: "the next failure stops the cluster", runbook: null, isInSummary: true },
+  "link-down": { effect: "degraded", headline: "a link is down", runbook: "CorosyncLinkDown" },
+  "ring-faulty": { effect: "degraded", headline: "a ring is faulty", runbook: "CorosyncRingFaulty" },
+  "token-late": { effect: "degraded", headline: "the token was late", runbook: "CorosyncTokenLate" },
+  "link-loss": { effect: "degraded", headline: "a link has been losing packets", runbook: "CorosyncLinkDegraded" },
+  "link-slow": { effect: "degraded", headline: "a link is slow", runbook: "CorosyncLinkDegraded" },
+  retransmits: { effect: "degraded", headline: "messages are being retransmitted", runbook: "CorosyncRetransmitting" },
   "exporter-silent": {
     effect: "unmonitored",
     headline: "the exporter of a node is down",
@@ -190,45 +136,22 @@ export const healthTable = {
     headline: "a certificate needs to be renewed",
     runbook: "VotequorumCertificateExpiring",
   },
-  "mtu-differs": {
-    effect: "none",
-    headline: "a link has a smaller MTU",
-    runbook: "CorosyncLinkDegraded",
-  },
-  "never-joined": {
-    effect: "none",
-    headline: "a node has never joined",
-    runbook: "CorosyncNodeLost",
-  },
-  "corosync-paused": {
-    effect: "none",
-    headline: "corosync was paused",
-    runbook: "CorosyncNotScheduled",
-  },
-  "waiting-for-all": {
-    effect: "none",
-    headline: "quorum waits for all nodes",
-    runbook: "CorosyncClusterDown",
-  },
+  "mtu-differs": { effect: "none", headline: "a link has a smaller MTU", runbook: "CorosyncLinkDegraded" },
+  "never-joined": { effect: "none", headline: "a node has never joined", runbook: "CorosyncNodeLost" },
+  "corosync-paused": { effect: "none", headline: "corosync was paused", runbook: "CorosyncNotScheduled" },
+  "waiting-for-all": { effect: "none", headline: "quorum waits for all nodes", runbook: "CorosyncClusterDown" },
   "qdevice-unconfirmed": {
     effect: "none",
     headline: "the vote of the quorum device cannot be confirmed",
     runbook: null,
   },
-  "qdevice-needed": {
-    effect: "none",
-    headline: "quorum depends on the quorum device",
-    runbook: null,
-  },
+  "qdevice-needed": { effect: "none", headline: "quorum depends on the quorum device", runbook: null },
 } as const satisfies Record<string, FindingDefinition>;
 
 export type FindingCode = keyof typeof healthTable;
 
 /** A finding without its severity, which `toFindings()` derives from `healthTable`. */
-export interface DetectedFinding extends Omit<
-  Finding<FindingCode>,
-  "severity"
-> {
+export interface DetectedFinding extends Omit<Finding<FindingCode>, "severity"> {
   /** Lowers the severity to "info", for a case that is too mild for the effect that `healthTable` gives its code. */
   readonly isHarmless?: boolean;
 }
@@ -249,32 +172,21 @@ const effectOfSeverity: Readonly<Record<Severity, FindingEffect>> = {
   info: "none",
 };
 
-const definitionsByCode = new Map<string, FindingDefinition>(
-  Object.entries(healthTable),
-);
-const urgencyRankByCode = new Map(
-  [...definitionsByCode.keys()].map((code, rank) => [code, rank]),
-);
+const definitionsByCode = new Map<string, FindingDefinition>(Object.entries(healthTable));
+const urgencyRankByCode = new Map([...definitionsByCode.keys()].map((code, rank) => [code, rank]));
 
-export function toFindings(
-  detected: readonly (DetectedFinding | undefined)[],
-): readonly Finding<FindingCode>[] {
+export function toFindings(detected: readonly (DetectedFinding | undefined)[]): readonly Finding<FindingCode>[] {
   return detected
     .filter((each) => each !== undefined)
     .map(({ code, message, nextSteps, isHarmless = false }) => ({
       code,
-      severity: isHarmless
-        ? "info"
-        : severityOfEffect[healthTable[code].effect],
+      severity: isHarmless ? "info" : severityOfEffect[healthTable[code].effect],
       message,
       nextSteps,
     }));
 }
 
-export function findingDefinitionOf({
-  code,
-  severity,
-}: Finding): FindingDefinition {
+export function findingDefinitionOf({ code, severity }: Finding): FindingDefinition {
   const meaning = definitionsByCode.get(code) ?? {
     effect: effectOfSeverity[severity],
     headline: `a newer exporter reports "${code}"`,
@@ -296,19 +208,13 @@ export function severityOf(finding: Finding): Severity {
   return severityOfEffect[findingDefinitionOf(finding).effect];
 }
 
-export function sortFindingsWorstFirst<Item extends Finding>(
-  findings: readonly Item[],
-): readonly Item[] {
+export function sortFindingsWorstFirst<Item extends Finding>(findings: readonly Item[]): readonly Item[] {
   const level = (finding: Finding) => severities.indexOf(severityOf(finding));
-  const rank = ({ code }: Finding) =>
-    urgencyRankByCode.get(code) ?? urgencyRankByCode.size;
+  const rank = ({ code }: Finding) => urgencyRankByCode.get(code) ?? urgencyRankByCode.size;
   return [...findings].sort((a, b) => level(a) - level(b) || rank(a) - rank(b));
 }
 
 /** Unlike a comparison with a string, this does not compile with a misspelt code. */
-export function hasCode(
-  finding: Finding,
-  ...codes: readonly FindingCode[]
-): boolean {
+export function hasCode(finding: Finding, ...codes: readonly FindingCode[]): boolean {
   return codes.some((code) => code === finding.code);
 }

@@ -65,26 +65,17 @@ export function evictExcessEvents<Event extends RecordedEvent>(
   const rest = withoutEvicted(events, noise, "noise");
   if (rest.length <= maxEvents) return rest;
 
-  const ofLinks = findEvictableEpisodes(rest, rest.length - newestKept).filter(
-    ({ isOfLink }) => isOfLink,
-  );
-  return withoutEvicted(
-    rest,
-    oldestEpisodeIndexes(ofLinks, excess - noise.size),
-    "links",
-  ).slice(-maxEvents);
+  const ofLinks = findEvictableEpisodes(rest, rest.length - newestKept).filter(({ isOfLink }) => isOfLink);
+  return withoutEvicted(rest, oldestEpisodeIndexes(ofLinks, excess - noise.size), "links").slice(-maxEvents);
 }
 
 /**
  * Whether eviction has removed the oldest events: the journal has an eviction marker, and no longer begins with the
  * exporter's first start.
  */
-export function wereOldestEventsEvicted(
-  events: readonly RecordedEvent[],
-): boolean {
+export function wereOldestEventsEvicted(events: readonly RecordedEvent[]): boolean {
   const [first] = events;
-  const isFirstStart =
-    first?.kind === "exporter-started" && first.since === undefined;
+  const isFirstStart = first?.kind === "exporter-started" && first.since === undefined;
   return !isFirstStart && events.some(({ kind }) => kind === "events-evicted");
 }
 
@@ -92,10 +83,7 @@ export function wereOldestEventsEvicted(
  * Groups the link, token and pause events before index `end` into units that are evicted together, sorted by their last
  * event. Failures that have not ended are left out.
  */
-function findEvictableEpisodes(
-  events: readonly RecordedEvent[],
-  end: number,
-): readonly FailureEpisode[] {
+function findEvictableEpisodes(events: readonly RecordedEvent[], end: number): readonly FailureEpisode[] {
   const isNearIncident = createNearIncidentCheck(events);
   const episodes: FailureEpisode[] = [];
   /** The index of each `link-down` or `token-lost` event whose recovery has not been seen yet, by link or "token". */
@@ -104,11 +92,7 @@ function findEvictableEpisodes(
     if (!isKnownEvent(event) || !lowPriorityEventKinds.has(event.kind)) return;
     const isOfLink = event.kind === "link-down" || event.kind === "link-up";
     const add = (indexes: readonly number[], from: number) =>
-      episodes.push({
-        indexes,
-        isOfLink,
-        isNearIncident: isNearIncident(from, index),
-      });
+      episodes.push({ indexes, isOfLink, isNearIncident: isNearIncident(from, index) });
     const subject = isOfLink ? `${event.nodeId}/${event.link}` : "token";
     const start = open.get(subject);
     if (event.kind === "link-down" || event.kind === "token-lost") {
@@ -127,17 +111,11 @@ function findEvictableEpisodes(
 }
 
 /** Returns a function that tells whether any important event lies between two positions, or shortly before or after them. */
-function createNearIncidentCheck(
-  events: readonly RecordedEvent[],
-): (from: number, to: number) => boolean {
+function createNearIncidentCheck(events: readonly RecordedEvent[]): (from: number, to: number) => boolean {
   const significant: RecordedEvent[] = [];
   const countsBefore = events.map((event) => {
     const count = significant.length;
-    if (
-      !lowPriorityEventKinds.has(event.kind) &&
-      event.kind !== "events-evicted"
-    )
-      significant.push(event);
+    if (!lowPriorityEventKinds.has(event.kind) && event.kind !== "events-evicted") significant.push(event);
     return count;
   });
   return (from, to) => {
@@ -154,27 +132,15 @@ function createNearIncidentCheck(
  * Two events are near if either clock says so, because the wall clock can be set and the monotonic one starts anew with
  * each boot.
  */
-function areEventsCloseInTime(
-  earlier: RecordedEvent | undefined,
-  later: RecordedEvent | undefined,
-): boolean {
+function areEventsCloseInTime(earlier: RecordedEvent | undefined, later: RecordedEvent | undefined): boolean {
   if (earlier === undefined || later === undefined) return false;
-  const realtimeMs =
-    Date.parse(later.since ?? later.time) - Date.parse(earlier.time);
-  const monotonicMs =
-    1000 *
-    ((later.monotonicSeconds ?? Infinity) - (earlier.monotonicSeconds ?? 0));
-  return (
-    Math.abs(realtimeMs) < NEAR_INCIDENT_MS ||
-    Math.abs(monotonicMs) < NEAR_INCIDENT_MS
-  );
+  const realtimeMs = Date.parse(later.since ?? later.time) - Date.parse(earlier.time);
+  const monotonicMs = 1000 * ((later.monotonicSeconds ?? Infinity) - (earlier.monotonicSeconds ?? 0));
+  return Math.abs(realtimeMs) < NEAR_INCIDENT_MS || Math.abs(monotonicMs) < NEAR_INCIDENT_MS;
 }
 
 /** Collects the event indexes of the oldest episodes until there are at least `count`. An episode is never split. */
-function oldestEpisodeIndexes(
-  episodes: readonly FailureEpisode[],
-  count: number,
-): ReadonlySet<number> {
+function oldestEpisodeIndexes(episodes: readonly FailureEpisode[], count: number): ReadonlySet<number> {
   const chosen = new Set<number>();
   for (const { indexes } of episodes) {
     if (chosen.size >= count) break;
@@ -190,25 +156,13 @@ function withoutEvicted<Event extends RecordedEvent>(
   scope: EvictionScope,
 ): readonly (Event | KnownEvent)[] {
   const isGone = (event: RecordedEvent, index: number) =>
-    evicted.has(index) ||
-    (isKnownEvent(event) &&
-      event.kind === "events-evicted" &&
-      event.scope === scope);
+    evicted.has(index) || (isKnownEvent(event) && event.kind === "events-evicted" && event.scope === scope);
   const last = events.findLast(isGone);
   return events
     .filter((event, index) => event === last || !isGone(event, index))
     .map((event) => (event === last ? evictionMarkerFor(event, scope) : event));
 }
 
-function evictionMarkerFor(
-  { id, time, monotonicSeconds }: RecordedEvent,
-  scope: EvictionScope,
-): KnownEvent {
-  return {
-    id,
-    time,
-    ...(monotonicSeconds !== undefined && { monotonicSeconds }),
-    kind: "events-evicted",
-    scope,
-  };
+function evictionMarkerFor({ id, time, monotonicSeconds }: RecordedEvent, scope: EvictionScope): KnownEvent {
+  return { id, time, ...(monotonicSeconds !== undefined && { monotonicSeconds }), kind: "events-evicted", scope };
 }

@@ -18,14 +18,10 @@ export function eventsOfCurrentIdentity(
   nodeId: number | undefined,
 ): readonly KnownEvent[] {
   const own = replaceRangesWithGaps(events, rangesWithOtherIdentity(events));
-  return nodeId === undefined
-    ? own
-    : replaceRangesWithGaps(own, rangesWithOtherNodeId(own, nodeId));
+  return nodeId === undefined ? own : replaceRangesWithGaps(own, rangesWithOtherNodeId(own, nodeId));
 }
 
-function rangesWithOtherIdentity(
-  events: readonly KnownEvent[],
-): readonly EventIndexRange[] {
+function rangesWithOtherIdentity(events: readonly KnownEvent[]): readonly EventIndexRange[] {
   const changes = events.filter((event) => event.kind === "identity-changed");
   const ranges: EventIndexRange[] = [];
   let start = 0;
@@ -34,13 +30,8 @@ function rangesWithOtherIdentity(
     // configuration is read, but already belong to the new identity.
     const { since = change.time } = change;
     const position = events.indexOf(change);
-    const end =
-      1 +
-      events.findLastIndex(
-        ({ time }, index) => index < position && time < since,
-      );
-    if (!isDeepStrictEqual(change.previous, changes.at(-1)?.current))
-      ranges.push({ start, end });
+    const end = 1 + events.findLastIndex(({ time }, index) => index < position && time < since);
+    if (!isDeepStrictEqual(change.previous, changes.at(-1)?.current)) ranges.push({ start, end });
     start = end;
   }
   return ranges;
@@ -50,18 +41,11 @@ function rangesWithOtherIdentity(
  * Finds the events from under another node ID in journals of older versions, which lack `identity-changed`. A node is
  * always in its own membership, so a member list without `nodeId` was recorded under another ID.
  */
-function rangesWithOtherNodeId(
-  events: readonly KnownEvent[],
-  nodeId: number,
-): readonly EventIndexRange[] {
+function rangesWithOtherNodeId(events: readonly KnownEvent[], nodeId: number): readonly EventIndexRange[] {
   const starts = events.filter((event) => event.kind === "observation-started");
-  const lastForeign = starts.findLastIndex(
-    ({ members }) => members.length > 0 && !members.includes(nodeId),
-  );
+  const lastForeign = starts.findLastIndex(({ members }) => members.length > 0 && !members.includes(nodeId));
   const firstOwn = starts[lastForeign + 1];
-  return lastForeign < 0 || firstOwn === undefined
-    ? []
-    : [{ start: 0, end: events.indexOf(firstOwn) }];
+  return lastForeign < 0 || firstOwn === undefined ? [] : [{ start: 0, end: events.indexOf(firstOwn) }];
 }
 
 function replaceRangesWithGaps(
@@ -69,8 +53,7 @@ function replaceRangesWithGaps(
   ranges: readonly EventIndexRange[],
 ): readonly KnownEvent[] {
   if (ranges.length === 0) return events;
-  const isForeign = (index: number) =>
-    ranges.some(({ start, end }) => index >= start && index < end);
+  const isForeign = (index: number) => ranges.some(({ start, end }) => index >= start && index < end);
   const kept: KnownEvent[] = [];
   for (const [index, event] of events.entries()) {
     if (isForeign(index)) continue;
@@ -80,10 +63,7 @@ function replaceRangesWithGaps(
   return kept;
 }
 
-function gapEventBetween(
-  last: KnownEvent | undefined,
-  { id, time, monotonicSeconds }: KnownEvent,
-): KnownEvent {
+function gapEventBetween(last: KnownEvent | undefined, { id, time, monotonicSeconds }: KnownEvent): KnownEvent {
   return {
     id: id - 1,
     time,

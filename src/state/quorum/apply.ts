@@ -9,25 +9,15 @@ import { CMAP_INTERVAL_MS } from "../cmap/cmap-stats.ts";
 import type { CorosyncEvent } from "./corosync-event.ts";
 import { classifyCorosyncExit } from "./exit.ts";
 import { applyStats, statsChanges } from "./links.ts";
-import {
-  trackMembershipChange,
-  isMembershipChanging,
-} from "./member-change.ts";
+import { trackMembershipChange, isMembershipChanging } from "./member-change.ts";
 import { nodeName } from "./names.ts";
 import { applyConfig, configChanges } from "./node-list.ts";
 import { applyPoll } from "./poll.ts";
 import { applyEventToRing } from "./ring.ts";
-import {
-  emptyCorosyncProcessState,
-  type State,
-  type StateTransition,
-} from "./state.ts";
+import { emptyCorosyncProcessState, type State, type StateTransition } from "./state.ts";
 import { type TokenTrackingState, initialTokenState } from "../ring/token.ts";
 
-export function applyCorosyncEvent(
-  before: State,
-  event: CorosyncEvent,
-): StateTransition {
+export function applyCorosyncEvent(before: State, event: CorosyncEvent): StateTransition {
   const ring = applyEventToRing(before, stateAfterEvent(before, event), event);
   const after = ring.state;
   const changes = [
@@ -38,10 +28,7 @@ export function applyCorosyncEvent(
     ...observationStartedChanges(before, after, event),
   ];
   const counters = changes.reduce(addChangeToCounters, after.counters);
-  return {
-    state: advanceTimeCounters(before, event, { ...after, counters }),
-    changes,
-  };
+  return { state: advanceTimeCounters(before, event, { ...after, counters }), changes };
 }
 
 function stateAfterEvent(state: State, event: CorosyncEvent): State {
@@ -86,25 +73,19 @@ function stateAfterEvent(state: State, event: CorosyncEvent): State {
         isGathering: false,
       };
     case "poll":
-      return {
-        ...applyPoll(state, event.nodes, event.askedAt),
-        exit: undefined,
-      };
+      return { ...applyPoll(state, event.nodes, event.askedAt), exit: undefined };
     case "timeout":
       return { ...state, isLost, connection: { kind: "timeout" } };
     case "disconnected": {
       const { call, code } = event;
       const errors = state.connectionErrors;
-      const isUnprovided =
-        code === "CS_ERR_LIBRARY" && lacksQuorumProvider(state, at);
+      const isUnprovided = code === "CS_ERR_LIBRARY" && lacksQuorumProvider(state, at);
       const reason = isUnprovided ? "NO_PROVIDER" : code;
       return {
         ...state,
         isLost,
         exit: classifyCorosyncExit(state.exit, event, {
-          wasConnected: ["answering", "timeout"].includes(
-            state.connection.kind,
-          ),
+          wasConnected: ["answering", "timeout"].includes(state.connection.kind),
           hadPidFile: state.hadPidFile === true,
         }),
         hadPidFile: false,
@@ -116,8 +97,7 @@ function stateAfterEvent(state: State, event: CorosyncEvent): State {
           kind: "disconnected",
           call,
           code: reason,
-          ...(event.hasPidFile === true &&
-            reason === code && { hasPidFile: true }),
+          ...(event.hasPidFile === true && reason === code && { hasPidFile: true }),
         },
         connectionErrors: { ...errors, [code]: (errors[code] ?? 0) + 1 },
       };
@@ -131,19 +111,13 @@ function stateAfterEvent(state: State, event: CorosyncEvent): State {
   }
 }
 
-function applyCmap(
-  state: State,
-  { config, stats, at }: Extract<CorosyncEvent, { kind: "cmap" }>,
-): State {
+function applyCmap(state: State, { config, stats, at }: Extract<CorosyncEvent, { kind: "cmap" }>): State {
   const counted = stats === undefined ? state : applyStats(state, stats, at);
   return { ...applyConfig(counted, config, at), isCmapSilent: false };
 }
 
 /** Whether corosync answers, but runs without votequorum. Its libraries report that like a corosync that is not running. */
-function lacksQuorumProvider(
-  { config, configAt }: State,
-  at: Instant,
-): boolean {
+function lacksQuorumProvider({ config, configAt }: State, at: Instant): boolean {
   return (
     configAt !== undefined &&
     at.monotonicMs - configAt.monotonicMs < 2 * CMAP_INTERVAL_MS &&
@@ -152,28 +126,18 @@ function lacksQuorumProvider(
 }
 
 /** Compares the known values of two states. A value that becomes known for the first time is not a change. */
-function findChanges(
-  before: State,
-  after: State,
-  event: CorosyncEvent,
-): readonly Change[] {
+function findChanges(before: State, after: State, event: CorosyncEvent): readonly Change[] {
   const { at } = event;
   const { known: from } = before;
   const { known: to } = after;
   // If corosync was not answering, the change happened at some time since its last answer, which `since` records.
-  const seen = isCorosyncAnswering(before, at)
-    ? { at }
-    : { at, since: before.countedUntil };
+  const seen = isCorosyncAnswering(before, at) ? { at } : { at, since: before.countedUntil };
   return [
     ...connectionChanges(before, after, at),
     ...exitChanges(before, after, event),
     ...changeIfDifferent(from.quorate, to.quorate, (_, isQuorate) => {
       if (isQuorate) return { kind: "quorum-gained", ...seen };
-      return {
-        kind: "quorum-lost",
-        ...seen,
-        ...(mayBeQdeviceStop(before, event) && { mayBeQdeviceStop: true }),
-      };
+      return { kind: "quorum-lost", ...seen, ...(mayBeQdeviceStop(before, event) && { mayBeQdeviceStop: true }) };
     }),
     ...changeIfDifferent(from.expectedVotes, to.expectedVotes, (from, to) => {
       return { kind: "expected-votes-changed", from, to, ...seen };
@@ -181,14 +145,10 @@ function findChanges(
     ...changeIfDifferent(from.totalVotes, to.totalVotes, (from, to) => {
       return { kind: "total-votes-changed", from, to, ...seen };
     }),
-    ...changeIfDifferent(
-      from.isQdeviceVoting,
-      to.isQdeviceVoting,
-      (_, isVoting) => {
-        const kind = isVoting ? "qdevice-vote-gained" : "qdevice-vote-lost";
-        return { kind, ...seen };
-      },
-    ),
+    ...changeIfDifferent(from.isQdeviceVoting, to.isQdeviceVoting, (_, isVoting) => {
+      const kind = isVoting ? "qdevice-vote-gained" : "qdevice-vote-lost";
+      return { kind, ...seen };
+    }),
     ...memberChanges(before, after, event),
     ...statsChanges(before, after, at),
   ];
@@ -207,44 +167,23 @@ function mayBeQdeviceStop(before: State, event: CorosyncEvent): boolean {
   );
 }
 
-function connectionChanges(
-  before: State,
-  { isLost, connection }: State,
-  at: Instant,
-): readonly Change[] {
+function connectionChanges(before: State, { isLost, connection }: State, at: Instant): readonly Change[] {
   if (!isLost) return before.isLost ? [{ kind: "corosync-back", at }] : [];
-  const hasHangEnded =
-    before.connection.kind === "timeout" && connection.kind === "disconnected";
+  const hasHangEnded = before.connection.kind === "timeout" && connection.kind === "disconnected";
   if (before.isLost && !hasHangEnded) return [];
   const timeout = { call: "votequorum_getinfo", code: "TIMEOUT" };
-  const { call, code } =
-    connection.kind === "disconnected" ? connection : timeout;
+  const { call, code } = connection.kind === "disconnected" ? connection : timeout;
   return [{ kind: "corosync-lost", at, call, code }];
 }
 
 /** How corosync exited is recorded as soon as it is known, because corosync may never be back in this boot. */
-function exitChanges(
-  before: State,
-  { exit }: State,
-  { kind, at }: CorosyncEvent,
-): readonly Change[] {
+function exitChanges(before: State, { exit }: State, { kind, at }: CorosyncEvent): readonly Change[] {
   const hasCrashed = exit?.hasCrashed;
-  if (kind !== "disconnected" || hasCrashed === before.exit?.hasCrashed)
-    return [];
-  return [
-    {
-      kind: "corosync-exited",
-      at,
-      ...(hasCrashed !== undefined && { hasCrashed }),
-    },
-  ];
+  if (kind !== "disconnected" || hasCrashed === before.exit?.hasCrashed) return [];
+  return [{ kind: "corosync-exited", at, ...(hasCrashed !== undefined && { hasCrashed }) }];
 }
 
-function memberChanges(
-  before: State,
-  after: State,
-  event: CorosyncEvent,
-): readonly Change[] {
+function memberChanges(before: State, after: State, event: CorosyncEvent): readonly Change[] {
   const { members: from } = before.known;
   const { members: to } = after.known;
   if (from === undefined || to === undefined || from === to) return [];
@@ -274,19 +213,12 @@ function memberChanges(
         ...seen,
       })),
   ];
-  return changes.length === 0 && ring
-    ? [{ kind: "ring-renewed", at, ...ring }]
-    : changes;
+  return changes.length === 0 && ring ? [{ kind: "ring-renewed", at, ...ring }] : changes;
 }
 
-function ringIdOfEvent(
-  event: CorosyncEvent,
-): { readonly ringId: string } | undefined {
-  if (event.kind !== "nodelist" || event.ringSequence === undefined)
-    return undefined;
-  return {
-    ringId: `${event.ringNodeId.toString(16)}.${event.ringSequence.toString(16)}`,
-  };
+function ringIdOfEvent(event: CorosyncEvent): { readonly ringId: string } | undefined {
+  if (event.kind !== "nodelist" || event.ringSequence === undefined) return undefined;
+  return { ringId: `${event.ringNodeId.toString(16)}.${event.ringSequence.toString(16)}` };
 }
 
 /** Decides `isTokenLost` for `node-left` events, which tells a failure from a clean stop. Nothing else decides that. */
@@ -296,17 +228,12 @@ function tokenStateWhenNodeLeft(
   isWatched: boolean,
 ): { readonly isTokenLost?: boolean } {
   if (after.endedLoss !== undefined) return { isTokenLost: true };
-  const wasCirculating =
-    isWatched && before.sample !== undefined && before.awayMs === 0;
+  const wasCirculating = isWatched && before.sample !== undefined && before.awayMs === 0;
   return wasCirculating ? { isTokenLost: false } : {};
 }
 
 /** The settings are reported at the first read too, so that the journal has the settings for each of its incidents. */
-function settingsChanges(
-  before: State,
-  after: State,
-  at: Instant,
-): readonly Change[] {
+function settingsChanges(before: State, after: State, at: Instant): readonly Change[] {
   if (after.configAt === before.configAt) return [];
   const settings = totemSettings(after.config);
   const reported = before.configAt && totemSettings(before.config);
@@ -315,15 +242,9 @@ function settingsChanges(
   return [{ kind: "totem-configured", at, ...settings }];
 }
 
-function observationStartedChanges(
-  before: State,
-  after: State,
-  { kind, at }: CorosyncEvent,
-): readonly Change[] {
+function observationStartedChanges(before: State, after: State, { kind, at }: CorosyncEvent): readonly Change[] {
   const { known, isUndeclared } = after;
-  const wasUnknown = isCorosyncAnswering(before, at)
-    ? before.isUndeclared
-    : kind === "poll";
+  const wasUnknown = isCorosyncAnswering(before, at) ? before.isUndeclared : kind === "poll";
   if (!wasUnknown || isUndeclared) return [];
   const { quorate = false, members = [] } = known;
   return [
@@ -342,10 +263,7 @@ function observationStartedChanges(
  * Returns the current ring ID if corosync has only just started, so that the ring must have just formed. This is needed
  * without knet, where corosync can join the other nodes before the exporter has connected.
  */
-function ringIdIfJustStarted(
-  { ringId, startedAfter }: State,
-  at: Instant,
-): { readonly ringId: string } | undefined {
+function ringIdIfJustStarted({ ringId, startedAfter }: State, at: Instant): { readonly ringId: string } | undefined {
   if (ringId === undefined || startedAfter === undefined) return undefined;
   const maxAgeMs = at.monotonicMs - startedAfter.monotonicMs;
   return maxAgeMs <= RING_TIMESTAMP_TOLERANCE_MS ? { ringId } : undefined;
@@ -364,15 +282,9 @@ function changeIfDifferent<Value>(
  * Adds the elapsed time to the counters of time without quorum and of unobserved time. Only polls and callbacks advance
  * them, because they prove that the previous state lasted until now.
  */
-function advanceTimeCounters(
-  before: State,
-  { at, kind }: CorosyncEvent,
-  next: State,
-): State {
+function advanceTimeCounters(before: State, { at, kind }: CorosyncEvent, next: State): State {
   const isWatched = isCorosyncAnswering(before, at);
-  const isProof =
-    kind === "poll" ||
-    (isWatched && (kind === "quorum" || kind === "nodelist"));
+  const isProof = kind === "poll" || (isWatched && (kind === "quorum" || kind === "nodelist"));
   if (!isProof) return next;
   const sinceMs = at.monotonicMs - before.countedUntil.monotonicMs;
   const passedMs = Math.max(0, sinceMs);
@@ -384,8 +296,7 @@ function advanceTimeCounters(
     countedUntil: at,
     counters: {
       ...next.counters,
-      inquorateMs:
-        inquorateMs + (before.known.quorate === false ? watchedMs : 0),
+      inquorateMs: inquorateMs + (before.known.quorate === false ? watchedMs : 0),
       unobservedMs: unobservedMs + passedMs - watchedMs,
     },
   };

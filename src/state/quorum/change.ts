@@ -17,11 +17,7 @@ export type ChangePayload =
       readonly mayBeQdeviceStop?: boolean;
     }
   | { readonly kind: "quorum-gained" }
-  | {
-      readonly kind: "expected-votes-changed" | "total-votes-changed";
-      readonly from: number;
-      readonly to: number;
-    }
+  | { readonly kind: "expected-votes-changed" | "total-votes-changed"; readonly from: number; readonly to: number }
   | ({ readonly kind: "node-joined" } & MemberEventFields)
   | ({
       readonly kind: "node-left";
@@ -40,10 +36,7 @@ export type ChangePayload =
   | { readonly kind: "ring-renewed"; readonly ringId: string }
   | { readonly kind: "qdevice-vote-gained" | "qdevice-vote-lost" }
   /** A knet link to another node. */
-  | ({
-      readonly kind: "link-up" | "link-down";
-      readonly link: number;
-    } & PeerEventFields)
+  | ({ readonly kind: "link-up" | "link-down"; readonly link: number } & PeerEventFields)
   /** corosync exited, hangs or refuses access. Reported again if it exits while it hangs. */
   | ({ readonly kind: "corosync-lost" } & ConnectionFailure)
   /** Follows `corosync-lost`, and says whether the PID file indicates a crash. A later `corosync-exited` overrides it. */
@@ -138,20 +131,14 @@ interface ChangeLogFormat {
 export const logFormatByKind: Readonly<Record<ChangeKind, ChangeLogFormat>> = {
   "quorum-lost": { level: "error", message: "Quorum lost" },
   "quorum-gained": { level: "info", message: "Quorum gained" },
-  "expected-votes-changed": {
-    level: "warn",
-    message: "Expected votes changed",
-  },
+  "expected-votes-changed": { level: "warn", message: "Expected votes changed" },
   "total-votes-changed": { level: "info", message: "Total votes changed" },
   "node-joined": { level: "info", message: "Node joined" },
   "node-left": { level: "warn", message: "Node left" },
   "node-added": { level: "info", message: "Node added to corosync.conf" },
   "ring-renewed": { level: "debug", message: "New ring, same members" },
   "qdevice-vote-gained": { level: "info", message: "The quorum device votes" },
-  "qdevice-vote-lost": {
-    level: "warn",
-    message: "The quorum device does not vote",
-  },
+  "qdevice-vote-lost": { level: "warn", message: "The quorum device does not vote" },
   "link-up": { level: "info", message: "Link up" },
   "link-down": { level: "warn", message: "Link down" },
   // This is only "info", because src/corosync/ logs a warning with the reason.
@@ -163,10 +150,7 @@ export const logFormatByKind: Readonly<Record<ChangeKind, ChangeLogFormat>> = {
   "exporter-started": { level: "debug", message: "Exporter started" },
   "observation-started": { level: "debug", message: "Observing corosync" },
   "totem-configured": { level: "debug", message: "Totem settings" },
-  "identity-changed": {
-    level: "warn",
-    message: "Cluster name or node ID changed",
-  },
+  "identity-changed": { level: "warn", message: "Cluster name or node ID changed" },
   "events-evicted": { level: "debug", message: "Older events were evicted" },
   "token-late": { level: "warn", message: "Token late" },
   "token-lost": { level: "warn", message: "Token lost" },
@@ -174,8 +158,7 @@ export const logFormatByKind: Readonly<Record<ChangeKind, ChangeLogFormat>> = {
   "ring-degraded": { level: "warn", message: "Network degraded" },
 };
 
-export const changeKinds: readonly ChangeKind[] =
-  Object.keys(logFormatByKind).filter(isChangeKind);
+export const changeKinds: readonly ChangeKind[] = Object.keys(logFormatByKind).filter(isChangeKind);
 
 export function isChangeKind(kind: string): kind is ChangeKind {
   return Object.hasOwn(logFormatByKind, kind);
@@ -204,16 +187,11 @@ export function isKnownEvent(event: RecordedEvent): event is KnownEvent {
   return isChangeKind(event.kind);
 }
 
-export function toJournalEvent(
-  { at, since, ...facts }: Change,
-  id: number,
-): KnownEvent {
+export function toJournalEvent({ at, since, ...facts }: Change, id: number): KnownEvent {
   return {
     id,
     time: new Date(at.realtimeMs).toISOString(),
-    ...(since && {
-      since: new Date(stepCorrectedRealtimeMs(at, since)).toISOString(),
-    }),
+    ...(since && { since: new Date(stepCorrectedRealtimeMs(at, since)).toISOString() }),
     monotonicSeconds: Math.max(0, Math.round(at.monotonicMs)) / 1e3,
     ...facts,
   };
@@ -225,7 +203,6 @@ export const CLOCK_STEP_THRESHOLD_MS = 250;
 /** Returns `since` as CLOCK_REALTIME, corrected for any step of that clock until `at`. */
 function stepCorrectedRealtimeMs(at: Instant, since: Instant): number {
   const countedMs = at.realtimeMs - (at.monotonicMs - since.monotonicMs);
-  const isStepped =
-    Math.abs(countedMs - since.realtimeMs) > CLOCK_STEP_THRESHOLD_MS;
+  const isStepped = Math.abs(countedMs - since.realtimeMs) > CLOCK_STEP_THRESHOLD_MS;
   return isStepped ? countedMs : since.realtimeMs;
 }

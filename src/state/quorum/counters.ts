@@ -40,10 +40,7 @@ export const zeroCounters: Counters = {
   unobservedMs: 0,
 };
 
-export function addChangeToCounters(
-  counters: Counters,
-  change: Change,
-): Counters {
+export function addChangeToCounters(counters: Counters, change: Change): Counters {
   return { ...counters, ...counterUpdatesFor(counters, change) };
 }
 
@@ -51,17 +48,11 @@ export function addChangeToCounters(
  * Adds the increase from `from` to `counters` onto `to`. This combines the counts since the exporter's start with those
  * of a journal that was read late.
  */
-export function rebaseCounters(
-  counters: Counters,
-  from: Counters,
-  to: Counters,
-): Counters {
+export function rebaseCounters(counters: Counters, from: Counters, to: Counters): Counters {
   type Name = Exclude<keyof Counters, "nodes">;
-  const shifted = (read: (each: Counters) => number) =>
-    Math.max(0, read(counters) - read(from) + read(to));
+  const shifted = (read: (each: Counters) => number) => Math.max(0, read(counters) - read(from) + read(to));
   const sum = (name: Name) => shifted((each) => each[name]);
-  const latest = (name: Name) =>
-    counters[name] === from[name] ? to[name] : counters[name];
+  const latest = (name: Name) => (counters[name] === from[name] ? to[name] : counters[name]);
   const ofNode = (nodeId: number): NodeCounters => ({
     joins: shifted(({ nodes }) => nodes[nodeId]?.joins ?? 0),
     leaves: shifted(({ nodes }) => nodes[nodeId]?.leaves ?? 0),
@@ -83,10 +74,7 @@ export function rebaseCounters(
   };
 }
 
-function counterUpdatesFor(
-  before: Counters,
-  change: Change,
-): Partial<Counters> {
+function counterUpdatesFor(before: Counters, change: Change): Partial<Counters> {
   const { quorumLost, quorumGained, nodes } = before;
   const { realtimeMs } = change.at;
   switch (change.kind) {

@@ -67,37 +67,22 @@ export interface SeenNode {
 }
 
 /** Returns undefined unless corosync answered a poll within `freshForMs`. */
-export function currentQuorumState(
-  state: State,
-  now: Instant,
-): CurrentQuorum | undefined {
+export function currentQuorumState(state: State, now: Instant): CurrentQuorum | undefined {
   const { known, infos } = state;
   const [own, ...others] = infos;
   const quorate = state.isUndeclared ? undefined : known.quorate;
-  if (
-    !isCorosyncAnswering(state, now) ||
-    own === undefined ||
-    quorate === undefined
-  ) {
+  if (!isCorosyncAnswering(state, now) || own === undefined || quorate === undefined) {
     return undefined;
   }
   return {
     quorate,
-    isQuorumPending:
-      quorate && isMembershipChanging(state) && !hasFlag(own.flags, "quorate"),
+    isQuorumPending: quorate && isMembershipChanging(state) && !hasFlag(own.flags, "quorate"),
     expectedVotes: own.expectedVotes,
     highestExpectedVotes: own.highestExpected,
     totalVotes: own.totalVotes,
     quorumVotes: own.quorum,
-    neededVotes:
-      !quorate && hasFlag(own.flags, "wait_for_all")
-        ? own.expectedVotes
-        : own.quorum,
-    nodeFailuresTolerated: nodeFailuresTolerated(
-      [own, ...others],
-      quorate,
-      state.config,
-    ),
+    neededVotes: !quorate && hasFlag(own.flags, "wait_for_all") ? own.expectedVotes : own.quorum,
+    nodeFailuresTolerated: nodeFailuresTolerated([own, ...others], quorate, state.config),
     flags: own.flags,
     qdevice: {
       isRegistered: hasFlag(own.flags, "qdevice_registered"),
@@ -106,13 +91,9 @@ export function currentQuorumState(
       votes: own.qdeviceVotes,
     },
     ringNodeId: state.ringNodeId,
-    isSyncing:
-      isMembershipChanging(state) ||
-      state.areInfosProvisional ||
-      state.token.loss !== undefined,
+    isSyncing: isMembershipChanging(state) || state.areInfosProvisional || state.token.loss !== undefined,
     blockedSince: membershipStuckSince(state),
-    observedSeconds:
-      Math.max(0, now.monotonicMs - state.connectedAt.monotonicMs) / 1e3,
+    observedSeconds: Math.max(0, now.monotonicMs - state.connectedAt.monotonicMs) / 1e3,
     token: currentToken(state, now),
     unreachable: unreachableMembers(state, now),
     nodes: listKnownNodes(state),
@@ -121,23 +102,14 @@ export function currentQuorumState(
 }
 
 export function isCorosyncAnswering(state: State, now: Instant): boolean {
-  return (
-    state.connection.kind === "answering" &&
-    isNoOlderThan(state.polledAt, state.freshForMs, now)
-  );
+  return state.connection.kind === "answering" && isNoOlderThan(state.polledAt, state.freshForMs, now);
 }
 
-export function currentConfig(
-  state: State,
-  now: Instant,
-): ClusterConfig | undefined {
+export function currentConfig(state: State, now: Instant): ClusterConfig | undefined {
   return isCmapCurrent(state, state.configAt, now) ? state.config : undefined;
 }
 
-export function currentStats(
-  state: State,
-  now: Instant,
-): CmapStats | undefined {
+export function currentStats(state: State, now: Instant): CmapStats | undefined {
   return isCmapCurrent(state, state.statsAt, now) ? state.stats : undefined;
 }
 
@@ -151,15 +123,10 @@ export function unobservedMs(state: State, now: Instant): number {
 function currentToken(state: State, now: Instant): CurrentToken | undefined {
   const { token, config, isCmapSilent } = state;
   const timers = totemTimeouts(config);
-  const isSampled =
-    token.sample !== undefined &&
-    !isCmapSilent &&
-    currentStats(state, now) !== undefined;
+  const isSampled = token.sample !== undefined && !isCmapSilent && currentStats(state, now) !== undefined;
   // A lost token is reported even without current samples, until a sample or a new membership shows that it is back.
   const isKnown = isSampled || token.loss !== undefined;
-  return isKnown && timers !== undefined
-    ? describeToken(token, timers, now)
-    : undefined;
+  return isKnown && timers !== undefined ? describeToken(token, timers, now) : undefined;
 }
 
 function unreachableMembers(state: State, now: Instant): readonly string[] {
@@ -168,11 +135,8 @@ function unreachableMembers(state: State, now: Instant): readonly string[] {
   if ((statsAt?.monotonicMs ?? 0) < calledBackAt.monotonicMs) return [];
   const links = currentStats(state, now)?.links ?? [];
   const unreachable = new Set(links.map(({ nodeId }) => nodeId));
-  for (const { nodeId, connected } of links)
-    if (connected) unreachable.delete(nodeId);
-  return (known.members ?? [])
-    .filter((nodeId) => unreachable.has(nodeId))
-    .map((nodeId) => displayName(config, nodeId));
+  for (const { nodeId, connected } of links) if (connected) unreachable.delete(nodeId);
+  return (known.members ?? []).filter((nodeId) => unreachable.has(nodeId)).map((nodeId) => displayName(config, nodeId));
 }
 
 function listKnownNodes(state: State): readonly SeenNode[] {
@@ -182,9 +146,7 @@ function listKnownNodes(state: State): readonly SeenNode[] {
   const configured = listed.map((node) => node.nodeId);
   // Hide dead nodes that are not in the node list, because corosync keeps reporting a removed node until it restarts.
   const isListed = configured.length > 0 && configAt !== undefined;
-  const seen = infos
-    .filter((info) => info.state !== DEAD || !isListed)
-    .map((info) => info.nodeId);
+  const seen = infos.filter((info) => info.state !== DEAD || !isListed).map((info) => info.nodeId);
   const nodeIds = [...new Set([...configured, ...seen])];
   return nodeIds
     .sort((a, b) => a - b)
@@ -215,21 +177,11 @@ export function lacksQdeviceVote(node: SeenNode): boolean {
   return isMember(node) && !node.hasQdeviceVote;
 }
 
-function isCmapCurrent(
-  state: State,
-  readAt: Instant | undefined,
-  now: Instant,
-): boolean {
+function isCmapCurrent(state: State, readAt: Instant | undefined, now: Instant): boolean {
   const freshForMs = CMAP_INTERVAL_MS + state.freshForMs;
-  return (
-    isCorosyncAnswering(state, now) && isNoOlderThan(readAt, freshForMs, now)
-  );
+  return isCorosyncAnswering(state, now) && isNoOlderThan(readAt, freshForMs, now);
 }
 
-function isNoOlderThan(
-  at: Instant | undefined,
-  ms: number,
-  now: Instant,
-): boolean {
+function isNoOlderThan(at: Instant | undefined, ms: number, now: Instant): boolean {
   return at !== undefined && now.monotonicMs - at.monotonicMs <= ms;
 }

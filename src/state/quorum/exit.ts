@@ -31,12 +31,7 @@ export function classifyCorosyncExit(
     const isRemoved = hadPidFile && hasPidFile === false;
     return isRemoved ? { monotonicMs, hasCrashed: false } : undefined;
   }
-  if (
-    exit === undefined ||
-    exit.hasCrashed === false ||
-    hasPidFile === undefined
-  )
-    return exit;
+  if (exit === undefined || exit.hasCrashed === false || hasPidFile === undefined) return exit;
   const isLate = at.monotonicMs - exit.monotonicMs > MAX_CLEAN_STOP_MS;
   // A PID file that disappears this late proves nothing: the stop was very slow, or somebody cleaned up after a crash.
   if (isLate) return hasPidFile ? { ...exit, hasCrashed: true } : undefined;

@@ -22,14 +22,10 @@ export function hasFlag(flags: number, flag: VotequorumFlag): boolean {
 
 /** CAST_VOTE is only valid while a quorum device is registered. */
 export function isQdeviceVoting(flags: number): boolean {
-  return (
-    hasFlag(flags, "qdevice_registered") && hasFlag(flags, "qdevice_cast_vote")
-  );
+  return hasFlag(flags, "qdevice_registered") && hasFlag(flags, "qdevice_cast_vote");
 }
 
 /** Whether corosync itself lowers the expected votes to the nodes that are left. */
 export function adaptsExpectedVotes(flags: number): boolean {
-  return (
-    hasFlag(flags, "last_man_standing") || hasFlag(flags, "allow_downscale")
-  );
+  return hasFlag(flags, "last_man_standing") || hasFlag(flags, "allow_downscale");
 }

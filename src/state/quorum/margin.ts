@@ -18,18 +18,12 @@ export function nodeFailuresTolerated(
   if (!quorate) return 0;
   const [own] = nodes;
   const members = nodes.filter((node) => node.state === MEMBER);
-  const nodeVotes =
-    own.totalVotes - (isQdeviceVoting(own.flags) ? own.qdeviceVotes : 0);
-  const unknownVotes = members.reduce(
-    (rest, { votes }) => rest - votes,
-    nodeVotes,
-  );
+  const nodeVotes = own.totalVotes - (isQdeviceVoting(own.flags) ? own.qdeviceVotes : 0);
+  const unknownVotes = members.reduce((rest, { votes }) => rest - votes, nodeVotes);
   const fewestForQdevice = minSurvivorsForQdeviceVote(own, config);
 
   function toleratedBy(survivor: NodeInfo): number {
-    const others = members
-      .filter((node) => node !== survivor)
-      .map(({ votes }) => votes);
+    const others = members.filter((node) => node !== survivor).map(({ votes }) => votes);
     // Treat votes of unknown origin as one more node, so that the result is never too high.
     if (unknownVotes > 0) others.push(unknownVotes);
     let remaining = nodeVotes;
@@ -37,13 +31,8 @@ export function nodeFailuresTolerated(
     for (const votes of others.sort((a, b) => b - a)) {
       remaining -= votes;
       const survivors = others.length - failures;
-      const hasVote =
-        isQdeviceVoting(survivor.flags) && survivors >= fewestForQdevice;
-      if (
-        remaining + (hasVote ? own.qdeviceVotes : 0) <
-        Math.max(1, own.quorum)
-      )
-        break;
+      const hasVote = isQdeviceVoting(survivor.flags) && survivors >= fewestForQdevice;
+      if (remaining + (hasVote ? own.qdeviceVotes : 0) < Math.max(1, own.quorum)) break;
       failures += 1;
     }
     return failures;
@@ -53,32 +42,19 @@ export function nodeFailuresTolerated(
   // those that lack the quorum device's vote.
   const lightestFirst = [...members].sort((a, b) => a.votes - b.votes);
   const [lightest = own] = lightestFirst;
-  const withoutQdevice = lightestFirst.find(
-    ({ flags }) => !isQdeviceVoting(flags),
-  );
-  return Math.min(
-    toleratedBy(lightest),
-    toleratedBy(withoutQdevice ?? lightest),
-  );
+  const withoutQdevice = lightestFirst.find(({ flags }) => !isQdeviceVoting(flags));
+  return Math.min(toleratedBy(lightest), toleratedBy(withoutQdevice ?? lightest));
 }
 
 /** How many nodes have to survive for the quorum device to go on voting for them. */
-function minSurvivorsForQdeviceVote(
-  { flags }: NodeInfo,
-  config: ClusterConfig | undefined,
-): number {
+function minSurvivorsForQdeviceVote({ flags }: NodeInfo, config: ClusterConfig | undefined): number {
   if (mayVoteWithoutQnetd(flags, config)) return Infinity;
   return usesLmsAlgorithm(config) ? 1 : (config?.nodes.length ?? 0) / 2;
 }
 
 /** With lms and wait_for_all, corosync-qdevice keeps voting without qnetd, but only until the membership changes. */
-export function mayVoteWithoutQnetd(
-  flags: number,
-  config: ClusterConfig | undefined,
-): boolean {
-  const waitsForAll =
-    hasFlag(flags, "wait_for_all") ||
-    Number(config?.quorum["quorum.wait_for_all"]) > 0;
+export function mayVoteWithoutQnetd(flags: number, config: ClusterConfig | undefined): boolean {
+  const waitsForAll = hasFlag(flags, "wait_for_all") || Number(config?.quorum["quorum.wait_for_all"]) > 0;
   return usesLmsAlgorithm(config) && waitsForAll;
 }
 

@@ -16,16 +16,11 @@ const QDEVICE_SYNC_TIMEOUT_MS = 30_000;
 /**
  * Whether totem has started gathering members since votequorum's last callback. It stays true until the next callback.
  */
-export function isGathering(
-  { isGathering, stats, statsAt, calledBackAt }: State,
-  next: CmapStats,
-): boolean {
+export function isGathering({ isGathering, stats, statsAt, calledBackAt }: State, next: CmapStats): boolean {
   const before = stats?.totem.gathers;
   // Count only an increase, because the counter falls when the statistics are cleared.
-  const hasGathered =
-    before !== undefined && (next.totem.gathers ?? 0) > before;
-  const isUnannounced =
-    calledBackAt.monotonicMs < (statsAt?.monotonicMs ?? 0) - next.lagMs;
+  const hasGathered = before !== undefined && (next.totem.gathers ?? 0) > before;
+  const isUnannounced = calledBackAt.monotonicMs < (statsAt?.monotonicMs ?? 0) - next.lagMs;
   return isGathering || (hasGathered && isUnannounced);
 }
 
@@ -37,9 +32,7 @@ export function trackMembershipChange(
   at: Instant,
 ): MemberChange | undefined {
   const change = before.memberChange;
-  const begun = isMembershipChanging(next)
-    ? { since: at, blockedMs: 0, settledMs: 0 }
-    : undefined;
+  const begun = isMembershipChanging(next) ? { since: at, blockedMs: 0, settledMs: 0 } : undefined;
   if (change === undefined) return begun;
   if (isMembershipChanging(before)) {
     const blockedMs = change.blockedMs + passedMs;
@@ -57,14 +50,12 @@ export function trackMembershipChange(
 /** Since when membership has been stuck: changing for longer than failures or a quorum device explain. */
 export function membershipStuckSince(state: State): Instant | undefined {
   const { memberChange, sync, calledBackAt, countedUntil, config } = state;
-  const { "quorum.device.sync_timeout": timeoutMs = QDEVICE_SYNC_TIMEOUT_MS } =
-    config?.quorum ?? {};
+  const { "quorum.device.sync_timeout": timeoutMs = QDEVICE_SYNC_TIMEOUT_MS } = config?.quorum ?? {};
   const heldMs = config?.hasQdevice === true ? Number(timeoutMs) + 5000 : 0;
   const syncMs = countedUntil.monotonicMs - calledBackAt.monotonicMs;
   const isBlocked =
     (sync === "running" && syncMs > Math.max(SYNC_STUCK_AFTER_MS, heldMs)) ||
-    (memberChange?.blockedMs ?? 0) >
-      Math.max(GATHER_STUCK_AFTER_MS, heldMs) + consensusMs(state);
+    (memberChange?.blockedMs ?? 0) > Math.max(GATHER_STUCK_AFTER_MS, heldMs) + consensusMs(state);
   return isBlocked ? memberChange?.since : undefined;
 }
 

@@ -3,10 +3,7 @@ import type { ClusterConfig, ConfiguredNode } from "../cmap/cluster-config.ts";
 import type { State } from "./state.ts";
 
 /** `nodelist.node.N.name`, or the node ID if not set. */
-export function nodeName(
-  config: ClusterConfig | undefined,
-  nodeId: number,
-): string {
+export function nodeName(config: ClusterConfig | undefined, nodeId: number): string {
   const node = config?.nodes.find((each) => each.nodeId === nodeId);
   return node?.name ?? String(nodeId);
 }
@@ -23,16 +20,9 @@ export function nameWithIdIfAmbiguous(
 type ListedNode = Pick<ConfiguredNode, "nodeId" | "name" | "addresses">;
 
 /** Returns the name of a node for messages and pages, with its ID appended if several nodes have that name. */
-export function displayName(
-  config: { readonly nodes: readonly ListedNode[] } | undefined,
-  nodeId: number,
-): string {
+export function displayName(config: { readonly nodes: readonly ListedNode[] } | undefined, nodeId: number): string {
   const nodes = config?.nodes ?? [];
-  const node = nodes.find((each) => each.nodeId === nodeId) ?? {
-    nodeId,
-    name: String(nodeId),
-    addresses: [],
-  };
+  const node = nodes.find((each) => each.nodeId === nodeId) ?? { nodeId, name: String(nodeId), addresses: [] };
   return nameWithIdIfAmbiguous({ nodeId, name: readableName(node) }, nodes);
 }
 
@@ -40,10 +30,7 @@ export function displayName(
  * Returns the node's configured name. The fallbacks are a ring address that is a host name, `hostname`, and "node 3".
  * @param hostname the host name that the node's exporter reports
  */
-export function readableName(
-  { nodeId, name, addresses }: ListedNode,
-  hostname = "",
-): string {
+export function readableName({ nodeId, name, addresses }: ListedNode, hostname = ""): string {
   if (name !== String(nodeId)) return name;
   return [...addresses, hostname].find(isHostName) ?? `node ${nodeId}`;
 }
@@ -59,10 +46,7 @@ interface ClusterAndNodeName {
 }
 
 /** Names of this cluster and node. "" until corosync was read once. Kept while corosync is unavailable. */
-export function ownClusterAndNodeName({
-  config,
-  infos,
-}: State): ClusterAndNodeName {
+export function ownClusterAndNodeName({ config, infos }: State): ClusterAndNodeName {
   const ownNodeId = infos[0]?.nodeId ?? config?.ownNodeId;
   return {
     clusterName: config?.clusterName ?? "",

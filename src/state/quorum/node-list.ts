@@ -4,61 +4,34 @@ import type { ClusterConfig, ConfiguredNode } from "../cmap/cluster-config.ts";
 import type { Change, ClusterIdentity } from "./change.ts";
 import type { State } from "./state.ts";
 
-export function applyConfig(
-  state: State,
-  read: ClusterConfig,
-  at: Instant,
-): State {
+export function applyConfig(state: State, read: ClusterConfig, at: Instant): State {
   const config = runningConfig(state.config, read);
   const isSame = changedIdentity(state.config, config) === undefined;
   // The node was removed from its cluster while running. Keep the last known names.
-  const isUnlisted =
-    isSame &&
-    listsOwnNode(state.config) &&
-    config.ownNodeId !== undefined &&
-    !listsOwnNode(config);
+  const isUnlisted = isSame && listsOwnNode(state.config) && config.ownNodeId !== undefined && !listsOwnNode(config);
   const names: Record<number, string> = { ...(isSame && state.names) };
   for (const { nodeId, name } of config.nodes) names[nodeId] = name;
   return {
     ...state,
-    ...(!isUnlisted && {
-      config,
-      configAt: at,
-      expectedVotesAtConfig: state.known.expectedVotes,
-    }),
+    ...(!isUnlisted && { config, configAt: at, expectedVotesAtConfig: state.known.expectedVotes }),
     names,
     isUnlisted,
   };
 }
 
 /** The first configuration that is read is not reported as a change. */
-export function configChanges(
-  before: State,
-  after: State,
-  at: Instant,
-): readonly Change[] {
+export function configChanges(before: State, after: State, at: Instant): readonly Change[] {
   const identities = changedIdentity(before.config, after.config);
   if (identities === undefined) return addedNodes(before, after, at);
   const isFromJournal = before.configAt === undefined;
-  return [
-    {
-      kind: "identity-changed",
-      ...identities,
-      isFromJournal,
-      at,
-      since: after.connectedAt,
-    },
-  ];
+  return [{ kind: "identity-changed", ...identities, isFromJournal, at, since: after.connectedAt }];
 }
 
 function changedIdentity(
   from: ClusterConfig | undefined,
   to: ClusterConfig | undefined,
-):
-  | { readonly previous: ClusterIdentity; readonly current: ClusterIdentity }
-  | undefined {
-  if (from?.ownNodeId === undefined || to?.ownNodeId === undefined)
-    return undefined;
+): { readonly previous: ClusterIdentity; readonly current: ClusterIdentity } | undefined {
+  if (from?.ownNodeId === undefined || to?.ownNodeId === undefined) return undefined;
   // An empty cluster name does not count as a change: a reload can delete it from cmap while corosync keeps using it.
   const areNamed = from.clusterName !== "" && to.clusterName !== "";
   const isOtherCluster = areNamed && from.clusterName !== to.clusterName;
@@ -69,11 +42,7 @@ function changedIdentity(
   };
 }
 
-function addedNodes(
-  before: State,
-  after: State,
-  at: Instant,
-): readonly Change[] {
+function addedNodes(before: State, after: State, at: Instant): readonly Change[] {
   const from = before.config?.nodes ?? [];
   const to = after.config?.nodes ?? [];
   if (from === to || from.length === 0) return [];
@@ -101,12 +70,8 @@ function isSameNode(a: ConfiguredNode, b: ConfiguredNode): boolean {
  * After a refused reload, restores the missing settings from the last known configuration. corosync deletes the keys that
  * the new file lacks from cmap before it validates the file, but keeps running with the old settings.
  */
-function runningConfig(
-  last: ClusterConfig | undefined,
-  read: ClusterConfig,
-): ClusterConfig {
-  if (read.isReloadFailed !== true || !last || !hasOnlyDeletedKeys(last, read))
-    return read;
+function runningConfig(last: ClusterConfig | undefined, read: ClusterConfig): ClusterConfig {
+  if (read.isReloadFailed !== true || !last || !hasOnlyDeletedKeys(last, read)) return read;
   return {
     ...read,
     clusterName: last.clusterName,
@@ -140,7 +105,5 @@ function hasOnlyDeletedKeys(last: ClusterConfig, read: ClusterConfig): boolean {
 }
 
 function listsOwnNode(config: ClusterConfig | undefined): boolean {
-  return (
-    config?.nodes.some(({ nodeId }) => nodeId === config.ownNodeId) === true
-  );
+  return config?.nodes.some(({ nodeId }) => nodeId === config.ownNodeId) === true;
 }

@@ -7,29 +7,20 @@ import { hasFlag, isQdeviceVoting } from "./flags.ts";
 import { membershipStuckSince, isMembershipChanging } from "./member-change.ts";
 import type { State } from "./state.ts";
 
-export function applyPoll(
-  state: State,
-  infos: readonly [NodeInfo, ...NodeInfo[]],
-  askedAt: Instant,
-): State {
+export function applyPoll(state: State, infos: readonly [NodeInfo, ...NodeInfo[]], askedAt: Instant): State {
   const [own] = infos;
   const isStuck = membershipStuckSince(state) !== undefined;
-  const isUndeclared =
-    state.isUndeclared && !isStuck && !hasCmapAnswered(state);
+  const isUndeclared = state.isUndeclared && !isStuck && !hasCmapAnswered(state);
   const dropped = droppedMembers(state, infos);
   const isProvisional =
-    isMembershipChanging({ ...state, isUndeclared }) ||
-    dropped.length > 0 ||
-    hasUnannouncedMember(state, infos);
+    isMembershipChanging({ ...state, isUndeclared }) || dropped.length > 0 || hasUnannouncedMember(state, infos);
   const members = remainingMembers(state, dropped);
   return {
     ...state,
     known: {
       ...state.known,
       ...(members && { members }),
-      ...((!isProvisional || isStuck) && {
-        quorate: hasFlag(own.flags, "quorate"),
-      }),
+      ...((!isProvisional || isStuck) && { quorate: hasFlag(own.flags, "quorate") }),
       expectedVotes: own.expectedVotes,
       totalVotes: own.totalVotes,
       isQdeviceVoting: isQdeviceVoting(own.flags),
@@ -47,42 +38,25 @@ export function applyPoll(
 
 /** Whether cmap has answered since the exporter connected. That proves the sync has ended, because a sync blocks cmap. */
 function hasCmapAnswered({ configAt, connectedAt }: State): boolean {
-  return (
-    configAt !== undefined && configAt.monotonicMs > connectedAt.monotonicMs
-  );
+  return configAt !== undefined && configAt.monotonicMs > connectedAt.monotonicMs;
 }
 
 /**
  * Returns the members that have turned dead since the previous poll, which a sync shows before its first callback. A
  * joining node is also marked as dead, but is left out because it was not a member in that poll.
  */
-function droppedMembers(
-  { known, infos: before }: State,
-  infos: readonly NodeInfo[],
-): readonly number[] {
+function droppedMembers({ known, infos: before }: State, infos: readonly NodeInfo[]): readonly number[] {
   return infos
-    .filter(
-      ({ state, nodeId }) => state === DEAD && known.members?.includes(nodeId),
-    )
+    .filter(({ state, nodeId }) => state === DEAD && known.members?.includes(nodeId))
     .map(({ nodeId }) => nodeId)
-    .filter((nodeId) =>
-      before.some((info) => info.nodeId === nodeId && info.state === MEMBER),
-    );
+    .filter((nodeId) => before.some((info) => info.nodeId === nodeId && info.state === MEMBER));
 }
 
 /**
  * Whether the poll shows a member that no callback has listed yet. A joining node's votes can arrive before the callback.
  */
-function hasUnannouncedMember(
-  { known: { members } }: State,
-  infos: readonly NodeInfo[],
-): boolean {
-  return (
-    members !== undefined &&
-    infos.some(
-      ({ state, nodeId }) => state === MEMBER && !members.includes(nodeId),
-    )
-  );
+function hasUnannouncedMember({ known: { members } }: State, infos: readonly NodeInfo[]): boolean {
+  return members !== undefined && infos.some(({ state, nodeId }) => state === MEMBER && !members.includes(nodeId));
 }
 
 /**

@@ -9,12 +9,7 @@ import type { Change } from "./change.ts";
 import { nodeName } from "./names.ts";
 import type { State, StateTransition } from "./state.ts";
 import { addGap, reportLateTokens } from "../ring/token-gaps.ts";
-import {
-  tokenAfterMembership,
-  tokenAfterPoll,
-  tokenAfterSample,
-  type TokenUpdate,
-} from "../ring/token.ts";
+import { tokenAfterMembership, tokenAfterPoll, tokenAfterSample, type TokenUpdate } from "../ring/token.ts";
 
 const MAX_REPORTED_LINKS = 4;
 
@@ -22,11 +17,7 @@ const MAX_REPORTED_LINKS = 4;
  * Updates the token state for an event, and returns the resulting changes.
  * @param after the state with the event already applied to all other fields
  */
-export function applyEventToRing(
-  before: State,
-  after: State,
-  event: CorosyncEvent,
-): StateTransition {
+export function applyEventToRing(before: State, after: State, event: CorosyncEvent): StateTransition {
   const { token, changes, gap } = applyEventToToken(before, after, event);
   // Record nothing while this node is alone: each failed attempt to join loses the token, which would flood the journal.
   if (before.known.members?.length === 1) {
@@ -36,8 +27,7 @@ export function applyEventToRing(
   const isIncident =
     changes.some(({ kind }) => kind === "token-lost") ||
     (before.token.loss === undefined && hasMemberMissingFrom(before, after));
-  const gaps =
-    gap === undefined ? after.tokenGaps : addGap(after.tokenGaps, gap);
+  const gaps = gap === undefined ? after.tokenGaps : addGap(after.tokenGaps, gap);
   const nearMisses = reportLateTokens(gaps, event.at, isIncident);
   const signs = isIncident ? ringDegradedChanges(after, event.at) : [];
   return {
@@ -46,29 +36,18 @@ export function applyEventToRing(
   };
 }
 
-function applyEventToToken(
-  before: State,
-  after: State,
-  event: CorosyncEvent,
-): TokenUpdate {
+function applyEventToToken(before: State, after: State, event: CorosyncEvent): TokenUpdate {
   const { token } = after;
   const timers = totemTimeouts(after.config);
   if (timers === undefined || after.connection.kind === "disconnected") {
     return { token, changes: [] };
   }
-  const haveMembersChanged =
-    hasMemberMissingFrom(before, after) || hasMemberMissingFrom(after, before);
+  const haveMembersChanged = hasMemberMissingFrom(before, after) || hasMemberMissingFrom(after, before);
   if (event.kind === "nodelist" || haveMembersChanged) {
     const wasWatched = isCorosyncAnswering(before, event.at);
-    return tokenAfterMembership(
-      token,
-      { haveMembersChanged, wasWatched },
-      timers,
-      event.at,
-    );
+    return tokenAfterMembership(token, { haveMembersChanged, wasWatched }, timers, event.at);
   }
-  if (event.kind === "token")
-    return tokenAfterSample(token, event.sample, timers, event.at);
+  if (event.kind === "token") return tokenAfterSample(token, event.sample, timers, event.at);
   if (event.kind === "poll") return tokenAfterPoll(token, timers, event.at);
   return { token, changes: [] };
 }
@@ -84,9 +63,7 @@ function hasMemberMissingFrom({ known }: State, other: State): boolean {
 /** Returns a `ring-degraded` change if the network showed warning signs in the last minute. A cut cable shows none. */
 function ringDegradedChanges(state: State, at: Instant): readonly Change[] {
   const retransmits = abnormalRetransmitCount(state, at);
-  const degraded = assessLinks(state, RECENT_WINDOW_MS, at).filter(
-    ({ signs }) => signs.length > 0,
-  );
+  const degraded = assessLinks(state, RECENT_WINDOW_MS, at).filter(({ signs }) => signs.length > 0);
   const signs = new Set(degraded.flatMap((each) => each.signs));
   if (retransmits > 0) signs.add("retransmits");
   if (signs.size === 0) return [];
@@ -102,7 +79,5 @@ function ringDegradedChanges(state: State, at: Instant): readonly Change[] {
       mtuBytes: link.mtuBytes ?? null,
     }));
   const since = subtractMs(at, RECENT_WINDOW_MS);
-  return [
-    { kind: "ring-degraded", at, since, signs: [...signs], retransmits, links },
-  ];
+  return [{ kind: "ring-degraded", at, since, signs: [...signs], retransmits, links }];
 }

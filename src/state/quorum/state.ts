@@ -1,11 +1,7 @@
 // The state of corosync, and the part of it that survives a restart of the exporter.
 import type { Change } from "./change.ts";
 import type { CorosyncExit } from "./exit.ts";
-import {
-  addChangeToCounters,
-  type Counters,
-  zeroCounters,
-} from "./counters.ts";
+import { addChangeToCounters, type Counters, zeroCounters } from "./counters.ts";
 import type { ClusterConfig } from "../cmap/cluster-config.ts";
 import type { CmapStats } from "../cmap/cmap-stats.ts";
 import { type Instant, instantAt } from "../../instant.ts";
@@ -191,11 +187,7 @@ export interface SavedState {
   readonly isStopping?: boolean;
 }
 
-export function toSavedState(
-  state: State,
-  now: Instant,
-  isStopping = false,
-): Required<SavedState> {
+export function toSavedState(state: State, now: Instant, isStopping = false): Required<SavedState> {
   return {
     life: state.life,
     known: state.known,
@@ -217,10 +209,7 @@ const emptyQuorumOptions = { quorum: {} };
 export const SAVE_INTERVAL_MS = 10_000;
 
 /** Continues from what an earlier process saved, if any. */
-export function resumeFromSavedState(
-  initial: State,
-  saved: SavedState = {},
-): StateTransition {
+export function resumeFromSavedState(initial: State, saved: SavedState = {}): StateTransition {
   const at = initial.countedUntil;
   const { known = {}, isLost = false, config, isStopping = false } = saved;
   const { countedUntilMs = at.realtimeMs, savedAtMs = at.realtimeMs } = saved;
@@ -239,9 +228,7 @@ export function resumeFromSavedState(
     at,
     since,
     wasStopped: isStopping,
-    ...(savedAtMonotonicMs !== undefined && {
-      sinceMonotonicSeconds: savedAtMonotonicMs / 1e3,
-    }),
+    ...(savedAtMonotonicMs !== undefined && { sinceMonotonicSeconds: savedAtMonotonicMs / 1e3 }),
   };
   const changes: readonly Change[] = [
     ...(hasBooted ? [booted] : []),

@@ -13,12 +13,7 @@ import {
 } from "./link-quality.ts";
 
 /** The signs of a degrading network. A cable that is simply cut shows none of them. */
-export const degradationSigns = [
-  "loss",
-  "latency",
-  "retransmits",
-  "mtu",
-] as const;
+export const degradationSigns = ["loss", "latency", "retransmits", "mtu"] as const;
 export type DegradationSign = (typeof degradationSigns)[number];
 
 /** The latest statistics, and what was kept of earlier ones. */
@@ -88,48 +83,24 @@ export function updateTrafficHistory(
   const kept = trafficWithin(traffic, LOSS_WINDOW_MS, at);
   // Skip an interval that contains a membership change, because retransmits are normal then.
   if (previous?.totem.gathers !== totem.gathers) return kept;
-  const received = counterIncrease(
-    previous?.totem.messagesReceived,
-    totem.messagesReceived,
-  );
-  const retransmits = counterIncrease(
-    previous?.totem.retransmits,
-    totem.retransmits,
-  );
-  const isRecent =
-    statsAt !== undefined &&
-    at.monotonicMs - statsAt.monotonicMs <= RECENT_WINDOW_MS;
-  if (!isRecent || received === undefined || retransmits === undefined)
-    return kept;
+  const received = counterIncrease(previous?.totem.messagesReceived, totem.messagesReceived);
+  const retransmits = counterIncrease(previous?.totem.retransmits, totem.retransmits);
+  const isRecent = statsAt !== undefined && at.monotonicMs - statsAt.monotonicMs <= RECENT_WINDOW_MS;
+  if (!isRecent || received === undefined || retransmits === undefined) return kept;
   return [...kept, { at, received, retransmits }].slice(-MAX_TRAFFIC_SAMPLES);
 }
 
 /** The retransmits of the last minute, or 0 if they are normal. */
-export function abnormalRetransmitCount(
-  { traffic }: NetworkMeasurements,
-  now: Instant,
-): number {
-  const { retransmits, received } = sumTraffic(
-    trafficWithin(traffic, RECENT_WINDOW_MS, now),
-  );
-  const affectedReads = trafficWithin(traffic, LOSS_WINDOW_MS, now).filter(
-    (read) => read.retransmits > 0,
-  ).length;
-  const limit =
-    affectedReads >= MIN_LOSSY_READS ? MIN_RETRANSMITS : MIN_BURST_RETRANSMITS;
-  return retransmits >= Math.max(limit, LOSS_WARNING_RATIO * received)
-    ? retransmits
-    : 0;
+export function abnormalRetransmitCount({ traffic }: NetworkMeasurements, now: Instant): number {
+  const { retransmits, received } = sumTraffic(trafficWithin(traffic, RECENT_WINDOW_MS, now));
+  const affectedReads = trafficWithin(traffic, LOSS_WINDOW_MS, now).filter((read) => read.retransmits > 0).length;
+  const limit = affectedReads >= MIN_LOSSY_READS ? MIN_RETRANSMITS : MIN_BURST_RETRANSMITS;
+  return retransmits >= Math.max(limit, LOSS_WARNING_RATIO * received) ? retransmits : 0;
 }
 
 /** Whether most of the latest traffic was retransmits. */
-export function isRetransmitStorm(
-  measurements: NetworkMeasurements,
-  now: Instant,
-): boolean {
-  const { retransmits, received } = sumTraffic(
-    trafficWithin(measurements.traffic, RETRANSMIT_STORM_WINDOW_MS, now),
-  );
+export function isRetransmitStorm(measurements: NetworkMeasurements, now: Instant): boolean {
+  const { retransmits, received } = sumTraffic(trafficWithin(measurements.traffic, RETRANSMIT_STORM_WINDOW_MS, now));
   return (
     abnormalRetransmitCount(measurements, now) > 0 &&
     retransmits >= Math.max(MIN_RETRANSMITS, RETRANSMIT_STORM_RATIO * received)
@@ -152,36 +123,23 @@ export function assessLinks(
     if (isLossy(loss)) signs.push("loss");
     if (isSlow(quality)) signs.push("latency");
     if ((link.mtuBytes ?? Infinity) < usualMtuBytes) signs.push("mtu");
-    return [
-      {
-        link,
-        loss,
-        recentLatencySeconds: recentLatencySeconds(quality, link, now),
-        usualMtuBytes,
-        signs,
-      },
-    ];
+    return [{ link, loss, recentLatencySeconds: recentLatencySeconds(quality, link, now), usualMtuBytes, signs }];
   });
 }
 
 function isLossy(loss: PingLoss): boolean {
   return (
-    loss.lost >= MIN_LOST_PINGS &&
-    loss.lossyReads >= MIN_LOSSY_READS &&
-    (lossRatio(loss) ?? 0) >= LOSS_WARNING_RATIO
+    loss.lost >= MIN_LOST_PINGS && loss.lossyReads >= MIN_LOSSY_READS && (lossRatio(loss) ?? 0) >= LOSS_WARNING_RATIO
   );
 }
 
 function isSlow(quality: LinkQuality): boolean {
-  const limitSeconds =
-    2 * (quality.usualLatency?.seconds ?? Infinity) + SLOW_LINK_MARGIN_SECONDS;
+  const limitSeconds = 2 * (quality.usualLatency?.seconds ?? Infinity) + SLOW_LINK_MARGIN_SECONDS;
   return (sustainedLatencySeconds(quality) ?? 0) > limitSeconds;
 }
 
 /** The highest MTU, by link number. Links with other numbers are other networks, which may have other MTUs on purpose. */
-function highestMtus(
-  qualities: readonly LinkQuality[],
-): ReadonlyMap<number, number> {
+function highestMtus(qualities: readonly LinkQuality[]): ReadonlyMap<number, number> {
   const highest = new Map<number, number>();
   for (const quality of qualities) {
     const known = highest.get(quality.link) ?? 0;
@@ -190,19 +148,11 @@ function highestMtus(
   return highest;
 }
 
-function trafficWithin(
-  traffic: readonly TrafficSample[],
-  windowMs: number,
-  now: Instant,
-): readonly TrafficSample[] {
-  return traffic.filter(
-    ({ at }) => now.monotonicMs - at.monotonicMs < windowMs,
-  );
+function trafficWithin(traffic: readonly TrafficSample[], windowMs: number, now: Instant): readonly TrafficSample[] {
+  return traffic.filter(({ at }) => now.monotonicMs - at.monotonicMs < windowMs);
 }
 
-function sumTraffic(
-  reads: readonly TrafficSample[],
-): Omit<TrafficSample, "at"> {
+function sumTraffic(reads: readonly TrafficSample[]): Omit<TrafficSample, "at"> {
   return {
     received: reads.reduce((sum, read) => sum + read.received, 0),
     retransmits: reads.reduce((sum, read) => sum + read.retransmits, 0),
@@ -210,11 +160,6 @@ function sumTraffic(
 }
 
 /** The increase of a counter, or undefined if the counter is unknown or was cleared. */
-function counterIncrease(
-  from: number | undefined,
-  to: number | undefined,
-): number | undefined {
-  return from === undefined || to === undefined || to < from
-    ? undefined
-    : to - from;
+function counterIncrease(from: number | undefined, to: number | undefined): number | undefined {
+  return from === undefined || to === undefined || to < from ? undefined : to - from;
 }

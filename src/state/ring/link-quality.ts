@@ -1,10 +1,6 @@
 // Recent loss and latency of a knet link, from the differences between reads of its statistics.
 import type { LinkId } from "../cmap/cluster-config.ts";
-import {
-  CMAP_INTERVAL_MS,
-  type KnetLink,
-  type PingCounts,
-} from "../cmap/cmap-stats.ts";
+import { CMAP_INTERVAL_MS, type KnetLink, type PingCounts } from "../cmap/cmap-stats.ts";
 import type { Instant } from "../../instant.ts";
 
 export interface LinkQuality extends LinkId {
@@ -75,25 +71,16 @@ const MAX_LATENCY_SAMPLES = 2048;
 const noPings: PingCounts = { sent: 0, answered: 0 };
 const noLatency: RoundTripTotals = { roundTrips: 0, roundTripSeconds: 0 };
 
-export function updateLinkQuality(
-  before: LinkQuality | undefined,
-  reads: ConsecutiveLinkReads,
-): LinkQuality {
+export function updateLinkQuality(before: LinkQuality | undefined, reads: ConsecutiveLinkReads): LinkQuality {
   const { link, at } = reads;
-  const { confirmed, answeredUntil, unconfirmed } = updatePingCounts(
-    before,
-    reads,
-  );
+  const { confirmed, answeredUntil, unconfirmed } = updatePingCounts(before, reads);
   const lost = confirmed.sent - confirmed.answered;
   const { roundTrips, roundTripSeconds } = latencyBetween(reads);
   const total = before?.pings ?? noPings;
   return {
     nodeId: link.nodeId,
     link: link.link,
-    pings: {
-      sent: total.sent + confirmed.sent,
-      answered: total.answered + confirmed.answered,
-    },
+    pings: { sent: total.sent + confirmed.sent, answered: total.answered + confirmed.answered },
     periods: addToPeriods(before?.periods ?? [], {
       startMs: at.monotonicMs,
       highestMtuBytes: link.mtuBytes ?? 0,
@@ -113,11 +100,7 @@ export function updateLinkQuality(
  * Sums the sent and lost pings in the window. A single missing reply is ignored, because it may still be in flight.
  * `lossyReads` always covers the whole history of ten minutes.
  */
-export function pingLossWithin(
-  quality: LinkQuality,
-  windowMs: number,
-  now: Instant,
-): PingLoss {
+export function pingLossWithin(quality: LinkQuality, windowMs: number, now: Instant): PingLoss {
   const { sent, lost } = sumPeriods(periodsWithin(quality, windowMs, now));
   const { lossyReads } = sumPeriods(quality.periods);
   return { sent, lost: lost > 1 ? lost : 0, lossyReads };
@@ -131,28 +114,17 @@ export function lossRatio({ sent, lost }: PingLoss): number | undefined {
  * Estimates the mean round-trip time of the last minute. knet's rounding allows only a range to be derived, so this
  * returns the value in that range that is nearest to knet's long-term average.
  */
-export function recentLatencySeconds(
-  quality: LinkQuality,
-  link: KnetLink,
-  now: Instant,
-): number | undefined {
-  const least = meanRoundTripSeconds(
-    sumPeriods(periodsWithin(quality, RECENT_WINDOW_MS, now)),
-  );
+export function recentLatencySeconds(quality: LinkQuality, link: KnetLink, now: Instant): number | undefined {
+  const least = meanRoundTripSeconds(sumPeriods(periodsWithin(quality, RECENT_WINDOW_MS, now)));
   if (least === undefined) return undefined;
-  const most =
-    least + (link.latencySamples ?? 0) * KNET_LATENCY_ROUNDING_SECONDS;
+  const most = least + (link.latencySamples ?? 0) * KNET_LATENCY_ROUNDING_SECONDS;
   const seconds = Math.max(0, least, Math.min(link.latencySeconds ?? 0, most));
   return Math.round(seconds * 1e6) / 1e6;
 }
 
 /** Returns the lower of the mean round-trip times of the last two periods, so that one late reply cannot raise it. */
-export function sustainedLatencySeconds({
-  periods,
-}: LinkQuality): number | undefined {
-  const means = periods
-    .slice(-2)
-    .flatMap((period) => meanRoundTripSeconds(period) ?? []);
+export function sustainedLatencySeconds({ periods }: LinkQuality): number | undefined {
+  const means = periods.slice(-2).flatMap((period) => meanRoundTripSeconds(period) ?? []);
   return means.length > 1 ? Math.min(...means) : undefined;
 }
 
@@ -168,17 +140,11 @@ function updateBaselineLatency(
   const { latencySeconds: seconds } = link;
   const seenMs = at.monotonicMs;
   if (seconds === undefined) return usual;
-  if (usual === undefined || seenMs - usual.seenMs > NEW_BASELINE_AFTER_MS)
-    return { seconds, seenMs };
-  return seconds > 2 * usual.seconds
-    ? usual
-    : { seconds: Math.min(seconds, usual.seconds), seenMs };
+  if (usual === undefined || seenMs - usual.seenMs > NEW_BASELINE_AFTER_MS) return { seconds, seenMs };
+  return seconds > 2 * usual.seconds ? usual : { seconds: Math.min(seconds, usual.seconds), seenMs };
 }
 
-interface PingCountUpdate extends Pick<
-  LinkQuality,
-  "answeredUntil" | "unconfirmed"
-> {
+interface PingCountUpdate extends Pick<LinkQuality, "answeredUntil" | "unconfirmed"> {
   readonly confirmed: PingCounts;
 }
 
@@ -190,86 +156,48 @@ function updatePingCounts(
   before: LinkQuality | undefined,
   { previous, link, isMember }: ConsecutiveLinkReads,
 ): PingCountUpdate {
-  const interrupted = {
-    confirmed: noPings,
-    unconfirmed: noPings,
-    answeredUntil: undefined,
-  };
+  const interrupted = { confirmed: noPings, unconfirmed: noPings, answeredUntil: undefined };
   const { pings } = link;
   if (!isMember || pings === undefined) return interrupted;
   if (before?.answeredUntil === undefined || previous === undefined) {
-    return {
-      ...interrupted,
-      answeredUntil: link.connected ? pings : undefined,
-    };
+    return { ...interrupted, answeredUntil: link.connected ? pings : undefined };
   }
   const { answeredUntil, unconfirmed } = before;
   const sent = pings.sent - answeredUntil.sent;
   const answered = pings.answered - answeredUntil.answered;
   if (sent < 0 || answered < 0) return interrupted;
-  if (answered > 0)
-    return {
-      confirmed: unconfirmed,
-      unconfirmed: { sent, answered },
-      answeredUntil: pings,
-    };
-  return sent > MAX_UNANSWERED_PINGS
-    ? interrupted
-    : { confirmed: noPings, unconfirmed, answeredUntil };
+  if (answered > 0) return { confirmed: unconfirmed, unconfirmed: { sent, answered }, answeredUntil: pings };
+  return sent > MAX_UNANSWERED_PINGS ? interrupted : { confirmed: noPings, unconfirmed, answeredUntil };
 }
 
 /**
  * Derives the sum of the round-trip times between two reads from the change in knet's average latency. Each ping reply
  * moves that average by (round trip − average) / samples.
  */
-function latencyBetween({
-  previous,
-  link,
-}: ConsecutiveLinkReads): RoundTripTotals {
+function latencyBetween({ previous, link }: ConsecutiveLinkReads): RoundTripTotals {
   const { pings, latencySeconds, latencySamples = Infinity } = link;
-  if (previous?.pings === undefined || previous.latencySeconds === undefined)
-    return noLatency;
+  if (previous?.pings === undefined || previous.latencySeconds === undefined) return noLatency;
   if (pings === undefined || latencySeconds === undefined) return noLatency;
   const roundTrips = pings.answered - previous.pings.answered;
   if (roundTrips < 0 || latencySamples > MAX_LATENCY_SAMPLES) return noLatency;
   const movement = latencySeconds - previous.latencySeconds;
-  return {
-    roundTrips,
-    roundTripSeconds:
-      roundTrips * previous.latencySeconds + movement * latencySamples,
-  };
+  return { roundTrips, roundTripSeconds: roundTrips * previous.latencySeconds + movement * latencySamples };
 }
 
-function addToPeriods(
-  periods: readonly QualityPeriod[],
-  read: QualityPeriod,
-): readonly QualityPeriod[] {
+function addToPeriods(periods: readonly QualityPeriod[], read: QualityPeriod): readonly QualityPeriod[] {
   const newest = periods.at(-1);
-  if (
-    newest !== undefined &&
-    read.startMs - newest.startMs < QUALITY_PERIOD_MS
-  ) {
+  if (newest !== undefined && read.startMs - newest.startMs < QUALITY_PERIOD_MS) {
     return [...periods.slice(0, -1), mergePeriods(newest, read)];
   }
-  return [
-    ...periods.filter(({ startMs }) => read.startMs - startMs < HISTORY_MS),
-    read,
-  ];
+  return [...periods.filter(({ startMs }) => read.startMs - startMs < HISTORY_MS), read];
 }
 
 /**
  * Returns the periods that began within the window. The window is extended by two read intervals, because a period ends
  * only at a read, so each of the two periods in a minute can run one interval over.
  */
-function periodsWithin(
-  { periods }: LinkQuality,
-  windowMs: number,
-  now: Instant,
-): readonly QualityPeriod[] {
-  return periods.filter(
-    ({ startMs }) =>
-      now.monotonicMs - startMs <= windowMs + 2 * CMAP_INTERVAL_MS,
-  );
+function periodsWithin({ periods }: LinkQuality, windowMs: number, now: Instant): readonly QualityPeriod[] {
+  return periods.filter(({ startMs }) => now.monotonicMs - startMs <= windowMs + 2 * CMAP_INTERVAL_MS);
 }
 
 function sumPeriods(periods: readonly QualityPeriod[]): QualityPeriod {
@@ -284,10 +212,7 @@ function sumPeriods(periods: readonly QualityPeriod[]): QualityPeriod {
   });
 }
 
-function mergePeriods(
-  first: QualityPeriod,
-  second: QualityPeriod,
-): QualityPeriod {
+function mergePeriods(first: QualityPeriod, second: QualityPeriod): QualityPeriod {
   return {
     startMs: first.startMs,
     highestMtuBytes: Math.max(first.highestMtuBytes, second.highestMtuBytes),
@@ -299,9 +224,6 @@ function mergePeriods(
   };
 }
 
-function meanRoundTripSeconds({
-  roundTrips,
-  roundTripSeconds,
-}: RoundTripTotals): number | undefined {
+function meanRoundTripSeconds({ roundTrips, roundTripSeconds }: RoundTripTotals): number | undefined {
   return roundTrips > 0 ? roundTripSeconds / roundTrips : undefined;
 }

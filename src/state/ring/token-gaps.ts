@@ -6,10 +6,7 @@ import { LATE_SHARE_OF_TIMEOUT, type TokenGap } from "./token.ts";
 /** The gaps of the token since the exporter started. */
 export interface TokenGaps {
   /** How many gaps reached each share of the token timeout. */
-  readonly counts: readonly {
-    readonly share: number;
-    readonly count: number;
-  }[];
+  readonly counts: readonly { readonly share: number; readonly count: number }[];
   /** The recent gaps, oldest first. */
   readonly recent: readonly TokenGap[];
   /** Near misses that are not in the journal yet. */
@@ -33,10 +30,7 @@ const LONGEST_GAP_WINDOW_MS = 5 * MINUTE_MS;
 const MAX_RECENT_GAPS = 2_400;
 
 export const noTokenGaps: TokenGaps = {
-  counts: [0.25, LATE_SHARE_OF_TIMEOUT, 0.75, 1].map((share) => ({
-    share,
-    count: 0,
-  })),
+  counts: [0.25, LATE_SHARE_OF_TIMEOUT, 0.75, 1].map((share) => ({ share, count: 0 })),
   recent: [],
   unreported: undefined,
   reportedMs: -Infinity,
@@ -47,16 +41,12 @@ export function addGap(gaps: TokenGaps, gap: TokenGap): TokenGaps {
   const kept = gaps.recent.filter((each) =>
     endedWithin(
       each,
-      reachesShareOfTimeout(each, LATE_SHARE_OF_TIMEOUT)
-        ? HOUR_MS
-        : LONGEST_GAP_WINDOW_MS,
+      reachesShareOfTimeout(each, LATE_SHARE_OF_TIMEOUT) ? HOUR_MS : LONGEST_GAP_WINDOW_MS,
       gap.endedAt,
     ),
   );
   // A lost token is not a near miss, because it is recorded as `token-lost`.
-  const isNearMiss =
-    reachesShareOfTimeout(gap, LATE_SHARE_OF_TIMEOUT) &&
-    !reachesShareOfTimeout(gap, 1);
+  const isNearMiss = reachesShareOfTimeout(gap, LATE_SHARE_OF_TIMEOUT) && !reachesShareOfTimeout(gap, 1);
   return {
     ...gaps,
     counts: gaps.counts.map(({ share, count }) => ({
@@ -64,9 +54,7 @@ export function addGap(gaps: TokenGaps, gap: TokenGap): TokenGaps {
       count: reachesShareOfTimeout(gap, share) ? count + 1 : count,
     })),
     recent: [...kept, gap].slice(-MAX_RECENT_GAPS),
-    unreported: isNearMiss
-      ? addLateToken(gaps.unreported, gap)
-      : gaps.unreported,
+    unreported: isNearMiss ? addLateToken(gaps.unreported, gap) : gaps.unreported,
   };
 }
 
@@ -82,8 +70,7 @@ export function reportLateTokens(
 ): { readonly gaps: TokenGaps; readonly changes: readonly TokenChange[] } {
   const { unreported, reportedMs, pauseMs } = gaps;
   const waitedMs = at.monotonicMs - reportedMs;
-  if (unreported === undefined || (waitedMs < pauseMs && !isUrgent))
-    return { gaps, changes: [] };
+  if (unreported === undefined || (waitedMs < pauseMs && !isUrgent)) return { gaps, changes: [] };
   const wasCalm = waitedMs > pauseMs + HOUR_MS;
   const { since, count, longest } = unreported;
   return {
@@ -107,16 +94,9 @@ export function reportLateTokens(
 }
 
 /** Summarizes the late tokens of the last hour, including token losses after which the membership stayed the same. */
-export function lateTokensInLastHour(
-  { recent }: TokenGaps,
-  now: Instant,
-): LateTokenSummary | undefined {
+export function lateTokensInLastHour({ recent }: TokenGaps, now: Instant): LateTokenSummary | undefined {
   return recent
-    .filter(
-      (gap) =>
-        reachesShareOfTimeout(gap, LATE_SHARE_OF_TIMEOUT) &&
-        endedWithin(gap, HOUR_MS, now),
-    )
+    .filter((gap) => reachesShareOfTimeout(gap, LATE_SHARE_OF_TIMEOUT) && endedWithin(gap, HOUR_MS, now))
     .reduce<LateTokenSummary | undefined>(addLateToken, undefined);
 }
 
@@ -127,24 +107,13 @@ export function longestGapMs({ recent }: TokenGaps, now: Instant): number {
     .reduce((longestMs, { gapMs }) => Math.max(longestMs, gapMs), 0);
 }
 
-function addLateToken(
-  known: LateTokenSummary | undefined,
-  gap: TokenGap,
-): LateTokenSummary {
-  if (known === undefined)
-    return {
-      since: subtractMs(gap.endedAt, gap.gapMs),
-      count: 1,
-      longest: gap,
-    };
+function addLateToken(known: LateTokenSummary | undefined, gap: TokenGap): LateTokenSummary {
+  if (known === undefined) return { since: subtractMs(gap.endedAt, gap.gapMs), count: 1, longest: gap };
   const longest = gap.gapMs > known.longest.gapMs ? gap : known.longest;
   return { since: known.since, count: known.count + 1, longest };
 }
 
-function reachesShareOfTimeout(
-  { gapMs, timeoutMs }: TokenGap,
-  share: number,
-): boolean {
+function reachesShareOfTimeout({ gapMs, timeoutMs }: TokenGap, share: number): boolean {
   return gapMs >= share * timeoutMs;
 }
 

@@ -82,10 +82,7 @@ export function tokenAfterSample(
     ...before,
     sample,
     // Cap the token's absence at the age of the membership, because a lagging sample may not show that the token is back.
-    awayMs: Math.max(
-      0,
-      Math.min(sample.awayMs, at.monotonicMs - before.formedMs),
-    ),
+    awayMs: Math.max(0, Math.min(sample.awayMs, at.monotonicMs - before.formedMs)),
     gathering: gatherPhaseAfterSample(before, sample, at),
   };
   const isCirculating = sample.hasArrived && token.gathering === undefined;
@@ -93,15 +90,13 @@ export function tokenAfterSample(
     token.loss !== undefined ||
     hasNewTokenTimeout(before, sample) ||
     token.awayMs >= timers.tokenMs ||
-    (token.gathering?.lastedMs ?? 0) >=
-      LOST_SHARE_OF_CONSENSUS * timers.consensusMs;
+    (token.gathering?.lastedMs ?? 0) >= LOST_SHARE_OF_CONSENSUS * timers.consensusMs;
   if (isLost) {
     const lost = markTokenLost(token, timers, at);
     return isCirculating ? endTokenLoss(lost, at) : lost;
   }
   const isSameRing = sample.memberships === before.sample?.memberships;
-  if (!isCirculating || !isSameRing || before.awayMs === 0)
-    return { token, changes: [] };
+  if (!isCirculating || !isSameRing || before.awayMs === 0) return { token, changes: [] };
   const gap = { endedAt: at, gapMs: before.awayMs, timeoutMs: timers.tokenMs };
   return { token, changes: [], gap };
 }
@@ -117,17 +112,13 @@ export function tokenAfterMembership(
   at: Instant,
 ): TokenUpdate {
   const isLost = wasWatched && hasWaitedForConsensus(before, timers, at);
-  const step = isLost
-    ? markTokenLost(before, timers, at)
-    : { token: before, changes: [] };
+  const step = isLost ? markTokenLost(before, timers, at) : { token: before, changes: [] };
   const token: TokenTrackingState = {
     ...step.token,
     awayMs: 0,
     gathering: undefined,
     formedMs: at.monotonicMs,
-    membersChangedMs: haveMembersChanged
-      ? at.monotonicMs
-      : before.membersChangedMs,
+    membersChangedMs: haveMembersChanged ? at.monotonicMs : before.membersChangedMs,
   };
   return endTokenLoss({ token, changes: step.changes }, at);
 }
@@ -136,17 +127,11 @@ export function tokenAfterMembership(
  * Counts an ended token loss as a survived gap if the members stayed the same. This waits for a poll, because by then all
  * membership callbacks have arrived.
  */
-export function tokenAfterPoll(
-  before: TokenTrackingState,
-  { tokenMs }: TotemTimeouts,
-  at: Instant,
-): TokenUpdate {
+export function tokenAfterPoll(before: TokenTrackingState, { tokenMs }: TotemTimeouts, at: Instant): TokenUpdate {
   const { endedLoss: loss } = before;
-  if (loss === undefined || at.monotonicMs < loss.backAt.monotonicMs)
-    return { token: before, changes: [] };
+  if (loss === undefined || at.monotonicMs < loss.backAt.monotonicMs) return { token: before, changes: [] };
   const token = { ...before, endedLoss: undefined };
-  if (before.membersChangedMs > loss.seenAt.monotonicMs)
-    return { token, changes: [] };
+  if (before.membersChangedMs > loss.seenAt.monotonicMs) return { token, changes: [] };
   const gap = { endedAt: loss.backAt, gapMs: loss.gapMs, timeoutMs: tokenMs };
   return { token, changes: [], gap };
 }
@@ -162,13 +147,8 @@ export function describeToken(
     return { state: "lost", ageSeconds, timeoutSeconds };
   }
   // While totem gathers members, any delay is overdue, because another node has probably missed the token much longer.
-  const isOverdue =
-    awayMs > (gathering === undefined ? LATE_SHARE_OF_TIMEOUT * tokenMs : 0);
-  return {
-    state: isOverdue ? "overdue" : "circulating",
-    ageSeconds: awayMs / 1e3,
-    timeoutSeconds,
-  };
+  const isOverdue = awayMs > (gathering === undefined ? LATE_SHARE_OF_TIMEOUT * tokenMs : 0);
+  return { state: isOverdue ? "overdue" : "circulating", ageSeconds: awayMs / 1e3, timeoutSeconds };
 }
 
 function gatherPhaseAfterSample(
@@ -178,12 +158,10 @@ function gatherPhaseAfterSample(
 ): GatherPhase | undefined {
   if (sample.memberships !== previous?.memberships) return undefined;
   if (gathering !== undefined) {
-    const lastedMs =
-      at.monotonicMs - gathering.since.monotonicMs - sample.lagMs;
+    const lastedMs = at.monotonicMs - gathering.since.monotonicMs - sample.lagMs;
     return { ...gathering, lastedMs };
   }
-  const hasBegun =
-    sample.gathers > previous.gathers && at.monotonicMs > formedMs;
+  const hasBegun = sample.gathers > previous.gathers && at.monotonicMs > formedMs;
   return hasBegun ? { since: at, lastedMs: 0 } : undefined;
 }
 
@@ -191,15 +169,8 @@ function gatherPhaseAfterSample(
  * Whether corosync's counter of token losses shows a new loss. An increase is ignored if no token was sampled since the
  * last loss ended, because it then belongs to that loss, which was already reported.
  */
-function hasNewTokenTimeout(
-  { sample: previous, backMs }: TokenTrackingState,
-  sample: TokenSample,
-): boolean {
-  return (
-    previous !== undefined &&
-    sample.timeouts > previous.timeouts &&
-    sample.seenAt.monotonicMs > backMs
-  );
+function hasNewTokenTimeout({ sample: previous, backMs }: TokenTrackingState, sample: TokenSample): boolean {
+  return previous !== undefined && sample.timeouts > previous.timeouts && sample.seenAt.monotonicMs > backMs;
 }
 
 /**
@@ -212,28 +183,17 @@ function hasWaitedForConsensus(
   at: Instant,
 ): boolean {
   if (gathering === undefined || sample === undefined) return false;
-  const limitMs = Math.max(
-    LOST_SHARE_OF_CONSENSUS * consensusMs - sample.lagMs,
-    consensusMs / 2,
-  );
+  const limitMs = Math.max(LOST_SHARE_OF_CONSENSUS * consensusMs - sample.lagMs, consensusMs / 2);
   return at.monotonicMs - gathering.since.monotonicMs >= limitMs;
 }
 
 /** Begins a loss of the token, or continues it. */
-function markTokenLost(
-  token: TokenTrackingState,
-  { tokenMs }: TotemTimeouts,
-  at: Instant,
-): TokenUpdate {
-  const seenAt =
-    token.loss?.seenAt ?? estimateTokenLastSeen(token, tokenMs, at);
+function markTokenLost(token: TokenTrackingState, { tokenMs }: TotemTimeouts, at: Instant): TokenUpdate {
+  const seenAt = token.loss?.seenAt ?? estimateTokenLastSeen(token, tokenMs, at);
   const gapMs = Math.max(token.loss?.gapMs ?? tokenMs, token.awayMs);
   return {
     token: { ...token, loss: { seenAt, gapMs } },
-    changes:
-      token.loss === undefined
-        ? [{ kind: "token-lost", at, since: seenAt }]
-        : [],
+    changes: token.loss === undefined ? [{ kind: "token-lost", at, since: seenAt }] : [],
   };
 }
 
@@ -256,23 +216,12 @@ function estimateTokenLastSeen(
 }
 
 /** Ends the loss, if there is one. */
-function endTokenLoss(
-  { token, changes }: TokenUpdate,
-  at: Instant,
-): TokenUpdate {
+function endTokenLoss({ token, changes }: TokenUpdate, at: Instant): TokenUpdate {
   const { loss } = token;
   if (loss === undefined) return { token, changes };
   const gapMs = Math.max(0, at.monotonicMs - loss.seenAt.monotonicMs);
   return {
-    token: {
-      ...token,
-      loss: undefined,
-      endedLoss: { ...loss, backAt: at },
-      backMs: at.monotonicMs,
-    },
-    changes: [
-      ...changes,
-      { kind: "token-back", at, gapSeconds: Math.round(gapMs) / 1e3 },
-    ],
+    token: { ...token, loss: undefined, endedLoss: { ...loss, backAt: at }, backMs: at.monotonicMs },
+    changes: [...changes, { kind: "token-back", at, gapSeconds: Math.round(gapMs) / 1e3 }],
   };
 }

@@ -16,31 +16,22 @@ export type LeaveMessageStatus =
   | "unknown";
 
 /** Decides whether the other nodes received corosync's leave message, for an exit after which they dropped the node. */
-export function leaveMessageIfDropped(
-  { startMs: exitMs }: Downtime,
-  departure: NodeDeparture,
-): LeaveMessageStatus {
+export function leaveMessageIfDropped({ startMs: exitMs }: Downtime, departure: NodeDeparture): LeaveMessageStatus {
   const { drops, droppedMs, token, isOnlyOne } = departure;
   const delay = classifyDelayAfterExit(departure, exitMs);
-  const wereLinksUp = drops.every(
-    ({ links }) => links.kind === "up" || links.kind === "down-later",
-  );
-  const wereLinksDownBefore = (atMs: number) =>
-    drops.some(({ links }) => links.kind === "down" && links.downMs < atMs);
+  const wereLinksUp = drops.every(({ links }) => links.kind === "up" || links.kind === "down-later");
+  const wereLinksDownBefore = (atMs: number) => drops.some(({ links }) => links.kind === "down" && links.downMs < atMs);
 
   // A drop right at the exit suggests a clean stop, unless the links had failed earlier: then the timeouts of that
   // failure may just have run out.
-  const wasDroppedForIt =
-    delay === "none" && (token === "kept" || !wereLinksDownBefore(exitMs));
+  const wasDroppedForIt = delay === "none" && (token === "kept" || !wereLinksDownBefore(exitMs));
   if (token !== "lost" && (wereLinksUp || wasDroppedForIt)) return "received";
 
   // A missing leave message indicates a crash only if the ring worked, because a broken ring would not have delivered it.
-  const wasRingWhole =
-    isOnlyOne && !hadTokenStoppedBeforeExit(departure, exitMs);
+  const wasRingWhole = isOnlyOne && !hadTokenStoppedBeforeExit(departure, exitMs);
   const haveOthersWaited =
     token === "unknown"
-      ? delay === "timeouts" ||
-        wereLinksDownBefore(droppedMs + LINK_READ_DELAY_MS)
+      ? delay === "timeouts" || wereLinksDownBefore(droppedMs + LINK_READ_DELAY_MS)
       : token === "lost";
   return wasRingWhole && haveOthersWaited ? "missing" : "unknown";
 }
@@ -49,41 +40,24 @@ export function leaveMessageIfDropped(
  * Judges an exit for which no node dropped this one. corosync's leave message counts as missing if the ring worked and
  * another member was running that would have received it.
  */
-export function leaveMessageIfNotDropped(
-  exit: Downtime,
-  timeline: Timeline,
-): LeaveMessageStatus {
+export function leaveMessageIfNotDropped(exit: Downtime, timeline: Timeline): LeaveMessageStatus {
   const { startMs } = exit;
   const hasListener = partitionPeersOf(exit, timeline).some(
-    (other) =>
-      runStateOf(timeline, other, startMs) === "ran" &&
-      !wasDownAround(other, startMs, timeline),
+    (other) => runStateOf(timeline, other, startMs) === "ran" && !wasDownAround(other, startMs, timeline),
   );
   return hasListener && !wasRingBroken(exit, timeline) ? "missing" : "unknown";
 }
 
 /** The nodes that were in one partition with the node when its downtime began. */
-export function partitionPeersOf(
-  { node, startMs }: Downtime,
-  timeline: Timeline,
-): readonly NodeId[] {
+export function partitionPeersOf({ node, startMs }: Downtime, timeline: Timeline): readonly NodeId[] {
   return timeline.nodeIds.filter(
     (other) =>
-      other !== node &&
-      !wereInDifferentPartitions(
-        timeline,
-        [node, other],
-        startMs - RECORDING_LAG_MS,
-        startMs,
-      ),
+      other !== node && !wereInDifferentPartitions(timeline, [node, other], startMs - RECORDING_LAG_MS, startMs),
   );
 }
 
 /** How long after corosync's exit the others dropped the node. */
-function classifyDelayAfterExit(
-  { droppedMs, timers }: NodeDeparture,
-  exitMs: number,
-): "none" | "timeouts" | "unclear" {
+function classifyDelayAfterExit({ droppedMs, timers }: NodeDeparture, exitMs: number): "none" | "timeouts" | "unclear" {
   if (!timers.areKnown) return "unclear";
   // After a crash the drop takes over half of token + consensus: the token timeout may already be running, but the longer
   // consensus timeout always runs in full.
@@ -93,33 +67,19 @@ function classifyDelayAfterExit(
 }
 
 /** Whether the token had stopped well before the exit, judging by the time at which the node was dropped. */
-function hadTokenStoppedBeforeExit(
-  { droppedMs, timers }: NodeDeparture,
-  exitMs: number,
-): boolean {
+function hadTokenStoppedBeforeExit({ droppedMs, timers }: NodeDeparture, exitMs: number): boolean {
   const lastTokenMs = droppedMs - timers.detectionMs;
-  return (
-    timers.areKnown &&
-    exitMs > lastTokenMs + tokenHoldMs(timers) + CROSS_NODE_SKEW_MS
-  );
+  return timers.areKnown && exitMs > lastTokenMs + tokenHoldMs(timers) + CROSS_NODE_SKEW_MS;
 }
 
 /** Whether the token had stopped before the exit, or the node was about to be dropped for another failure. */
-function wasRingBroken(
-  { node, startMs }: Downtime,
-  { stalls, separations, timersAt }: Timeline,
-): boolean {
+function wasRingBroken({ node, startMs }: Downtime, { stalls, separations, timersAt }: Timeline): boolean {
   const timers = timersAt(startMs);
   const stalledBeforeMs = startMs - tokenHoldMs(timers) - RECORDING_LAG_MS;
   return (
-    stalls
-      .during(startMs, startMs)
-      .some((stall) => stall.startMs < stalledBeforeMs) ||
+    stalls.during(startMs, startMs).some((stall) => stall.startMs < stalledBeforeMs) ||
     separations
       .of(node, startMs, startMs + timers.detectionMs + CROSS_NODE_SKEW_MS)
-      .some(
-        (each) =>
-          each.startMs > startMs - RECORDING_LAG_MS && each.token !== "kept",
-      )
+      .some((each) => each.startMs > startMs - RECORDING_LAG_MS && each.token !== "kept")
   );
 }

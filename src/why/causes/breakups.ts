@@ -18,55 +18,35 @@ export interface MembershipBreakup {
 /** A membership that corosync replaces within this time was only a step towards the next one. */
 const TRANSIENT_MEMBERSHIP_MS = 3_000;
 
-export function findMembershipBreakups(
-  timeline: Timeline,
-): readonly MembershipBreakup[] {
-  return groupSeparations(timeline).map((group) =>
-    classifySeparations(withoutTransientSeparations(group), timeline),
-  );
+export function findMembershipBreakups(timeline: Timeline): readonly MembershipBreakup[] {
+  return groupSeparations(timeline).map((group) => classifySeparations(withoutTransientSeparations(group), timeline));
 }
 
 /** Groups losses of contact by time. If two nodes rejoin and lose contact again, the second loss starts a new group. */
-function groupSeparations({
-  separations,
-}: Timeline): readonly (readonly NodePairSeparation[])[] {
-  return groupByTime(separations.all, () => CROSS_NODE_SKEW_MS).flatMap(
-    (close) => {
-      const groups: [NodePairSeparation, ...NodePairSeparation[]][] = [];
-      for (const separation of close) {
-        const group = groups.at(-1);
-        if (group && separation.togetherSinceMs <= group[0].startMs)
-          group.push(separation);
-        else groups.push([separation]);
-      }
-      return groups;
-    },
-  );
+function groupSeparations({ separations }: Timeline): readonly (readonly NodePairSeparation[])[] {
+  return groupByTime(separations.all, () => CROSS_NODE_SKEW_MS).flatMap((close) => {
+    const groups: [NodePairSeparation, ...NodePairSeparation[]][] = [];
+    for (const separation of close) {
+      const group = groups.at(-1);
+      if (group && separation.togetherSinceMs <= group[0].startMs) group.push(separation);
+      else groups.push([separation]);
+    }
+    return groups;
+  });
 }
 
 /**
  * If some links failed, ignores brief losses of contact between nodes whose links stayed up. Those are a side effect of a
  * fault that ends just as corosync forms the new membership.
  */
-function withoutTransientSeparations(
-  separations: readonly NodePairSeparation[],
-): readonly NodePairSeparation[] {
-  const haveLinksFailed = separations.some(
-    ({ links }) => links.kind === "down",
-  );
+function withoutTransientSeparations(separations: readonly NodePairSeparation[]): readonly NodePairSeparation[] {
+  const haveLinksFailed = separations.some(({ links }) => links.kind === "down");
   const isOfBystanders = (each: NodePairSeparation) =>
-    each.links.kind === "up" &&
-    each.token === "lost" &&
-    periodLengthMs(each) < TRANSIENT_MEMBERSHIP_MS;
-  return haveLinksFailed
-    ? separations.filter((each) => !isOfBystanders(each))
-    : separations;
+    each.links.kind === "up" && each.token === "lost" && periodLengthMs(each) < TRANSIENT_MEMBERSHIP_MS;
+  return haveLinksFailed ? separations.filter((each) => !isOfBystanders(each)) : separations;
 }
 
-function classifySeparations(
-  separations: readonly NodePairSeparation[],
-  timeline: Timeline,
-): MembershipBreakup {
+function classifySeparations(separations: readonly NodePairSeparation[], timeline: Timeline): MembershipBreakup {
   const departures: NodeDeparture[] = [];
   const signsOfLife: string[] = [];
   for (const node of nodesOf(separations)) {
@@ -76,8 +56,6 @@ function classifySeparations(
     if (sign === undefined) departures.push(departure);
     else signsOfLife.push(`node ${node} ${sign}`);
   }
-  const betweenRunning = separations.filter(
-    ({ nodes }) => !departures.some(({ node }) => nodes.includes(node)),
-  );
+  const betweenRunning = separations.filter(({ nodes }) => !departures.some(({ node }) => nodes.includes(node)));
   return { departures, betweenRunning, signsOfLife };
 }

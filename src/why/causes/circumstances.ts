@@ -2,31 +2,20 @@
 import { groupBy } from "../../groups.ts";
 import { indexPeriods } from "../periods.ts";
 import type { NodeId } from "../records.ts";
-import type {
-  NetworkDegradation,
-  Timeline,
-  ExpectedVotesChange,
-} from "../timeline/timeline.ts";
+import type { NetworkDegradation, Timeline, ExpectedVotesChange } from "../timeline/timeline.ts";
 import { QUORUM_LAG_MS, CROSS_NODE_SKEW_MS } from "../tolerances.ts";
 import { faultBehindExpectedVotes } from "./consequences.ts";
 import { canBeNetworkFailure, type Fault } from "./fault.ts";
 
-export function addDegradationAndForcedQuorum(
-  faults: readonly Fault[],
-  timeline: Timeline,
-): readonly Fault[] {
+export function addDegradationAndForcedQuorum(faults: readonly Fault[], timeline: Timeline): readonly Fault[] {
   const known = { faults: indexPeriods(faults), timeline };
   const forced = groupBy(
-    timeline.expectedVotes.all.filter((change) =>
-      hasRestoredQuorum(change, timeline),
-    ),
+    timeline.expectedVotes.all.filter((change) => hasRestoredQuorum(change, timeline)),
     (change) => faultBehindExpectedVotes(change, known),
   );
   return faults.map((fault) => ({
     ...fault,
-    degradations: canBeNetworkFailure[fault.cause]
-      ? degradationsBefore(fault, timeline)
-      : [],
+    degradations: canBeNetworkFailure[fault.cause] ? degradationsBefore(fault, timeline) : [],
     forcedQuorum: forced.get(fault) ?? [],
   }));
 }
@@ -40,14 +29,10 @@ function degradationsBefore(
   { degradations, timersAt }: Timeline,
 ): readonly NetworkDegradation[] {
   const untilMs = Math.max(noticedMs, startMs + timersAt(startMs).tokenMs);
-  return degradations
-    .during(startMs - CROSS_NODE_SKEW_MS, untilMs + CROSS_NODE_SKEW_MS)
-    .map((each) => ({
-      ...each,
-      links: each.links.filter(
-        ({ nodeId }) => nodes.includes(nodeId) || nodes.includes(each.by),
-      ),
-    }));
+  return degradations.during(startMs - CROSS_NODE_SKEW_MS, untilMs + CROSS_NODE_SKEW_MS).map((each) => ({
+    ...each,
+    links: each.links.filter(({ nodeId }) => nodes.includes(nodeId) || nodes.includes(each.by)),
+  }));
 }
 
 /**
@@ -60,15 +45,7 @@ function hasRestoredQuorum(
 ): boolean {
   const [fromMs, untilMs] = [startMs - QUORUM_LAG_MS, startMs + QUORUM_LAG_MS];
   const hasRegainedQuorum = (node: NodeId) =>
-    quorumLosses
-      .of(node, fromMs, startMs)
-      .some((loss) => loss.startMs < fromMs && loss.endMs < untilMs);
-  const hasJustJoined = (node: NodeId) =>
-    contactLosses
-      .of(node, fromMs, startMs)
-      .some(({ endMs }) => endMs <= startMs);
-  return (
-    isDecrease &&
-    nodes.some((node) => hasRegainedQuorum(node) && !hasJustJoined(node))
-  );
+    quorumLosses.of(node, fromMs, startMs).some((loss) => loss.startMs < fromMs && loss.endMs < untilMs);
+  const hasJustJoined = (node: NodeId) => contactLosses.of(node, fromMs, startMs).some(({ endMs }) => endMs <= startMs);
+  return isDecrease && nodes.some((node) => hasRegainedQuorum(node) && !hasJustJoined(node));
 }

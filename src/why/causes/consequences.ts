@@ -1,13 +1,7 @@
 // Attributes token stalls, link failures and vote changes to known faults, so they are not reported as separate faults.
 import { linkDownDetectionMs, tokenHoldMs } from "../clocks/timers.ts";
 import type { Period, PeriodIndex } from "../periods.ts";
-import type {
-  Downtime,
-  LinkFailure,
-  TokenStall,
-  Timeline,
-  ExpectedVotesChange,
-} from "../timeline/timeline.ts";
+import type { Downtime, LinkFailure, TokenStall, Timeline, ExpectedVotesChange } from "../timeline/timeline.ts";
 import { RESET_TIME_TOLERANCE_MS, CROSS_NODE_SKEW_MS } from "../tolerances.ts";
 import { type Fault, keepsRingUnstable } from "./fault.ts";
 
@@ -21,19 +15,10 @@ export interface KnownFaults {
 const SETTLE_AFTER_RETURN_MS = 18_000;
 
 /** The fault to which a downtime belongs. */
-export function faultBehindDowntime(
-  { node, startMs, endMs }: Downtime,
-  { faults }: KnownFaults,
-): Fault | undefined {
+export function faultBehindDowntime({ node, startMs, endMs }: Downtime, { faults }: KnownFaults): Fault | undefined {
   return faults
-    .of(
-      node,
-      startMs - RESET_TIME_TOLERANCE_MS,
-      endMs + RESET_TIME_TOLERANCE_MS,
-    )
-    .find(({ downtimes }) =>
-      downtimes.some((each) => each.node === node && each.startMs === startMs),
-    );
+    .of(node, startMs - RESET_TIME_TOLERANCE_MS, endMs + RESET_TIME_TOLERANCE_MS)
+    .find(({ downtimes }) => downtimes.some((each) => each.node === node && each.startMs === startMs));
 }
 
 /**
@@ -45,12 +30,9 @@ export function faultBehindStall(
   { faults, timeline }: KnownFaults,
 ): Fault | undefined {
   const slackMs = CROSS_NODE_SKEW_MS + tokenHoldMs(timeline.timersAt(startMs));
-  const isAtBeginning = (fault: Fault) =>
-    startMs < fault.lastNoticedMs + slackMs;
-  const isAtEnd = (fault: Fault) =>
-    fault.endMs < Infinity && endMs > fault.endMs - CROSS_NODE_SKEW_MS;
-  const isAtResume = (fault: Fault) =>
-    fault.downtimes.some((each) => Math.abs(each.endMs - startMs) < slackMs);
+  const isAtBeginning = (fault: Fault) => startMs < fault.lastNoticedMs + slackMs;
+  const isAtEnd = (fault: Fault) => fault.endMs < Infinity && endMs > fault.endMs - CROSS_NODE_SKEW_MS;
+  const isAtResume = (fault: Fault) => fault.downtimes.some((each) => Math.abs(each.endMs - startMs) < slackMs);
   return faults
     .during(startMs - CROSS_NODE_SKEW_MS, latestStartMs + slackMs)
     .findLast(
@@ -64,16 +46,10 @@ export function faultBehindStall(
 }
 
 /** Whether nodes reach each other again, but have not agreed on a membership yet. */
-function isRejoining(
-  { separations }: Fault,
-  atMs: number,
-  { linksOf }: Timeline,
-): boolean {
+function isRejoining({ separations }: Fault, atMs: number, { linksOf }: Timeline): boolean {
   return separations.some(
     ({ nodes, endMs, links }) =>
-      endMs > atMs &&
-      links.kind !== "up" &&
-      linksOf(nodes).at(atMs + CROSS_NODE_SKEW_MS).kind === "up",
+      endMs > atMs && links.kind !== "up" && linksOf(nodes).at(atMs + CROSS_NODE_SKEW_MS).kind === "up",
   );
 }
 
@@ -81,35 +57,23 @@ function isRejoining(
  * Finds the fault that explains a link failure, since a node that fails also loses its links. A fault that is itself a
  * link failure explains only failures of the same link number at about the same time.
  */
-export function faultBehindLinkFailure(
-  failure: LinkFailure,
-  { faults, timeline }: KnownFaults,
-): Fault | undefined {
+export function faultBehindLinkFailure(failure: LinkFailure, { faults, timeline }: KnownFaults): Fault | undefined {
   const { startMs, link } = failure;
   const delayMs = linkDownDetectionMs(timeline.timersAt(startMs));
   const isOtherLinkFault = ({ cause, links, lastNoticedMs }: Fault) =>
-    cause === "link" &&
-    (!links.includes(link) || startMs > lastNoticedMs + delayMs);
+    cause === "link" && (!links.includes(link) || startMs > lastNoticedMs + delayMs);
   return faults
     .during(startMs - delayMs, startMs + CROSS_NODE_SKEW_MS)
-    .findLast(
-      (fault) => sharesNode(fault, failure) && !isOtherLinkFault(fault),
-    );
+    .findLast((fault) => sharesNode(fault, failure) && !isOtherLinkFault(fault));
 }
 
 /** Finds the fault that explains a lost quorum device vote. A node can lose that vote when it fails or comes back. */
-export function faultBehindQdeviceLoss(
-  loss: Period,
-  known: KnownFaults,
-): Fault | undefined {
+export function faultBehindQdeviceLoss(loss: Period, known: KnownFaults): Fault | undefined {
   const { startMs } = loss;
   const waitMs = longestVoteDelayMs(startMs, known.timeline);
   return faultsAffectingVotes(startMs, known)
     .filter((fault) => sharesNode(fault, loss))
-    .findLast(
-      ({ lastNoticedMs, endMs }) =>
-        startMs < lastNoticedMs + waitMs || startMs > endMs - waitMs,
-    );
+    .findLast(({ lastNoticedMs, endMs }) => startMs < lastNoticedMs + waitMs || startMs > endMs - waitMs);
 }
 
 /**
@@ -128,23 +92,14 @@ export function faultBehindExpectedVotes(
  * Finds the fault that explains a change of quorum: the latest recent fault, or else an older one that affects the same
  * nodes. Old faults of other nodes do not count, because a node that left hours ago does not cost others quorum now.
  */
-export function faultBehindQuorumChange(
-  change: Period,
-  known: KnownFaults,
-): Fault | undefined {
+export function faultBehindQuorumChange(change: Period, known: KnownFaults): Fault | undefined {
   const { startMs } = change;
   const { timeline } = known;
   // Also consider faults that have just ended: they still cost quorum if corosync's timeouts were already running.
-  const candidates = faultsAffectingVotes(
-    startMs,
-    known,
-    timeline.timersAt(startMs).detectionMs,
-  );
+  const candidates = faultsAffectingVotes(startMs, known, timeline.timersAt(startMs).detectionMs);
   return (
-    candidates.findLast(
-      ({ lastNoticedMs }) =>
-        startMs < lastNoticedMs + longestVoteDelayMs(startMs, timeline),
-    ) ?? candidates.findLast((fault) => sharesNode(fault, change))
+    candidates.findLast(({ lastNoticedMs }) => startMs < lastNoticedMs + longestVoteDelayMs(startMs, timeline)) ??
+    candidates.findLast((fault) => sharesNode(fault, change))
   );
 }
 
@@ -152,24 +107,14 @@ export function faultBehindQuorumChange(
  * The faults that are going on at a time or have just ended, except for failed links that separate no nodes and so change
  * no votes.
  */
-function faultsAffectingVotes(
-  atMs: number,
-  { faults }: KnownFaults,
-  lookBackMs = 0,
-): readonly Fault[] {
+function faultsAffectingVotes(atMs: number, { faults }: KnownFaults, lookBackMs = 0): readonly Fault[] {
   return faults
-    .during(
-      atMs - lookBackMs - SETTLE_AFTER_RETURN_MS,
-      atMs + CROSS_NODE_SKEW_MS,
-    )
+    .during(atMs - lookBackMs - SETTLE_AFTER_RETURN_MS, atMs + CROSS_NODE_SKEW_MS)
     .filter(({ cause }) => cause !== "link");
 }
 
 /** The time from a fault until the last node has its new votes: that node's own timeouts, and then the quorum device's. */
-function longestVoteDelayMs(
-  atMs: number,
-  { timersAt, qdeviceWaitMs }: Timeline,
-): number {
+function longestVoteDelayMs(atMs: number, { timersAt, qdeviceWaitMs }: Timeline): number {
   return timersAt(atMs).detectionMs + qdeviceWaitMs;
 }
 

@@ -25,11 +25,7 @@ export function createFaultByRules<Facts extends object>(
   evidence: Facts,
   extent: FaultExtent,
 ): Fault {
-  return createFaultWithCause(
-    rules.find(({ when }) => when(evidence)) ?? otherwise,
-    extent,
-    evidence,
-  );
+  return createFaultWithCause(rules.find(({ when }) => when(evidence)) ?? otherwise, extent, evidence);
 }
 
 /** Decides without a table, for an observation that can have only one cause. */

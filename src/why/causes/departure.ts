@@ -4,22 +4,10 @@ import type { TotemTimers } from "../clocks/timers.ts";
 import { involvesNode } from "../periods.ts";
 import type { NodeId } from "../records.ts";
 import { beginsInUndatedPause } from "../timeline/lookups.ts";
-import {
-  wasStartRecordedBy,
-  tokenStateBeforeDrops,
-} from "../timeline/losses.ts";
+import { wasStartRecordedBy, tokenStateBeforeDrops } from "../timeline/losses.ts";
 import type { NodePairSeparation, Timeline } from "../timeline/timeline.ts";
-import {
-  type DowntimeMatch,
-  type MembershipDrop,
-  findDowntimeBehindDrop,
-} from "./downtime-match.ts";
-import {
-  estimateDowntimeStartMs,
-  type FaultExtent,
-  extentOfImmediateDrop,
-  extentOfDropByTimeout,
-} from "./extent.ts";
+import { type DowntimeMatch, type MembershipDrop, findDowntimeBehindDrop } from "./downtime-match.ts";
+import { estimateDowntimeStartMs, type FaultExtent, extentOfImmediateDrop, extentOfDropByTimeout } from "./extent.ts";
 
 export interface NodeDeparture extends MembershipDrop, DowntimeMatch {
   /** All separations that began at about that time, also between other nodes. */
@@ -39,17 +27,10 @@ export function findNodeDeparture(
   breakup: readonly NodePairSeparation[],
   timeline: Timeline,
 ): NodeDeparture | undefined {
-  const byOthers = breakup
-    .filter(involvesNode(node))
-    .filter(({ reports }) => reports.some(({ by }) => by !== node));
+  const byOthers = breakup.filter(involvesNode(node)).filter(({ reports }) => reports.some(({ by }) => by !== node));
   if (byOthers[0] === undefined) return undefined;
-  const isInUndatedPause = beginsInUndatedPause(timeline, {
-    nodes: [node],
-    startMs: byOthers[0].startMs,
-  });
-  const [first, ...rest] = byOthers.filter(
-    (each) => isInUndatedPause || !wasStartRecordedBy(each, node),
-  );
+  const isInUndatedPause = beginsInUndatedPause(timeline, { nodes: [node], startMs: byOthers[0].startMs });
+  const [first, ...rest] = byOthers.filter((each) => isInUndatedPause || !wasStartRecordedBy(each, node));
   if (first === undefined) return undefined;
   const drops: Group<NodePairSeparation> = [first, ...rest];
   if (2 * drops.length < byOthers.length) return undefined;
@@ -62,9 +43,7 @@ export function findNodeDeparture(
     isOnlyOne: drops.length === breakup.length,
     token: tokenStateBeforeDrops(drops),
   };
-  const match = isInUndatedPause
-    ? { downtime: undefined, ruledOut: [] }
-    : findDowntimeBehindDrop(drop, timeline);
+  const match = isInUndatedPause ? { downtime: undefined, ruledOut: [] } : findDowntimeBehindDrop(drop, timeline);
   return { ...drop, ...match, breakup, isInUndatedPause };
 }
 
@@ -78,20 +57,13 @@ export function departureExtent(
   timeline: Timeline,
 ): FaultExtent {
   const hasTimedOut = token === "unknown" ? isTimeoutLikely : token === "lost";
-  const seen = hasTimedOut
-    ? extentOfDropByTimeout(drops, timeline)
-    : extentOfImmediateDrop(drops);
-  const startMs = downtime
-    ? estimateDowntimeStartMs(downtime, seen.startMs, timers)
-    : seen.startMs;
+  const seen = hasTimedOut ? extentOfDropByTimeout(drops, timeline) : extentOfImmediateDrop(drops);
+  const startMs = downtime ? estimateDowntimeStartMs(downtime, seen.startMs, timers) : seen.startMs;
   return {
     ...seen,
     nodes: [node],
     startMs,
-    blockedMs: plausibleBlockedMs(
-      Math.min(seen.blockedMs, seen.noticedMs - startMs),
-      timers,
-    ),
+    blockedMs: plausibleBlockedMs(Math.min(seen.blockedMs, seen.noticedMs - startMs), timers),
     downtimes: downtime ? [downtime] : [],
   };
 }
@@ -100,9 +72,6 @@ export function departureExtent(
  * Returns 0 for a blocked time below the token timeout. corosync waits at least that long before it drops a node, so a
  * shorter time only shows that two clocks differ.
  */
-function plausibleBlockedMs(
-  waitedMs: number,
-  { tokenMs }: TotemTimers,
-): number {
+function plausibleBlockedMs(waitedMs: number, { tokenMs }: TotemTimers): number {
   return waitedMs < tokenMs ? 0 : waitedMs;
 }

@@ -12,11 +12,7 @@ import {
   type NodePairSeparation,
   type Timeline,
 } from "../timeline/timeline.ts";
-import {
-  RESET_TIME_TOLERANCE_MS,
-  RECORDING_LAG_MS,
-  CROSS_NODE_SKEW_MS,
-} from "../tolerances.ts";
+import { RESET_TIME_TOLERANCE_MS, RECORDING_LAG_MS, CROSS_NODE_SKEW_MS } from "../tolerances.ts";
 import { lastTokenTimeMs } from "./extent.ts";
 
 /** What the other nodes recorded when they dropped a node from the membership. */
@@ -69,18 +65,13 @@ const downtimeExclusionRules: readonly DowntimeExclusionRule[] = [
 ];
 
 /** Finds why a node was dropped: the first of its downtimes around that time that none of `objections` rules out. */
-export function findDowntimeBehindDrop(
-  drop: MembershipDrop,
-  timeline: Timeline,
-): DowntimeMatch {
+export function findDowntimeBehindDrop(drop: MembershipDrop, timeline: Timeline): DowntimeMatch {
   const { node, drops, droppedMs, timers, token } = drop;
-  const lastTokenMs =
-    token === "kept" ? droppedMs : lastTokenTimeMs(drops, timeline);
+  const lastTokenMs = token === "kept" ? droppedMs : lastTokenTimeMs(drops, timeline);
   // If the timeouts are unknown, they may be longer than assumed. Links fail before any timeout, so look back to their
   // failure.
   const [{ links }] = drops;
-  const linksDownMs =
-    links.kind === "down" && !timers.areKnown ? links.downMs : Infinity;
+  const linksDownMs = links.kind === "down" && !timers.areKnown ? links.downMs : Infinity;
   const firstSignMs = Math.min(droppedMs, linksDownMs, lastTokenMs ?? Infinity);
   const context = { ...drop, lastTokenMs, timeline };
   const ruledOut: string[] = [];
@@ -89,9 +80,7 @@ export function findDowntimeBehindDrop(
     earliestFailureTimeMs(firstSignMs, timers),
     droppedMs + OWN_FAILURE_RECORD_LAG_MS,
   )) {
-    const objection = downtimeExclusionRules.find(({ holds }) =>
-      holds(downtime, context),
-    );
+    const objection = downtimeExclusionRules.find(({ holds }) => holds(downtime, context));
     if (objection === undefined) return { downtime, ruledOut };
     ruledOut.push(`${downtime.kind} ${objection.name}`);
   }
@@ -99,68 +88,39 @@ export function findDowntimeBehindDrop(
 }
 
 /** Returns the earliest time at which a node can have failed, given that corosync dropped it at `droppedMs`. */
-export function earliestFailureTimeMs(
-  droppedMs: number,
-  { detectionMs }: TotemTimers,
-): number {
+export function earliestFailureTimeMs(droppedMs: number, { detectionMs }: TotemTimers): number {
   return droppedMs - detectionMs - CROSS_NODE_SKEW_MS;
 }
 
 /** Whether a node had a downtime so close to a change of membership that it may have missed the change. */
-export function wasDownAround(
-  node: NodeId,
-  atMs: number,
-  { downtimes, timersAt }: Timeline,
-): boolean {
-  return (
-    downtimes.of(
-      node,
-      earliestFailureTimeMs(atMs, timersAt(atMs)),
-      atMs + OWN_FAILURE_RECORD_LAG_MS,
-    ).length > 0
-  );
+export function wasDownAround(node: NodeId, atMs: number, { downtimes, timersAt }: Timeline): boolean {
+  return downtimes.of(node, earliestFailureTimeMs(atMs, timersAt(atMs)), atMs + OWN_FAILURE_RECORD_LAG_MS).length > 0;
 }
 
 /** Whether the downtime is a clean shutdown of the host, or the stop of corosync with which one begins. */
-export function isPartOfShutdown(
-  downtime: Downtime,
-  timeline: Timeline,
-): boolean {
+export function isPartOfShutdown(downtime: Downtime, timeline: Timeline): boolean {
   const { kind, hasCrashed, startMs } = downtime;
   if (kind !== "ended") return kind === "shut-down";
   const shutdown = shutdownAfter(timeline, downtime);
   if (shutdown === undefined) return false;
   // If it is unknown whether corosync crashed, accept only a shutdown right after the exit. An exporter that ran on for
   // longer would have seen a clean stop remove the PID file.
-  return hasCrashed === undefined
-    ? shutdown.startMs < startMs + EXPORTER_STOP_DELAY_MS
-    : !hasCrashed;
+  return hasCrashed === undefined ? shutdown.startMs < startMs + EXPORTER_STOP_DELAY_MS : !hasCrashed;
 }
 
 /**
  * Rules out a downtime that ended before the token last circulated, because it cannot have caused the drop. A restart
  * must have ended `CROSS_NODE_SKEW_MS` earlier than a hang or pause, because corosync has to rejoin after it.
  */
-function wasOverBeforeLastToken(
-  downtime: Downtime,
-  { lastTokenMs = 0 }: DropContext,
-): boolean {
-  return (
-    downtime.endMs <=
-    lastTokenMs - (isHangOrPause(downtime) ? 0 : CROSS_NODE_SKEW_MS)
-  );
+function wasOverBeforeLastToken(downtime: Downtime, { lastTokenMs = 0 }: DropContext): boolean {
+  return downtime.endMs <= lastTokenMs - (isHangOrPause(downtime) ? 0 : CROSS_NODE_SKEW_MS);
 }
 
 /** Rules out a downtime after which the node rejoined while the token still circulated: the drop has another reason. */
-function hasRejoinedSince(
-  { endMs }: Downtime,
-  { drops, lastTokenMs, timeline }: DropContext,
-): boolean {
+function hasRejoinedSince({ endMs }: Downtime, { drops, lastTokenMs, timeline }: DropContext): boolean {
   return (
     lastTokenMs !== undefined &&
-    contactLossesOf(timeline, drops[0].nodes, endMs, lastTokenMs).some(
-      (loss) => loss.endMs < lastTokenMs,
-    )
+    contactLossesOf(timeline, drops[0].nodes, endMs, lastTokenMs).some((loss) => loss.endMs < lastTokenMs)
   );
 }
 
@@ -172,44 +132,26 @@ function hadExporterStoppedBeforeFault(
   { kind, startMs }: Downtime,
   { droppedMs, timers, token, lastTokenMs }: DropContext,
 ): boolean {
-  if (kind === "rebooted")
-    return (
-      token === "lost" || startMs <= earliestFailureTimeMs(droppedMs, timers)
-    );
+  if (kind === "rebooted") return token === "lost" || startMs <= earliestFailureTimeMs(droppedMs, timers);
   if (kind !== "reset" || !timers.areKnown) return false;
-  return (
-    startMs <=
-    (lastTokenMs ?? droppedMs - timers.detectionMs) - RESET_TIME_TOLERANCE_MS
-  );
+  return startMs <= (lastTokenMs ?? droppedMs - timers.detectionMs) - RESET_TIME_TOLERANCE_MS;
 }
 
 /**
  * Rules out a clean shutdown if the token was lost and no other node failed. A clean shutdown does not lose the token, so
  * this node must have failed before it was shut down.
  */
-function isUnannouncedShutdown(
-  downtime: Downtime,
-  { token, isOnlyOne, timeline }: DropContext,
-): boolean {
+function isUnannouncedShutdown(downtime: Downtime, { token, isOnlyOne, timeline }: DropContext): boolean {
   return token === "lost" && isOnlyOne && isPartOfShutdown(downtime, timeline);
 }
 
 /** Whether the downtime belongs to a different absence of the node: after it rejoined, or before its previous join. */
-function belongsToOtherAbsence(
-  { startMs, endMs }: Downtime,
-  { drops: [drop] }: DropContext,
-): boolean {
-  return (
-    startMs >= drop.endMs ||
-    (endMs < drop.startMs && startMs < drop.togetherSinceMs)
-  );
+function belongsToOtherAbsence({ startMs, endMs }: Downtime, { drops: [drop] }: DropContext): boolean {
+  return startMs >= drop.endMs || (endMs < drop.startMs && startMs < drop.togetherSinceMs);
 }
 
 /** Rules out a hang or pause of less than half the token timeout, which the ring survives because the token is resent. */
-function isFreezeTooShort(
-  downtime: Downtime,
-  { droppedMs, timers }: DropContext,
-): boolean {
+function isFreezeTooShort(downtime: Downtime, { droppedMs, timers }: DropContext): boolean {
   return (
     isHangOrPause(downtime) &&
     downtime.endMs < droppedMs &&
@@ -221,10 +163,7 @@ function isFreezeTooShort(
  * A short pause that begins just before the node is dropped cannot be the cause. A long one can, because the node's clock
  * may be off.
  */
-function isPauseTooLate(
-  downtime: Downtime,
-  { droppedMs, timers }: DropContext,
-): boolean {
+function isPauseTooLate(downtime: Downtime, { droppedMs, timers }: DropContext): boolean {
   return (
     downtime.kind === "paused" &&
     downtime.startMs >= droppedMs - timers.tokenMs / 2 &&

@@ -1,17 +1,9 @@
 // Decides the cause of an exit, hang, pause or reboot in a node's own journal, whether or not others dropped the node.
 import type { Group } from "../../groups.ts";
 import { SAVE_INTERVAL_MS } from "../../state/quorum/state.ts";
-import {
-  pauseOverestimateMs,
-  maxRejoinDelayMs,
-  tokenHoldMs,
-} from "../clocks/timers.ts";
+import { pauseOverestimateMs, maxRejoinDelayMs, tokenHoldMs } from "../clocks/timers.ts";
 import { periodLengthMs } from "../periods.ts";
-import {
-  shutdownAfter,
-  wasRunningAndRecording,
-  wereInDifferentPartitions,
-} from "../timeline/lookups.ts";
+import { shutdownAfter, wasRunningAndRecording, wereInDifferentPartitions } from "../timeline/lookups.ts";
 import {
   type Downtime,
   type DowntimeKind,
@@ -28,11 +20,7 @@ import {
 } from "./announcement.ts";
 import { createFaultByRules, type RuleTable } from "./decide.ts";
 import { type NodeDeparture, departureExtent } from "./departure.ts";
-import {
-  estimateDowntimeStartMs,
-  type FaultExtent,
-  faultExtentOf,
-} from "./extent.ts";
+import { estimateDowntimeStartMs, type FaultExtent, faultExtentOf } from "./extent.ts";
 import type { Fault } from "./fault.ts";
 
 interface DowntimeEvidence {
@@ -60,16 +48,8 @@ const downtimeRules: RuleTable<DowntimeEvidence> = {
       cause: "vanished",
       uncertainty: "not-missed",
     },
-    {
-      name: "host-reset",
-      when: ({ record }) => record === "reset",
-      cause: "reset",
-    },
-    {
-      name: "host-shut-down",
-      when: ({ record }) => record === "shut-down",
-      cause: "shut-down",
-    },
+    { name: "host-reset", when: ({ record }) => record === "reset", cause: "reset" },
+    { name: "host-shut-down", when: ({ record }) => record === "shut-down", cause: "shut-down" },
     {
       // The exporter was stopped before the reboot, as in a shutdown. But other nodes had trouble, so the host may have
       // failed later, and the cause stays open.
@@ -77,28 +57,12 @@ const downtimeRules: RuleTable<DowntimeEvidence> = {
       when: ({ hadOthersTrouble }) => hadOthersTrouble === true,
       cause: "vanished",
     },
-    {
-      name: "unseen-reboot",
-      when: ({ record }) => record === "rebooted",
-      cause: "shut-down",
-    },
-    {
-      name: "corosync-hung",
-      when: ({ record }) => record === "hung",
-      cause: "hung",
-    },
-    {
-      name: "corosync-paused",
-      when: ({ record }) => record === "paused",
-      cause: "paused",
-    },
+    { name: "unseen-reboot", when: ({ record }) => record === "rebooted", cause: "shut-down" },
+    { name: "corosync-hung", when: ({ record }) => record === "hung", cause: "hung" },
+    { name: "corosync-paused", when: ({ record }) => record === "paused", cause: "paused" },
     // The remaining rules are about exits. The node's own PID file counts for more than what the others saw.
     { name: "crash", when: isCrash, cause: "crashed" },
-    {
-      name: "stop-before-shutdown",
-      when: isStartOfShutdown,
-      cause: "shut-down",
-    },
+    { name: "stop-before-shutdown", when: isStartOfShutdown, cause: "shut-down" },
     { name: "clean-stop", when: isCleanStop, cause: "stopped" },
   ],
   otherwise: { name: "unclear-exit", cause: "ended" },
@@ -113,11 +77,7 @@ function isCleanStop({ hasCrashed, announcement }: DowntimeEvidence): boolean {
 }
 
 function isStartOfShutdown(evidence: DowntimeEvidence): boolean {
-  return (
-    evidence.isBeforeShutdown === true &&
-    !evidence.isContradicted &&
-    !isCrash(evidence)
-  );
+  return evidence.isBeforeShutdown === true && !evidence.isContradicted && !isCrash(evidence);
 }
 
 /** A downtime with its evidence, ready for the rules to decide its cause. */
@@ -126,10 +86,7 @@ export interface DowntimeWithEvidence extends FaultExtent {
   readonly evidence: DowntimeEvidence;
 }
 
-export function downtimeFault({
-  evidence,
-  ...extent
-}: DowntimeWithEvidence): Fault {
+export function downtimeFault({ evidence, ...extent }: DowntimeWithEvidence): Fault {
   return createFaultByRules(downtimeRules, evidence, extent);
 }
 
@@ -144,16 +101,10 @@ export function evidenceForDroppedNode(
     record: kind,
     isDropped: true,
     isContradicted: false,
-    ...(kind === "ended" &&
-      exitEvidence(
-        downtime,
-        leaveMessageIfDropped(downtime, departure),
-        timeline,
-      )),
+    ...(kind === "ended" && exitEvidence(downtime, leaveMessageIfDropped(downtime, departure), timeline)),
     ruledOut: departure.ruledOut,
   };
-  const isClean =
-    kind === "shut-down" || kind === "rebooted" || isCleanStop(evidence);
+  const isClean = kind === "shut-down" || kind === "rebooted" || isCleanStop(evidence);
   return {
     ...departureExtent(departure, !isClean, timeline),
     downtimes: withFollowingShutdown(downtime, evidence, timeline),
@@ -165,65 +116,36 @@ export function evidenceForDroppedNode(
  * Collects the evidence of a downtime for which nobody dropped the node, because it was no longer a member or was back
  * before the timeouts ran out.
  */
-export function evidenceForUndroppedNode(
-  downtime: Downtime,
-  timeline: Timeline,
-): DowntimeWithEvidence {
+export function evidenceForUndroppedNode(downtime: Downtime, timeline: Timeline): DowntimeWithEvidence {
   const { kind, startMs } = downtime;
   const stall = firstStallOnOtherNode(downtime, timeline);
   const evidence: DowntimeEvidence = {
     record: kind,
     isDropped: false,
     isContradicted: isContradictedByPeers(downtime, timeline),
-    ...(kind === "ended" &&
-      exitEvidence(
-        downtime,
-        leaveMessageIfNotDropped(downtime, timeline),
-        timeline,
-      )),
-    ...(kind === "rebooted" && {
-      hadOthersTrouble:
-        stall !== undefined || wereOthersReset(downtime, timeline),
-    }),
+    ...(kind === "ended" && exitEvidence(downtime, leaveMessageIfNotDropped(downtime, timeline), timeline)),
+    ...(kind === "rebooted" && { hadOthersTrouble: stall !== undefined || wereOthersReset(downtime, timeline) }),
   };
   return {
     ...faultExtentOf([downtime]),
-    startMs: estimateDowntimeStartMs(
-      downtime,
-      stall?.startMs,
-      timeline.timersAt(startMs),
-    ),
-    blockedMs:
-      kind === "paused" && !evidence.isContradicted
-        ? timeBlockedByPauseMs(downtime, timeline)
-        : 0,
+    startMs: estimateDowntimeStartMs(downtime, stall?.startMs, timeline.timersAt(startMs)),
+    blockedMs: kind === "paused" && !evidence.isContradicted ? timeBlockedByPauseMs(downtime, timeline) : 0,
     downtimes: withFollowingShutdown(downtime, evidence, timeline),
     evidence,
   };
 }
 
 /** Adds the host shutdown that directly followed a stop of corosync, so that both are reported as one fault. */
-function withFollowingShutdown(
-  downtime: Downtime,
-  evidence: DowntimeEvidence,
-  timeline: Timeline,
-): Group<Downtime> {
-  const shutdown = isStartOfShutdown(evidence)
-    ? shutdownAfter(timeline, downtime)
-    : undefined;
+function withFollowingShutdown(downtime: Downtime, evidence: DowntimeEvidence, timeline: Timeline): Group<Downtime> {
+  const shutdown = isStartOfShutdown(evidence) ? shutdownAfter(timeline, downtime) : undefined;
   return shutdown ? [downtime, shutdown] : [downtime];
 }
 
-function exitEvidence(
-  exit: Downtime,
-  announcement: LeaveMessageStatus,
-  timeline: Timeline,
-): Partial<DowntimeEvidence> {
+function exitEvidence(exit: Downtime, announcement: LeaveMessageStatus, timeline: Timeline): Partial<DowntimeEvidence> {
   return {
     hasCrashed: exit.hasCrashed,
     announcement,
-    isBeforeShutdown:
-      hasKnownTime(exit) && shutdownAfter(timeline, exit) !== undefined,
+    isBeforeShutdown: hasKnownTime(exit) && shutdownAfter(timeline, exit) !== undefined,
   };
 }
 
@@ -233,43 +155,23 @@ function firstStallOnOtherNode(
   { stalls, timersAt }: Timeline,
 ): TokenStall | undefined {
   const fromMs = startMs - tokenHoldMs(timersAt(startMs)) - RECORDING_LAG_MS;
-  return stalls
-    .during(startMs, endMs)
-    .find((stall) => stall.startMs > fromMs && !stall.nodes.includes(node));
+  return stalls.during(startMs, endMs).find((stall) => stall.startMs > fromMs && !stall.nodes.includes(node));
 }
 
-function wereOthersReset(
-  { startMs, endMs }: Downtime,
-  { downtimes }: Timeline,
-): boolean {
+function wereOthersReset({ startMs, endMs }: Downtime, { downtimes }: Timeline): boolean {
   return downtimes
     .during(startMs, endMs)
-    .some(
-      (each) =>
-        each.kind === "reset" && each.startMs > startMs - SAVE_INTERVAL_MS,
-    );
+    .some((each) => each.kind === "reset" && each.startMs > startMs - SAVE_INTERVAL_MS);
 }
 
-function isContradictedByPeers(
-  { node, startMs, endMs }: Downtime,
-  timeline: Timeline,
-): boolean {
+function isContradictedByPeers({ node, startMs, endMs }: Downtime, timeline: Timeline): boolean {
   const timers = timeline.timersAt(startMs);
   const untilMs = Math.min(endMs, timeline.nowMs);
-  if (
-    !timers.areKnown ||
-    untilMs - startMs < maxRejoinDelayMs(timers) + RESET_TIME_TOLERANCE_MS
-  )
-    return false;
+  if (!timers.areKnown || untilMs - startMs < maxRejoinDelayMs(timers) + RESET_TIME_TOLERANCE_MS) return false;
   return timeline.answering.some(
     (other) =>
       wasRunningAndRecording(timeline, other, startMs, untilMs) &&
-      !wereInDifferentPartitions(
-        timeline,
-        [node, other],
-        startMs,
-        untilMs - RECORDING_LAG_MS,
-      ) &&
+      !wereInDifferentPartitions(timeline, [node, other], startMs, untilMs - RECORDING_LAG_MS) &&
       timeline.stalls.of(other, startMs, untilMs).length === 0,
   );
 }
@@ -280,11 +182,7 @@ function isContradictedByPeers(
  */
 function timeBlockedByPauseMs(pause: Downtime, timeline: Timeline): number {
   const timers = timeline.timersAt(pause.startMs);
-  if (!timers.areKnown || partitionPeersOf(pause, timeline).length === 0)
-    return 0;
-  const certainMs = Math.max(
-    0,
-    periodLengthMs(pause) - pauseOverestimateMs(timers),
-  );
+  if (!timers.areKnown || partitionPeersOf(pause, timeline).length === 0) return 0;
+  const certainMs = Math.max(0, periodLengthMs(pause) - pauseOverestimateMs(timers));
   return Math.min(certainMs, timers.detectionMs);
 }

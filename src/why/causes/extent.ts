@@ -3,22 +3,10 @@
 import type { Group } from "../../groups.ts";
 import { SAVE_INTERVAL_MS } from "../../state/quorum/state.ts";
 import { pauseOverestimateMs, type TotemTimers } from "../clocks/timers.ts";
-import {
-  commonNodes,
-  earliestStartMs,
-  latestEndMs,
-  maxOf,
-  minOf,
-  nodesOf,
-  type Period,
-} from "../periods.ts";
+import { commonNodes, earliestStartMs, latestEndMs, maxOf, minOf, nodesOf, type Period } from "../periods.ts";
 import { estimateLinkFailureTime } from "../timeline/links.ts";
 import { wasStartRecordedBy, type LossPeriod } from "../timeline/losses.ts";
-import type {
-  Downtime,
-  NodePairSeparation,
-  Timeline,
-} from "../timeline/timeline.ts";
+import type { Downtime, NodePairSeparation, Timeline } from "../timeline/timeline.ts";
 import { RECORDING_LAG_MS } from "../tolerances.ts";
 
 /**
@@ -67,74 +55,43 @@ export function faultExtentOf(periods: readonly Period[]): FaultExtent {
  * Returns the nodes and times of failures that may have been flapping. Both nodes of a pair report each flap, so `times`
  * counts only one node's reports.
  */
-export function extentWithFlapCount(
-  losses: readonly (Period & Pick<LossPeriod, "reports">)[],
-): FaultExtent {
+export function extentWithFlapCount(losses: readonly (Period & Pick<LossPeriod, "reports">)[]): FaultExtent {
   return {
     ...faultExtentOf(losses),
-    lastNoticedMs: maxOf(losses, ({ reports }) =>
-      maxOf(reports, ({ atMs }) => atMs),
-    ),
-    times: maxOf(
-      losses,
-      ({ reports }) => reports.filter(({ by }) => by === reports[0]?.by).length,
-    ),
+    lastNoticedMs: maxOf(losses, ({ reports }) => maxOf(reports, ({ atMs }) => atMs)),
+    times: maxOf(losses, ({ reports }) => reports.filter(({ by }) => by === reports[0]?.by).length),
   };
 }
 
 /** The extent of a fault whose nodes were dropped as soon as it happened. */
-export function extentOfImmediateDrop(
-  separations: readonly NodePairSeparation[],
-): FaultExtent {
+export function extentOfImmediateDrop(separations: readonly NodePairSeparation[]): FaultExtent {
   return { ...extentWithFlapCount(separations), separations };
 }
 
 /** A node that was dropped by timeout failed earlier, so date the fault from the last token. */
-export function extentOfDropByTimeout(
-  separations: readonly NodePairSeparation[],
-  timeline: Timeline,
-): FaultExtent {
+export function extentOfDropByTimeout(separations: readonly NodePairSeparation[], timeline: Timeline): FaultExtent {
   const extent = extentOfImmediateDrop(separations);
   const { noticedMs } = extent;
   const timers = timeline.timersAt(noticedMs);
   const { areKnown, detectionMs } = timers;
-  const lastTokenMs =
-    lastTokenTimeMs(separations, timeline) ??
-    noticedMs - (areKnown ? detectionMs : 0);
-  const linksDownMs = minOf(separations, ({ links }) =>
-    links.kind === "down" ? links.downMs : Infinity,
-  );
-  const linksUpMs = minOf(separations, ({ links }) =>
-    links.kind === "down" && areKnown ? links.lastUpMs : -Infinity,
-  );
+  const lastTokenMs = lastTokenTimeMs(separations, timeline) ?? noticedMs - (areKnown ? detectionMs : 0);
+  const linksDownMs = minOf(separations, ({ links }) => (links.kind === "down" ? links.downMs : Infinity));
+  const linksUpMs = minOf(separations, ({ links }) => (links.kind === "down" && areKnown ? links.lastUpMs : -Infinity));
   const linkFailure = estimateLinkFailureTime(linksUpMs, timers);
   // If the links still worked after the token was last seen, an earlier fault stopped the token. Then date this fault by
   // the link failure instead.
-  const failedMs =
-    linkFailure && linkFailure.earliestMs > lastTokenMs
-      ? linkFailure.likelyMs
-      : lastTokenMs;
-  return {
-    ...extent,
-    startMs: Math.min(failedMs, linksDownMs),
-    blockedMs: noticedMs - lastTokenMs,
-  };
+  const failedMs = linkFailure && linkFailure.earliestMs > lastTokenMs ? linkFailure.likelyMs : lastTokenMs;
+  return { ...extent, startMs: Math.min(failedMs, linksDownMs), blockedMs: noticedMs - lastTokenMs };
 }
 
 /** When the token was last seen, if the nodes that dropped others had recorded its loss. */
-export function lastTokenTimeMs(
-  separations: readonly NodePairSeparation[],
-  { stalls }: Timeline,
-): number | undefined {
+export function lastTokenTimeMs(separations: readonly NodePairSeparation[], { stalls }: Timeline): number | undefined {
   const atMs = earliestStartMs(separations);
   const lost = stalls
     .during(atMs - RECORDING_LAG_MS, atMs)
     .filter(
       ({ isTokenLost, nodes }) =>
-        isTokenLost &&
-        nodes.some((node) =>
-          separations.some((each) => wasStartRecordedBy(each, node)),
-        ),
+        isTokenLost && nodes.some((node) => separations.some((each) => wasStartRecordedBy(each, node))),
     );
   return lost.length === 0 ? undefined : maxOf(lost, ({ startMs }) => startMs);
 }

@@ -2,11 +2,7 @@
 import type { Cause } from "../../api/incidents.ts";
 import { nodesOf } from "../periods.ts";
 import type { NodeId } from "../records.ts";
-import type {
-  NetworkDegradation,
-  DowntimeKind,
-  ExpectedVotesChange,
-} from "../timeline/timeline.ts";
+import type { NetworkDegradation, DowntimeKind, ExpectedVotesChange } from "../timeline/timeline.ts";
 import type { FaultExtent } from "./extent.ts";
 
 /** A failure of some nodes with its cause. Only `createFaultByRules()` creates a fault, and nothing changes the cause afterwards. */
@@ -83,9 +79,6 @@ export function keepsRingUnstable({ cause }: Fault): boolean {
 }
 
 /** The nodes that had a boot of this kind after a fault. */
-export function nodesBootedAfterFault(
-  { boots }: Pick<Fault, "boots">,
-  kind: DowntimeKind,
-): readonly NodeId[] {
+export function nodesBootedAfterFault({ boots }: Pick<Fault, "boots">, kind: DowntimeKind): readonly NodeId[] {
   return nodesOf(boots.filter((boot) => boot.kind === kind));
 }

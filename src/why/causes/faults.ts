@@ -22,15 +22,11 @@ export function findFaults(timeline: Timeline): readonly Fault[] {
     ...unexplainedDropFaults(departures, timeline),
   ];
   const single = addDowntimeFaults(withoutRecord, departures, timeline);
-  const joined = mergeRepeatedFaults(mergeSimultaneousFaults(single)).map(
-    (fault) => extendUntilNodesReturn(fault, timeline),
+  const joined = mergeRepeatedFaults(mergeSimultaneousFaults(single)).map((fault) =>
+    extendUntilNodesReturn(fault, timeline),
   );
   let faults = addUndatedDowntimes(joined, timeline);
-  for (const search of [
-    failedToRejoinFaults,
-    missingNodeFaults,
-    ...findersOfUnexplainedFaults,
-  ])
+  for (const search of [failedToRejoinFaults, missingNodeFaults, ...findersOfUnexplainedFaults])
     faults = [...faults, ...search({ faults: indexPeriods(faults), timeline })];
   return addDegradationAndForcedQuorum(faults, timeline);
 }

@@ -1,18 +1,7 @@
 // Assigns every exit, hang, pause and reboot that a node recorded at a known time to exactly one fault.
 import { groupBy } from "../../groups.ts";
-import {
-  involvesNode,
-  indexPeriods,
-  periodLengthMs,
-  type PeriodIndex,
-  sortByStart,
-} from "../periods.ts";
-import {
-  type Downtime,
-  isHostReboot,
-  hasKnownTime,
-  type Timeline,
-} from "../timeline/timeline.ts";
+import { involvesNode, indexPeriods, periodLengthMs, type PeriodIndex, sortByStart } from "../periods.ts";
+import { type Downtime, isHostReboot, hasKnownTime, type Timeline } from "../timeline/timeline.ts";
 import { CROSS_NODE_SKEW_MS } from "../tolerances.ts";
 import type { NodeDeparture } from "./departure.ts";
 import {
@@ -39,23 +28,11 @@ export function addDowntimeFaults(
 ): readonly Fault[] {
   const dropped = downtimesOfDroppedNodes(departures, timeline);
   const droppedResets = dropped.filter(isReset);
-  const ofDrops = [
-    ...known,
-    ...dropped.filter((each) => !isReset(each)).map(downtimeFault),
-  ];
-  const undropped = downtimesOfUndroppedNodes(
-    [...ofDrops, ...droppedResets],
-    timeline,
-  );
+  const ofDrops = [...known, ...dropped.filter((each) => !isReset(each)).map(downtimeFault)];
+  const undropped = downtimesOfUndroppedNodes([...ofDrops, ...droppedResets], timeline);
 
-  const earlier = indexPeriods([
-    ...ofDrops,
-    ...droppedResets,
-    ...undropped.filter((each) => !findBootDowntime(each)),
-  ]);
-  const bootsAfter = groupBy(undropped, (each) =>
-    faultBeforeBoot(each, earlier),
-  );
+  const earlier = indexPeriods([...ofDrops, ...droppedResets, ...undropped.filter((each) => !findBootDowntime(each))]);
+  const bootsAfter = groupBy(undropped, (each) => faultBeforeBoot(each, earlier));
   const attached = new Set<DowntimeWithEvidence>();
   const withBoots = ofDrops.map((fault) => {
     const boots = firstBootOfEachNode(bootsAfter.get(fault) ?? []);
@@ -75,19 +52,13 @@ export function addDowntimeFaults(
 }
 
 /** The downtimes that belong to none of these faults yet. */
-export function downtimesWithoutFault(
-  extents: readonly FaultExtent[],
-  { downtimes }: Timeline,
-): readonly Downtime[] {
+export function downtimesWithoutFault(extents: readonly FaultExtent[], { downtimes }: Timeline): readonly Downtime[] {
   const claimed = new Set(extents.flatMap((extent) => extent.downtimes));
   return downtimes.all.filter((downtime) => !claimed.has(downtime));
 }
 
 /** Attaches downtimes that happened after the fault began and before the node rejoined. */
-export function withLaterDowntimes(
-  fault: Fault,
-  downtimes: readonly Downtime[],
-): Fault {
+export function withLaterDowntimes(fault: Fault, downtimes: readonly Downtime[]): Fault {
   if (downtimes.length === 0) return fault;
   return {
     ...fault,
@@ -101,9 +72,8 @@ function downtimesOfDroppedNodes(
   departures: readonly NodeDeparture[],
   timeline: Timeline,
 ): readonly DowntimeWithEvidence[] {
-  return [...groupBy(departures, ({ downtime }) => downtime)].flatMap(
-    ([downtime, [first]]) =>
-      downtime ? evidenceForDroppedNode(downtime, first, timeline) : [],
+  return [...groupBy(departures, ({ downtime }) => downtime)].flatMap(([downtime, [first]]) =>
+    downtime ? evidenceForDroppedNode(downtime, first, timeline) : [],
   );
 }
 
@@ -114,12 +84,7 @@ function downtimesOfUndroppedNodes(
 ): readonly DowntimeWithEvidence[] {
   const absences = indexPeriods(dropped);
   const ofCorosync = downtimesWithoutFault(dropped, timeline)
-    .filter(
-      (each) =>
-        hasKnownTime(each) &&
-        !isHostReboot(each) &&
-        !isShortPauseWhileAbsent(each, absences, timeline),
-    )
+    .filter((each) => hasKnownTime(each) && !isHostReboot(each) && !isShortPauseWhileAbsent(each, absences, timeline))
     .map((each) => evidenceForUndroppedNode(each, timeline));
   const ofHosts = downtimesWithoutFault([...dropped, ...ofCorosync], timeline)
     .filter((each) => hasKnownTime(each) && isHostReboot(each))
@@ -134,43 +99,29 @@ function isShortPauseWhileAbsent(
   { timersAt }: Timeline,
 ): boolean {
   const { kind, node, startMs, endMs } = downtime;
-  const isShort =
-    periodLengthMs(downtime) <=
-    Math.max(MAX_HARMLESS_PAUSE_MS, timersAt(startMs).tokenMs);
-  return (
-    kind === "paused" && isShort && absences.of(node, startMs, endMs).length > 0
-  );
+  const isShort = periodLengthMs(downtime) <= Math.max(MAX_HARMLESS_PAUSE_MS, timersAt(startMs).tokenMs);
+  return kind === "paused" && isShort && absences.of(node, startMs, endMs).length > 0;
 }
 
 /**
  * Finds the fault to which a boot belongs, as with fencing: the one for which the node was dropped, if it had not
  * rejoined yet. The text will say "Then node3 was reset", so no other fault of the node may lie in between.
  */
-function faultBeforeBoot(
-  later: DowntimeWithEvidence,
-  faults: PeriodIndex<FaultExtent>,
-): FaultExtent | undefined {
+function faultBeforeBoot(later: DowntimeWithEvidence, faults: PeriodIndex<FaultExtent>): FaultExtent | undefined {
   const boot = findBootDowntime(later);
   if (boot === undefined) return undefined;
   const { node, startMs, endMs } = boot;
   const fault = faults.of(node, startMs, endMs).at(-1);
   if (fault === undefined || findBootDowntime(fault)) return undefined;
   const drops = fault.separations.filter(involvesNode(node));
-  const wasStillOut =
-    drops.length > 0 &&
-    drops.every((each) => each.endMs > endMs - CROSS_NODE_SKEW_MS);
+  const wasStillOut = drops.length > 0 && drops.every((each) => each.endMs > endMs - CROSS_NODE_SKEW_MS);
   const isLatestFault = faults.of(node, fault.startMs, endMs).at(-1) === fault;
   return wasStillOut && isLatestFault ? fault : undefined;
 }
 
 /** Only a node's first boot belongs to the fault before it, so that each round of a fence loop gets its own time. */
-function firstBootOfEachNode(
-  boots: readonly DowntimeWithEvidence[],
-): readonly DowntimeWithEvidence[] {
-  const byNode = groupBy(
-    sortByStart(boots),
-    ({ downtimes }) => downtimes[0].node,
-  );
+function firstBootOfEachNode(boots: readonly DowntimeWithEvidence[]): readonly DowntimeWithEvidence[] {
+  const byNode = groupBy(sortByStart(boots), ({ downtimes }) => downtimes[0].node);
   return [...byNode.values()].map(([first]) => first);
 }
 

@@ -16,17 +16,8 @@ import {
 import type { NodeId } from "../records.ts";
 import { beginsInUndatedPause, downtimesAndGaps } from "../timeline/lookups.ts";
 import { wasStartRecorded } from "../timeline/losses.ts";
-import type {
-  LinkFailure,
-  TokenStall,
-  Timeline,
-  ExpectedVotesChange,
-} from "../timeline/timeline.ts";
-import {
-  QUORUM_LAG_MS,
-  RECORDING_LAG_MS,
-  CROSS_NODE_SKEW_MS,
-} from "../tolerances.ts";
+import type { LinkFailure, TokenStall, Timeline, ExpectedVotesChange } from "../timeline/timeline.ts";
+import { QUORUM_LAG_MS, RECORDING_LAG_MS, CROSS_NODE_SKEW_MS } from "../tolerances.ts";
 import {
   faultBehindExpectedVotes,
   faultBehindLinkFailure,
@@ -35,22 +26,12 @@ import {
   faultBehindStall,
   type KnownFaults,
 } from "./consequences.ts";
-import {
-  createFaultWithCause,
-  createFaultByRules,
-  type RuleTable,
-} from "./decide.ts";
-import {
-  type FaultExtent,
-  faultExtentOf,
-  extentWithFlapCount,
-} from "./extent.ts";
+import { createFaultWithCause, createFaultByRules, type RuleTable } from "./decide.ts";
+import { type FaultExtent, faultExtentOf, extentWithFlapCount } from "./extent.ts";
 import type { Fault } from "./fault.ts";
 
 /** Causes come before their consequences: each search reports only what the earlier ones have not explained. */
-export const findersOfUnexplainedFaults: readonly ((
-  known: KnownFaults,
-) => readonly Fault[])[] = [
+export const findersOfUnexplainedFaults: readonly ((known: KnownFaults) => readonly Fault[])[] = [
   stallsWithLinkFailures,
   unexplainedStallFaults,
   linkFailureFaults,
@@ -77,16 +58,8 @@ const ringRules: RuleTable<RingEvidence> = {
       cause: "interrupted",
       uncertainty: "may-have-left",
     },
-    {
-      name: "last-link-failed",
-      when: ({ isCutOff }) => isCutOff,
-      cause: "interrupted",
-    },
-    {
-      name: "link-failed",
-      when: ({ hasLinkFailed }) => hasLinkFailed,
-      cause: "link",
-    },
+    { name: "last-link-failed", when: ({ isCutOff }) => isCutOff, cause: "interrupted" },
+    { name: "link-failed", when: ({ hasLinkFailed }) => hasLinkFailed, cause: "link" },
     {
       name: "token-stopped-and-node-may-have-left",
       when: ({ mayNodeHaveLeft }) => mayNodeHaveLeft,
@@ -102,37 +75,23 @@ const SAME_FAULT_WINDOW_MS = 18_000;
 
 function stallsWithLinkFailures(known: KnownFaults): readonly Fault[] {
   const { timeline } = known;
-  return groupUnexplainedPeriods(
-    timeline.stalls.all,
-    faultBehindStall,
-    known,
-  ).flatMap((stalls) => {
+  return groupUnexplainedPeriods(timeline.stalls.all, faultBehindStall, known).flatMap((stalls) => {
     const failures = linkFailuresDuring(stalls, known);
     if (failures.length === 0) return [];
     const isCutOff = failures.some(({ nodes, startMs }) => {
       const links = timeline.linksOf(nodes).at(startMs);
-      return (
-        "downMs" in links &&
-        links.downMs < latestEndMs(stalls) + CROSS_NODE_SKEW_MS
-      );
+      return "downMs" in links && links.downMs < latestEndMs(stalls) + CROSS_NODE_SKEW_MS;
     });
     const extent: FaultExtent = {
       ...linkExtent(failures),
       startMs: earliestStartMs([...stalls, ...failures]),
       lastNoticedMs: (stalls.at(-1) ?? stalls[0]).startMs,
       // An interruption is over when the token is back, even if the links then fail again for another reason.
-      ...(isCutOff && {
-        endMs: latestEndMs(stalls),
-        times: countStalls(stalls),
-      }),
+      ...(isCutOff && { endMs: latestEndMs(stalls), times: countStalls(stalls) }),
     };
     return createFaultByRules(
       ringRules,
-      {
-        hasLinkFailed: true,
-        isCutOff,
-        mayNodeHaveLeft: mayNodeHaveLeft(stalls, timeline),
-      },
+      { hasLinkFailed: true, isCutOff, mayNodeHaveLeft: mayNodeHaveLeft(stalls, timeline) },
       extent,
     );
   });
@@ -140,18 +99,10 @@ function stallsWithLinkFailures(known: KnownFaults): readonly Fault[] {
 
 function unexplainedStallFaults(known: KnownFaults): readonly Fault[] {
   const { timeline } = known;
-  return groupUnexplainedPeriods(
-    timeline.stalls.all,
-    faultBehindStall,
-    known,
-  ).map((stalls) =>
+  return groupUnexplainedPeriods(timeline.stalls.all, faultBehindStall, known).map((stalls) =>
     createFaultByRules(
       ringRules,
-      {
-        hasLinkFailed: false,
-        isCutOff: false,
-        mayNodeHaveLeft: mayNodeHaveLeft(stalls, timeline),
-      },
+      { hasLinkFailed: false, isCutOff: false, mayNodeHaveLeft: mayNodeHaveLeft(stalls, timeline) },
       { ...faultExtentOf(stalls), times: countStalls(stalls) },
     ),
   );
@@ -163,36 +114,23 @@ function unexplainedStallFaults(known: KnownFaults): readonly Fault[] {
  */
 function linkFailureFaults(known: KnownFaults): readonly Fault[] {
   const { timeline } = known;
-  const all = timeline.linkFailures.all.filter(
-    (failure) => !beginsInUndatedPause(timeline, failure),
-  );
-  return groupUnexplainedPeriods(all, faultBehindLinkFailure, known).map(
-    (failures) => {
-      const evidence = {
-        hasLinkFailed: true,
-        isCutOff: failures.every((each) =>
-          isLastLinkToNodeWithoutJournal(each, timeline),
-        ),
-        mayNodeHaveLeft: mayNodeHaveLeft(failures, timeline),
-      };
-      return createFaultByRules(ringRules, evidence, linkExtent(failures));
-    },
-  );
+  const all = timeline.linkFailures.all.filter((failure) => !beginsInUndatedPause(timeline, failure));
+  return groupUnexplainedPeriods(all, faultBehindLinkFailure, known).map((failures) => {
+    const evidence = {
+      hasLinkFailed: true,
+      isCutOff: failures.every((each) => isLastLinkToNodeWithoutJournal(each, timeline)),
+      mayNodeHaveLeft: mayNodeHaveLeft(failures, timeline),
+    };
+    return createFaultByRules(ringRules, evidence, linkExtent(failures));
+  });
 }
 
 function lastingLinkFailureFaults(known: KnownFaults): readonly Fault[] {
   const { timeline } = known;
   const failures = timeline.linkFailures.all
-    .filter(
-      ({ startMs, episodes }) =>
-        episodes.length === 1 && timeline.timersAt(startMs).links.length > 1,
-    )
+    .filter(({ startMs, episodes }) => episodes.length === 1 && timeline.timersAt(startMs).links.length > 1)
     .flatMap((failure) =>
-      lossRemainingAfterFault(
-        failure,
-        linkUpDetectionMs(timeline.timersAt(failure.startMs)),
-        known,
-      ),
+      lossRemainingAfterFault(failure, linkUpDetectionMs(timeline.timersAt(failure.startMs)), known),
     )
     .filter((failure) => !isLastLinkToNodeWithoutJournal(failure, timeline));
   return groupByTime(failures, () => SAME_FAULT_WINDOW_MS).map((group) =>
@@ -212,12 +150,8 @@ function qdeviceVoteLossFaults(known: KnownFaults): readonly Fault[] {
   const losses = timeline.qdeviceLosses.all.filter(
     (loss) => wasStartRecorded(loss) && !beginsInUndatedPause(timeline, loss),
   );
-  return groupUnexplainedPeriods(losses, faultBehindQdeviceLoss, known).map(
-    (group) =>
-      createFaultWithCause(
-        { name: "device-stopped-voting", cause: "qdevice" },
-        faultExtentOf(group),
-      ),
+  return groupUnexplainedPeriods(losses, faultBehindQdeviceLoss, known).map((group) =>
+    createFaultWithCause({ name: "device-stopped-voting", cause: "qdevice" }, faultExtentOf(group)),
   );
 }
 
@@ -225,39 +159,24 @@ function lastingQdeviceLossFaults(known: KnownFaults): readonly Fault[] {
   const { timeline } = known;
   const losses = timeline.qdeviceLosses.all
     .filter(wasStartRecorded)
-    .flatMap((loss) =>
-      lossRemainingAfterFault(loss, timeline.qdeviceWaitMs, known),
-    );
+    .flatMap((loss) => lossRemainingAfterFault(loss, timeline.qdeviceWaitMs, known));
   return groupByTime(losses, () => SAME_FAULT_WINDOW_MS).map((group) =>
-    createFaultWithCause(
-      { name: "device-stayed-away", cause: "qdevice" },
-      faultExtentOf(group),
-    ),
+    createFaultWithCause({ name: "device-stayed-away", cause: "qdevice" }, faultExtentOf(group)),
   );
 }
 
 function expectedVotesFaults(known: KnownFaults): readonly Fault[] {
   const { timeline } = known;
-  const changes = timeline.expectedVotes.all.filter(
-    (change) => !isRaisedByNewVoter(change, timeline),
-  );
-  return groupUnexplainedPeriods(changes, faultBehindExpectedVotes, known).map(
-    (group) =>
-      createFaultWithCause(
-        { name: "expected-votes-changed", cause: "expected" },
-        faultExtentOf(group),
-      ),
+  const changes = timeline.expectedVotes.all.filter((change) => !isRaisedByNewVoter(change, timeline));
+  return groupUnexplainedPeriods(changes, faultBehindExpectedVotes, known).map((group) =>
+    createFaultWithCause({ name: "expected-votes-changed", cause: "expected" }, faultExtentOf(group)),
   );
 }
 
 function unexplainedQuorumLossFaults(known: KnownFaults): readonly Fault[] {
   const losses = known.timeline.quorumLosses.all.filter(wasStartRecorded);
-  return groupUnexplainedPeriods(losses, faultBehindQuorumChange, known).map(
-    (group) =>
-      createFaultWithCause(
-        { name: "nothing-explains-quorum-loss", cause: "quorum" },
-        faultExtentOf(group),
-      ),
+  return groupUnexplainedPeriods(losses, faultBehindQuorumChange, known).map((group) =>
+    createFaultWithCause({ name: "nothing-explains-quorum-loss", cause: "quorum" }, faultExtentOf(group)),
   );
 }
 
@@ -286,9 +205,7 @@ function lossRemainingAfterFault<Item extends Period>(
     ...faults.of(node, startMs, endMs),
     ...downtimesAndGaps(timeline, node, startMs, endMs),
   ]);
-  const rest = subtractPeriods({ nodes, startMs, endMs }, explained).find(
-    (part) => periodLengthMs(part) > recoveryMs,
-  );
+  const rest = subtractPeriods({ nodes, startMs, endMs }, explained).find((part) => periodLengthMs(part) > recoveryMs);
   return rest ? [{ ...loss, startMs: rest.startMs }] : [];
 }
 
@@ -296,104 +213,64 @@ function lossRemainingAfterFault<Item extends Period>(
  * Whether no link was left to a node whose journal could not be read. That node may then have gone down itself, which
  * only its own journal could rule out.
  */
-function isLastLinkToNodeWithoutJournal(
-  { nodes, startMs }: LinkFailure,
-  { linksOf, answering }: Timeline,
-): boolean {
-  return (
-    linksOf(nodes).at(startMs).kind !== "up" &&
-    nodes.some((node) => !answering.includes(node))
-  );
+function isLastLinkToNodeWithoutJournal({ nodes, startMs }: LinkFailure, { linksOf, answering }: Timeline): boolean {
+  return linksOf(nodes).at(startMs).kind !== "up" && nodes.some((node) => !answering.includes(node));
 }
 
-function mayNodeHaveLeft(
-  periods: Group<Period>,
-  { answering, contactLosses, nodeIds, stalls }: Timeline,
-): boolean {
+function mayNodeHaveLeft(periods: Group<Period>, { answering, contactLosses, nodeIds, stalls }: Timeline): boolean {
   const [{ startMs }] = periods;
   const endMs = latestEndMs(periods);
-  const hasNodeLeft = contactLosses
-    .during(startMs, endMs + RECORDING_LAG_MS)
-    .some((each) => each.startMs > startMs);
+  const hasNodeLeft = contactLosses.during(startMs, endMs + RECORDING_LAG_MS).some((each) => each.startMs > startMs);
   // A member whose journal is unavailable may have left: after a token loss, a node can be alone for a moment without the
   // others noticing.
   const isSilentMember = (node: NodeId) =>
-    !answering.includes(node) &&
-    contactLosses.of(node, startMs, startMs).length === 0;
+    !answering.includes(node) && contactLosses.of(node, startMs, startMs).length === 0;
   return (
-    hasNodeLeft ||
-    (nodeIds.some(isSilentMember) &&
-      stalls.during(startMs, endMs).some((each) => each.isTokenLost))
+    hasNodeLeft || (nodeIds.some(isSilentMember) && stalls.during(startMs, endMs).some((each) => each.isTokenLost))
   );
 }
 
 /**
  * Whether expected votes rose only because a node or the quorum device joined. That never causes a lasting quorum loss.
  */
-function isRaisedByNewVoter(
-  { nodes, startMs, isDecrease }: ExpectedVotesChange,
-  timeline: Timeline,
-): boolean {
+function isRaisedByNewVoter({ nodes, startMs, isDecrease }: ExpectedVotesChange, timeline: Timeline): boolean {
   const [fromMs, untilMs] = [startMs - QUORUM_LAG_MS, startMs + QUORUM_LAG_MS];
-  const around = (index: PeriodIndex<Period>) =>
-    nodes.flatMap((node) => index.of(node, fromMs, untilMs));
+  const around = (index: PeriodIndex<Period>) => nodes.flatMap((node) => index.of(node, fromMs, untilMs));
   const hasVoterReturned = [timeline.contactLosses, timeline.qdeviceLosses]
     .flatMap(around)
     .some(({ endMs }) => endMs < untilMs);
-  const hasCostQuorum = around(timeline.quorumLosses).some(
-    (loss) => loss.startMs >= fromMs && loss.endMs >= untilMs,
-  );
+  const hasCostQuorum = around(timeline.quorumLosses).some((loss) => loss.startMs >= fromMs && loss.endMs >= untilMs);
   return !isDecrease && hasVoterReturned && !hasCostQuorum;
 }
 
 /** Counts the stalls as seen by the node that saw most of them. */
 function countStalls(stalls: Group<TokenStall>): number {
-  return maxOf(nodesOf(stalls), (node) =>
-    stalls
-      .filter(involvesNode(node))
-      .reduce((sum, { times }) => sum + times, 0),
-  );
+  return maxOf(nodesOf(stalls), (node) => stalls.filter(involvesNode(node)).reduce((sum, { times }) => sum + times, 0));
 }
 
 /** The link failures that no fault explains, and that began while the token was away or were read just afterwards. */
-function linkFailuresDuring(
-  stalls: Group<TokenStall>,
-  known: KnownFaults,
-): readonly LinkFailure[] {
+function linkFailuresDuring(stalls: Group<TokenStall>, known: KnownFaults): readonly LinkFailure[] {
   const fromMs = stalls[0].startMs - CROSS_NODE_SKEW_MS;
   return known.timeline.linkFailures
     .during(fromMs, latestEndMs(stalls) + CROSS_NODE_SKEW_MS)
-    .filter(
-      (failure) =>
-        failure.startMs >= fromMs && !faultBehindLinkFailure(failure, known),
-    );
+    .filter((failure) => failure.startMs >= fromMs && !faultBehindLinkFailure(failure, known));
 }
 
 function linkExtent(failures: readonly LinkFailure[]): FaultExtent {
-  const links = [...new Set(failures.map(({ link }) => link))].sort(
-    (a, b) => a - b,
-  );
-  return {
-    ...extentWithFlapCount(failures),
-    nodes: nodesToBlameForLinks(failures),
-    links,
-  };
+  const links = [...new Set(failures.map(({ link }) => link))].sort((a, b) => a - b);
+  return { ...extentWithFlapCount(failures), nodes: nodesToBlameForLinks(failures), links };
 }
 
 /**
  * Picks the nodes to blame for link failures: those that lost the link to most of the others. If that does not cover
  * every failure, returns all nodes involved.
  */
-function nodesToBlameForLinks(
-  failures: readonly LinkFailure[],
-): readonly NodeId[] {
+function nodesToBlameForLinks(failures: readonly LinkFailure[]): readonly NodeId[] {
   const all = nodesOf(failures);
   const side = all.filter((node) => {
     const peers = nodesOf(failures.filter(involvesNode(node))).length - 1;
     return 2 * peers > all.length;
   });
-  const isEnough = failures.every(({ nodes }) =>
-    nodes.some((node) => side.includes(node)),
-  );
+  const isEnough = failures.every(({ nodes }) => nodes.some((node) => side.includes(node)));
   return isEnough ? side : all;
 }

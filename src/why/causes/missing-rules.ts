@@ -17,17 +17,11 @@ interface MissingNode {
 
 export function missingNodeFaults(known: KnownFaults): readonly Fault[] {
   const { timeline } = known;
-  const missing = timeline.nodeIds.flatMap(
-    (node) => findUnexplainedAbsence(node, known) ?? [],
-  );
+  const missing = timeline.nodeIds.flatMap((node) => findUnexplainedAbsence(node, known) ?? []);
   const losses = missing.map(({ loss }) => loss);
   // If only one journal is available and its node reaches no other node, blame that node: it may be the one that failed.
   const [reporter, another] = timeline.answering;
-  if (
-    reporter !== undefined &&
-    another === undefined &&
-    hasStayedAlone(reporter, losses, timeline)
-  ) {
+  if (reporter !== undefined && another === undefined && hasStayedAlone(reporter, losses, timeline)) {
     return [
       createFaultWithCause(
         { name: "reached-nobody", cause: "alone", uncertainty: "found-late" },
@@ -44,39 +38,23 @@ export function missingNodeFaults(known: KnownFaults): readonly Fault[] {
 }
 
 /** Returns undefined if a running node has this node as a member, or a known fault explains its absence. */
-function findUnexplainedAbsence(
-  node: NodeId,
-  { faults, timeline }: KnownFaults,
-): MissingNode | undefined {
+function findUnexplainedAbsence(node: NodeId, { faults, timeline }: KnownFaults): MissingNode | undefined {
   const { answering, contactLosses, nowMs } = timeline;
-  if (answering.includes(node) || faults.of(node, nowMs, nowMs).length > 0)
-    return undefined;
+  if (answering.includes(node) || faults.of(node, nowMs, nowMs).length > 0) return undefined;
   const losses = contactLosses.of(node, Infinity, Infinity);
   const missedBy = nodesOf(losses);
-  const isSeen = answering.some(
-    (other) =>
-      !missedBy.includes(other) && runStateOf(timeline, other, nowMs) === "ran",
-  );
-  const isAlone = (other: NodeId) =>
-    faults.of(other, nowMs, nowMs).some(({ cause }) => cause === "alone");
+  const isSeen = answering.some((other) => !missedBy.includes(other) && runStateOf(timeline, other, nowMs) === "ran");
+  const isAlone = (other: NodeId) => faults.of(other, nowMs, nowMs).some(({ cause }) => cause === "alone");
   const loss = losses.at(-1);
-  return loss === undefined || isSeen || missedBy.some(isAlone)
-    ? undefined
-    : { node, loss };
+  return loss === undefined || isSeen || missedBy.some(isAlone) ? undefined : { node, loss };
 }
 
 /** Whether the node has been apart from all others since the latest of these losses began. */
-function hasStayedAlone(
-  node: NodeId,
-  losses: readonly LossPeriod[],
-  { nodeIds, contactLosses }: Timeline,
-): boolean {
+function hasStayedAlone(node: NodeId, losses: readonly LossPeriod[], { nodeIds, contactLosses }: Timeline): boolean {
   if (losses.length === 0) return false;
   const { lastNoticedMs } = faultExtentOf(losses);
   const unreached = nodesOf(
-    contactLosses
-      .of(node, lastNoticedMs, lastNoticedMs)
-      .filter(({ endMs }) => endMs === Infinity),
+    contactLosses.of(node, lastNoticedMs, lastNoticedMs).filter(({ endMs }) => endMs === Infinity),
   );
   return nodeIds.every((other) => unreached.includes(other));
 }

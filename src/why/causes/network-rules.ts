@@ -31,16 +31,8 @@ interface NetworkEvidence {
 /** The rules for a cluster that split into clear partitions. */
 export const partitionRules: RuleTable<Pick<NetworkEvidence, "suspect">> = {
   rules: [
-    {
-      name: "one-node-cut-off",
-      when: ({ suspect }) => suspect === "one-node",
-      cause: "isolated",
-    },
-    {
-      name: "group-cut-off",
-      when: ({ suspect }) => suspect === "group",
-      cause: "split",
-    },
+    { name: "one-node-cut-off", when: ({ suspect }) => suspect === "one-node", cause: "isolated" },
+    { name: "group-cut-off", when: ({ suspect }) => suspect === "group", cause: "split" },
   ],
   otherwise: { name: "no-two-together", cause: "apart" },
 };
@@ -53,21 +45,12 @@ const networkRules: RuleTable<NetworkEvidence> = {
       cause: "vanished",
       uncertainty: "links-evicted",
     },
-    {
-      name: "all-links-up",
-      when: ({ linksUp }) => linksUp === "all",
-      cause: "packet-loss",
-    },
-    {
-      name: "no-sides",
-      when: ({ suspect }) => suspect === undefined,
-      cause: "path",
-    },
+    { name: "all-links-up", when: ({ linksUp }) => linksUp === "all", cause: "packet-loss" },
+    { name: "no-sides", when: ({ suspect }) => suspect === undefined, cause: "path" },
     {
       // knet drops the links to a node that is taken out of the node list, which looks like a cut.
       name: "cut-off-as-votes-fell",
-      when: ({ suspect, haveVotesFallen }) =>
-        suspect === "one-node" && haveVotesFallen,
+      when: ({ suspect, haveVotesFallen }) => suspect === "one-node" && haveVotesFallen,
       cause: "removed",
     },
     ...partitionRules.rules,
@@ -88,37 +71,18 @@ export function networkFaults(
 ): readonly Fault[] {
   if (separations.length === 0) return [];
   const linksUp = summarizeLinkStates(separations);
-  const sides =
-    linksUp === "all"
-      ? undefined
-      : findSuspectPartitions(separations, timeline);
+  const sides = linksUp === "all" ? undefined : findSuspectPartitions(separations, timeline);
   if (sides === undefined) {
     // If only some pairs lost their links, the other separations merely follow from that.
-    const broken =
-      linksUp === "all"
-        ? separations
-        : separations.filter((each) => !hadLinkUp(each));
-    const evidence = {
-      linksUp,
-      suspect: undefined,
-      haveVotesFallen: false,
-      signsOfLife,
-    };
-    return [
-      createFaultByRules(networkRules, evidence, {
-        ...extentOfDropByTimeout(broken, timeline),
-        separations,
-      }),
-    ];
+    const broken = linksUp === "all" ? separations : separations.filter((each) => !hadLinkUp(each));
+    const evidence = { linksUp, suspect: undefined, haveVotesFallen: false, signsOfLife };
+    return [createFaultByRules(networkRules, evidence, { ...extentOfDropByTimeout(broken, timeline), separations })];
   }
   return sides.suspects.map(({ kind, nodes }) => {
-    const own = separations.filter((each) =>
-      nodes.some((node) => each.nodes.includes(node)),
-    );
+    const own = separations.filter((each) => nodes.some((node) => each.nodes.includes(node)));
     const extent: FaultExtent = {
       ...extentOfDropByTimeout(own, timeline),
-      nodes:
-        linksUp === "evicted" ? nodesToBlameByMembership(nodes, own) : nodes,
+      nodes: linksUp === "evicted" ? nodesToBlameByMembership(nodes, own) : nodes,
     };
     const evidence = {
       linksUp,
@@ -140,20 +104,14 @@ function nodesToBlameByMembership(
   separations: readonly NodePairSeparation[],
 ): readonly NodeId[] {
   const dropped = nodesOf(separations).filter((node) =>
-    separations.some(
-      ({ nodes, reports }) =>
-        nodes.includes(node) && reports.some(({ by }) => by !== node),
-    ),
+    separations.some(({ nodes, reports }) => nodes.includes(node) && reports.some(({ by }) => by !== node)),
   );
   const areAllDropped = suspects.every((node) => dropped.includes(node));
   return areAllDropped || dropped.length === 0 ? suspects : dropped;
 }
 
-function summarizeLinkStates(
-  separations: readonly NodePairSeparation[],
-): NetworkEvidence["linksUp"] {
-  if (separations.some(({ links }) => links.kind === "evicted"))
-    return "evicted";
+function summarizeLinkStates(separations: readonly NodePairSeparation[]): NetworkEvidence["linksUp"] {
+  if (separations.some(({ links }) => links.kind === "evicted")) return "evicted";
   if (separations.every(hadLinkUp)) return "all";
   return separations.some(hadLinkUp) ? "some" : "none";
 }
@@ -177,10 +135,7 @@ function findSuspectPartitions(
   const nodes = nodesCutOffFromQdevice(separations, timeline);
   return nodes
     ? { from: "quorum-device", suspects: [{ kind: "one-node", nodes }] }
-    : {
-        from: "memberships",
-        suspects: partitionsToBlame(partitionsFromMemberships(separations)),
-      };
+    : { from: "memberships", suspects: partitionsToBlame(partitionsFromMemberships(separations)) };
 }
 
 /**
@@ -196,10 +151,7 @@ function nodesCutOffFromQdevice(
   const [loss, another] = nodesOf(separations).flatMap((node) =>
     timeline.qdeviceLosses.of(node, noticedMs, noticedMs + CROSS_NODE_SKEW_MS),
   );
-  if (loss === undefined || another || !wasStartRecorded(loss))
-    return undefined;
-  const isSameFailure =
-    loss.startMs > startMs &&
-    loss.startMs < noticedMs - QDEVICE_DECISION_LEAD_MS;
+  if (loss === undefined || another || !wasStartRecorded(loss)) return undefined;
+  const isSameFailure = loss.startMs > startMs && loss.startMs < noticedMs - QDEVICE_DECISION_LEAD_MS;
   return isSameFailure ? loss.nodes : undefined;
 }

@@ -1,9 +1,6 @@
 // The evidence that a node was removed from corosync.conf.
 import type { NodeId } from "../records.ts";
-import {
-  wasStartRecordedBy,
-  tokenStateBeforeDrops,
-} from "../timeline/losses.ts";
+import { wasStartRecordedBy, tokenStateBeforeDrops } from "../timeline/losses.ts";
 import type { Timeline } from "../timeline/timeline.ts";
 import { QUORUM_LAG_MS, RECORDING_LAG_MS } from "../tolerances.ts";
 import type { FaultExtent } from "./extent.ts";
@@ -19,21 +16,15 @@ export function haveExpectedVotesFallen(
   { nodes, startMs, noticedMs, separations }: FaultExtent,
   { expectedVotes, quorumLosses, nodeIds }: Timeline,
 ): boolean {
-  const hasDropped = (node: NodeId) =>
-    separations.some((each) => wasStartRecordedBy(each, node));
-  const wasQuorate = (node: NodeId, atMs: number) =>
-    quorumLosses.of(node, atMs - QUORUM_LAG_MS, atMs).length === 0;
+  const hasDropped = (node: NodeId) => separations.some((each) => wasStartRecordedBy(each, node));
+  const wasQuorate = (node: NodeId, atMs: number) => quorumLosses.of(node, atMs - QUORUM_LAG_MS, atMs).length === 0;
   const wereStoppedForIt =
-    tokenStateBeforeDrops(separations) === "kept" &&
-    !nodes.some((node) => nodeIds.includes(node));
+    tokenStateBeforeDrops(separations) === "kept" && !nodes.some((node) => nodeIds.includes(node));
   const delayMs = wereStoppedForIt ? RELOAD_AFTER_STOP_MS : RECORDING_LAG_MS;
   return expectedVotes
     .during(startMs - RECORDING_LAG_MS, noticedMs + delayMs)
     .some(
       (change) =>
-        change.isDecrease &&
-        change.nodes.every(
-          (node) => hasDropped(node) && wasQuorate(node, change.startMs),
-        ),
+        change.isDecrease && change.nodes.every((node) => hasDropped(node) && wasQuorate(node, change.startMs)),
     );
 }

@@ -13,23 +13,14 @@ import { hadLinkUp } from "./sides.ts";
  * Simultaneous faults with these causes are not merged, because their rules have already grouped the nodes: by partition,
  * or as hosts that failed together.
  */
-const causesNotMergedAcrossNodes: readonly Cause[] = [
-  "isolated",
-  "split",
-  "reset",
-  "power-failure",
-];
+const causesNotMergedAcrossNodes: readonly Cause[] = ["isolated", "split", "reset", "power-failure"];
 
 /** Merges faults with the same cause that hit different nodes at the same time. */
-export function mergeSimultaneousFaults(
-  faults: readonly Fault[],
-): readonly Fault[] {
+export function mergeSimultaneousFaults(faults: readonly Fault[]): readonly Fault[] {
   return groupSimultaneous(
     faults,
     ({ cause, uncertainty }) => `${cause} ${uncertainty ?? ""}`,
-    (first, next) =>
-      !causesNotMergedAcrossNodes.includes(first.cause) &&
-      beganTogether(first, next),
+    (first, next) => !causesNotMergedAcrossNodes.includes(first.cause) && beganTogether(first, next),
   ).map(mergeFaults);
 }
 
@@ -47,9 +38,7 @@ export function groupSimultaneous<Item extends Period>(
   for (const item of sortByStart(items)) {
     const key = keyOf(item);
     const group = latest.get(key);
-    const fits = (each: Item) =>
-      !item.nodes.some((node) => each.nodes.includes(node)) &&
-      areSimultaneous(each, item);
+    const fits = (each: Item) => !item.nodes.some((node) => each.nodes.includes(node)) && areSimultaneous(each, item);
     if (group?.every(fits) === true) {
       group.push(item);
     } else {
@@ -68,45 +57,27 @@ export function beganTogether(first: Period, next: Period): boolean {
 /**
  * Merges a fault with its repetitions: the same cause on the same nodes soon after it ended, with no other fault between.
  */
-export function mergeRepeatedFaults(
-  faults: readonly Fault[],
-): readonly Fault[] {
+export function mergeRepeatedFaults(faults: readonly Fault[]): readonly Fault[] {
   const groups: [Fault, ...Fault[]][] = [];
   const latest = new Map<NodeId, [Fault, ...Fault[]]>();
   for (const fault of sortByStart(faults)) {
-    const [previous, another] = new Set(
-      fault.nodes.map((node) => latest.get(node)),
-    );
-    const isRepeat =
-      previous !== undefined &&
-      another === undefined &&
-      isRepetition(previous, fault);
+    const [previous, another] = new Set(fault.nodes.map((node) => latest.get(node)));
+    const isRepeat = previous !== undefined && another === undefined && isRepetition(previous, fault);
     const group: [Fault, ...Fault[]] = isRepeat ? previous : [fault];
     if (isRepeat) group.push(fault);
     else groups.push(group);
-    const nodes = keepsRingUnstable(fault)
-      ? nodesOf(fault.separations)
-      : fault.nodes;
+    const nodes = keepsRingUnstable(fault) ? nodesOf(fault.separations) : fault.nodes;
     for (const node of nodes) latest.set(node, group);
   }
-  return groups.map((group) => ({
-    ...mergeFaults(group),
-    nodes: group[0].nodes,
-    times: countOccurrences(group),
-  }));
+  return groups.map((group) => ({ ...mergeFaults(group), nodes: group[0].nodes, times: countOccurrences(group) }));
 }
 
 function isRepetition(group: Group<Fault>, next: Fault): boolean {
   const last = group.at(-1) ?? group[0];
   const endMs = minOf([last, ...last.downtimes], (each) => each.endMs);
-  if (
-    next.noticedMs > endMs + FAULT_REPEAT_WINDOW_MS ||
-    last.downtimes.some(isHostReboot)
-  )
-    return false;
+  if (next.noticedMs > endMs + FAULT_REPEAT_WINDOW_MS || last.downtimes.some(isHostReboot)) return false;
   // An unstable ring keeps forming memberships that look like other faults, so count those as repetitions of any cause.
-  if (keepsRingUnstable(group[0]))
-    return next.downtimes.length === 0 && next.separations.some(hadLinkUp);
+  if (keepsRingUnstable(group[0])) return next.downtimes.length === 0 && next.separations.some(hadLinkUp);
   return haveSameCauseAndNodes(last, next);
 }
 
@@ -121,18 +92,10 @@ function countOccurrences(group: Group<Fault>): number {
 }
 
 function haveSameCauseAndNodes(a: Fault, b: Fault): boolean {
-  return (
-    a.cause === b.cause &&
-    a.uncertainty === b.uncertainty &&
-    a.nodes.join() === b.nodes.join()
-  );
+  return a.cause === b.cause && a.uncertainty === b.uncertainty && a.nodes.join() === b.nodes.join();
 }
 
 function mergeFaults(group: Group<Fault>): Fault {
   if (group.length === 1) return group[0];
-  return {
-    ...group[0],
-    ...mergeFaultExtents(group),
-    decisions: group.flatMap(({ decisions }) => decisions),
-  };
+  return { ...group[0], ...mergeFaultExtents(group), decisions: group.flatMap(({ decisions }) => decisions) };
 }

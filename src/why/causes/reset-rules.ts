@@ -32,59 +32,36 @@ export function isReset({ evidence }: DowntimeWithEvidence): boolean {
   return evidence.record === "reset" && !evidence.isContradicted;
 }
 
-export function resetFaults(
-  resets: readonly DowntimeWithEvidence[],
-  timeline: Timeline,
-): readonly Fault[] {
+export function resetFaults(resets: readonly DowntimeWithEvidence[], timeline: Timeline): readonly Fault[] {
   return groupSimultaneous(
     resets,
     () => "reset",
     (a, b) => wentDownTogether(a.downtimes[0], b.downtimes[0], timeline),
-  ).map((group) =>
-    group.length === 1
-      ? downtimeFault(group[0])
-      : simultaneousResetFault(group, timeline),
-  );
+  ).map((group) => (group.length === 1 ? downtimeFault(group[0]) : simultaneousResetFault(group, timeline)));
 }
 
 /**
  * Whether two hosts were reset at the same moment, so that their last journal writes are at most one save interval apart.
  * If one host recorded dropping the other, it failed later.
  */
-function wentDownTogether(
-  a: Downtime,
-  b: Downtime,
-  { separations }: Timeline,
-): boolean {
+function wentDownTogether(a: Downtime, b: Downtime, { separations }: Timeline): boolean {
   const fromMs = earliestStartMs([a, b]);
   const untilMs = Math.max(a.startMs, b.startMs);
   if (untilMs - fromMs >= SAVE_INTERVAL_MS + RECORDING_LAG_MS) return false;
   return !separations
     .of(a.node, fromMs, untilMs)
-    .some(
-      ({ nodes, startMs, reports }) =>
-        nodes.includes(b.node) && startMs > fromMs && reports.length === 1,
-    );
+    .some(({ nodes, startMs, reports }) => nodes.includes(b.node) && startMs > fromMs && reports.length === 1);
 }
 
-function simultaneousResetFault(
-  group: Group<DowntimeWithEvidence>,
-  { stalls }: Timeline,
-): Fault {
+function simultaneousResetFault(group: Group<DowntimeWithEvidence>, { stalls }: Timeline): Fault {
   const extent = mergeFaultExtents(group);
   const wereAllBlocked = extent.downtimes.every(({ node, startMs }) =>
-    stalls
-      .of(node, startMs - RECORDING_LAG_MS, startMs)
-      .some(({ isTokenLost }) => isTokenLost),
+    stalls.of(node, startMs - RECORDING_LAG_MS, startMs).some(({ isTokenLost }) => isTokenLost),
   );
   // Date the common failure by the latest time at which any of the hosts was still known to be running.
   const startMs = Math.max(
     extent.startMs,
     maxOf(extent.downtimes, (each) => each.startMs),
   );
-  return createFaultByRules(
-    resetRules,
-    { wereAllBlocked },
-    { ...extent, startMs },
-  );
+  return createFaultByRules(resetRules, { wereAllBlocked }, { ...extent, startMs });
 }

@@ -1,11 +1,5 @@
 // When the nodes of a fault are back: members again, and with quorum.
-import {
-  involvesNode,
-  latestEndMs,
-  maxOf,
-  minOf,
-  nodesOf,
-} from "../periods.ts";
+import { involvesNode, latestEndMs, maxOf, minOf, nodesOf } from "../periods.ts";
 import type { NodeId } from "../records.ts";
 import { contactLossesOf, nextQuorateTimeMs } from "../timeline/lookups.ts";
 import type { LossPeriod } from "../timeline/losses.ts";
@@ -17,29 +11,14 @@ import { type Fault, keepsRingUnstable } from "./fault.ts";
  * Sets a fault's end to when all its nodes are members with quorum again. A fault that keeps the ring unstable is left
  * unchanged, because its nodes rejoin all the time.
  */
-export function extendUntilNodesReturn(
-  fault: Fault,
-  timeline: Timeline,
-): Fault {
+export function extendUntilNodesReturn(fault: Fault, timeline: Timeline): Fault {
   if (keepsRingUnstable(fault)) return fault;
-  return {
-    ...fault,
-    endMs: maxOf(fault.nodes, (node) =>
-      nodeRecoveryTimeMs(node, fault, timeline),
-    ),
-  };
+  return { ...fault, endMs: maxOf(fault.nodes, (node) => nodeRecoveryTimeMs(node, fault, timeline)) };
 }
 
-function nodeRecoveryTimeMs(
-  node: NodeId,
-  fault: Fault,
-  timeline: Timeline,
-): number {
+function nodeRecoveryTimeMs(node: NodeId, fault: Fault, timeline: Timeline): number {
   const downtimes = fault.downtimes.filter(involvesNode(node));
-  const droppedMs = maxOf(
-    fault.separations.filter(involvesNode(node)),
-    ({ startMs }) => startMs,
-  );
+  const droppedMs = maxOf(fault.separations.filter(involvesNode(node)), ({ startMs }) => startMs);
   const fromMs = Math.max(
     fault.startMs,
     droppedMs,
@@ -51,9 +30,7 @@ function nodeRecoveryTimeMs(
     downtimes.length === 0 ||
     droppedMs >= fromMs - CROSS_NODE_SKEW_MS ||
     haveOthersQuorumWithout(node, resumedMs, timeline);
-  let backMs = hasToRejoin
-    ? Infinity
-    : nextQuorateTimeMs(timeline, node, resumedMs);
+  let backMs = hasToRejoin ? Infinity : nextQuorateTimeMs(timeline, node, resumedMs);
   for (const loss of timeline.reunionsOf(node, fromMs)) {
     if (loss.endMs >= backMs) break;
     backMs = Math.min(backMs, quorumTimeAfterRejoinMs(loss, node, timeline));
@@ -62,26 +39,15 @@ function nodeRecoveryTimeMs(
 }
 
 /** Whether others have quorum without the node. */
-function haveOthersQuorumWithout(
-  node: NodeId,
-  atMs: number,
-  timeline: Timeline,
-): boolean {
+function haveOthersQuorumWithout(node: NodeId, atMs: number, timeline: Timeline): boolean {
   return nodesOf(timeline.contactLosses.of(node, atMs, atMs)).some(
-    (other) =>
-      other !== node && nextQuorateTimeMs(timeline, other, atMs) === atMs,
+    (other) => other !== node && nextQuorateTimeMs(timeline, other, atMs) === atMs,
   );
 }
 
 /** Returns the time from which two nodes had quorum after they met again, or Infinity if they parted before that. */
-function quorumTimeAfterRejoinMs(
-  { nodes, endMs }: LossPeriod,
-  node: NodeId,
-  timeline: Timeline,
-): number {
-  const quorateMs = minOf(nodes, (each) =>
-    nextQuorateTimeMs(timeline, each, endMs),
-  );
+function quorumTimeAfterRejoinMs({ nodes, endMs }: LossPeriod, node: NodeId, timeline: Timeline): number {
+  const quorateMs = minOf(nodes, (each) => nextQuorateTimeMs(timeline, each, endMs));
   if (quorateMs <= endMs + QUORUM_LAG_MS) return quorateMs;
   const haveParted = [
     ...timeline.downtimes.of(node, quorateMs, quorateMs),

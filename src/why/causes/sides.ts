@@ -1,12 +1,7 @@
 // Works out the partitions (sides) into which a network failure split the nodes, and which of them to blame.
 import { groupBy } from "../../groups.ts";
 import { maxRejoinDelayMs } from "../clocks/timers.ts";
-import {
-  involvesNode,
-  earliestStartMs,
-  nodesOf,
-  type Period,
-} from "../periods.ts";
+import { involvesNode, earliestStartMs, nodesOf, type Period } from "../periods.ts";
 import type { NodeId } from "../records.ts";
 import { contactLossesOf, runStateOf } from "../timeline/lookups.ts";
 import type { NodePairSeparation, Timeline } from "../timeline/timeline.ts";
@@ -22,22 +17,14 @@ export interface SuspectPartition {
 /**
  * Blames all partitions but the largest. If each node was alone, blames all, since nothing shows whose network failed.
  */
-export function partitionsToBlame(
-  sides: NodePartitions,
-): readonly SuspectPartition[] {
-  if (sides.every((side) => side.length === 1))
-    return [{ kind: "everyone", nodes: sides.flat() }];
+export function partitionsToBlame(sides: NodePartitions): readonly SuspectPartition[] {
+  if (sides.every((side) => side.length === 1)) return [{ kind: "everyone", nodes: sides.flat() }];
   const [, ...smaller] = [...sides].sort((a, b) => b.length - a.length);
-  return smaller.map((nodes) => ({
-    kind: nodes.length > 1 ? "group" : "one-node",
-    nodes,
-  }));
+  return smaller.map((nodes) => ({ kind: nodes.length > 1 ? "group" : "one-node", nodes }));
 }
 
 /** Groups the nodes that lost contact with the same nodes, because they still reached each other. */
-export function partitionsFromMemberships(
-  pairs: readonly Period[],
-): NodePartitions {
+export function partitionsFromMemberships(pairs: readonly Period[]): NodePartitions {
   const lostBy = (node: NodeId) =>
     nodesOf(pairs.filter(involvesNode(node)))
       .filter((each) => each !== node)
@@ -56,14 +43,11 @@ export function partitionsFromLinkStates(
 ): NodePartitions | undefined {
   const atMs = earliestStartMs(separations);
   const areLinked = (a: NodeId, b: NodeId) =>
-    a === b ||
-    timeline.linksOf(a < b ? [a, b] : [b, a]).beforeDrop(atMs).kind === "up";
+    a === b || timeline.linksOf(a < b ? [a, b] : [b, a]).beforeDrop(atMs).kind === "up";
   // A link without any record counts as up, so only a common membership proves that two nodes reached each other.
   const joinedMs = atMs + maxRejoinDelayMs(timeline.timersAt(atMs));
   const haveJoined = (a: NodeId, b: NodeId) =>
-    contactLossesOf(timeline, [a, b], atMs).every(
-      ({ endMs }) => endMs <= joinedMs,
-    );
+    contactLossesOf(timeline, [a, b], atMs).every(({ endMs }) => endMs <= joinedMs);
   const parted = nodesOf(separations);
   const joining = timeline.nodeIds.filter(
     (node) =>
@@ -90,11 +74,7 @@ function cleanPartitions(
   nodes: readonly NodeId[],
   areLinked: (a: NodeId, b: NodeId) => boolean,
 ): NodePartitions | undefined {
-  const byReach = groupBy(nodes, (node) =>
-    nodes.filter((other) => areLinked(node, other)).join(),
-  );
-  const areClosed = [...byReach].every(
-    ([reach, side]) => reach === side.join(),
-  );
+  const byReach = groupBy(nodes, (node) => nodes.filter((other) => areLinked(node, other)).join());
+  const areClosed = [...byReach].every(([reach, side]) => reach === side.join());
   return areClosed && byReach.size > 1 ? [...byReach.values()] : undefined;
 }

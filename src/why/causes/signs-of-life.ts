@@ -5,11 +5,7 @@ import { involvesNode, type Period } from "../periods.ts";
 import { wereInDifferentPartitions } from "../timeline/lookups.ts";
 import type { LossReport } from "../timeline/losses.ts";
 import { isHangOrPause, type Timeline } from "../timeline/timeline.ts";
-import {
-  RESET_TIME_TOLERANCE_MS,
-  RECORDING_LAG_MS,
-  CROSS_NODE_SKEW_MS,
-} from "../tolerances.ts";
+import { RESET_TIME_TOLERANCE_MS, RECORDING_LAG_MS, CROSS_NODE_SKEW_MS } from "../tolerances.ts";
 import type { NodeDeparture } from "./departure.ts";
 import { wasDownAround } from "./downtime-match.ts";
 
@@ -25,10 +21,7 @@ const signOfLifeChecks: readonly SignOfLifeCheck[] = [
 ];
 
 /** The name of the first sign that shows that the node was running. */
-export function findSignOfLife(
-  departure: NodeDeparture,
-  timeline: Timeline,
-): string | undefined {
+export function findSignOfLife(departure: NodeDeparture, timeline: Timeline): string | undefined {
   const { isInUndatedPause, downtime, token } = departure;
   // If the node went down without a token loss, its leave message reached the others, so the network had not failed.
   const hasLeftCleanly = downtime !== undefined && token === "kept";
@@ -43,13 +36,11 @@ function sawLinksFail(departure: NodeDeparture, timeline: Timeline): boolean {
   return drops.every(({ links, nodes }) => {
     if (links.kind !== "down") return false;
     const { reports, startMs, endMs } = links.lastFailure;
-    const hasSeenIt = reports.some(
-      ({ by, atMs }) => by === node && atMs <= untilMs,
-    );
+    const hasSeenIt = reports.some(({ by, atMs }) => by === node && atMs <= untilMs);
     const hadHealed = downtime !== undefined && endMs <= downtime.startMs;
     // The link failure is no evidence against the network if one of its two nodes had another downtime at that time.
-    const hadEndFailed = otherDowntimes(departure, startMs, timeline).some(
-      (other) => other.nodes.some((each) => nodes.includes(each)),
+    const hadEndFailed = otherDowntimes(departure, startMs, timeline).some((other) =>
+      other.nodes.some((each) => nodes.includes(each)),
     );
     return hasSeenIt && !hadHealed && !hadEndFailed;
   });
@@ -67,8 +58,7 @@ function sawTokenLoss(departure: NodeDeparture, timeline: Timeline): boolean {
   const atMs = failureTimeMs(departure);
   const hasOtherNodeFailed = (lostMs: number) =>
     otherDowntimes(departure, lostMs, timeline).some(
-      ({ startMs }) =>
-        startMs >= lostMs - RESET_TIME_TOLERANCE_MS && startMs < atMs,
+      ({ startMs }) => startMs >= lostMs - RESET_TIME_TOLERANCE_MS && startMs < atMs,
     );
   const hasOtherLinkFailed = (lostMs: number) =>
     downtime !== undefined &&
@@ -77,12 +67,7 @@ function sawTokenLoss(departure: NodeDeparture, timeline: Timeline): boolean {
       .some(({ nodes, startMs }) => startMs > lostMs && !nodes.includes(node));
   return timeline.stalls
     .of(node, atMs, atMs)
-    .some(
-      ({ isTokenLost, startMs }) =>
-        isTokenLost &&
-        !hasOtherNodeFailed(startMs) &&
-        !hasOtherLinkFailed(startMs),
-    );
+    .some(({ isTokenLost, startMs }) => isTokenLost && !hasOtherNodeFailed(startMs) && !hasOtherLinkFailed(startMs));
 }
 
 /** Whether a running node dropped other nodes but kept this one, which shows that this one ran in the same partition. */
@@ -93,19 +78,12 @@ function wasKeptByRunningPeer(
   if (downtime) return false;
   // Require that the peer kept this node for a while, because it may drop it a moment later in its next membership.
   const hasKeptNode = ({ by, atMs }: LossReport) =>
-    !wereInDifferentPartitions(
-      timeline,
-      [by, node],
-      atMs,
-      atMs + RECORDING_LAG_MS,
-    );
+    !wereInDifferentPartitions(timeline, [by, node], atMs, atMs + RECORDING_LAG_MS);
   return breakup
     .flatMap(({ reports }) => reports)
     .some(
       (report) =>
-        !drops.some(involvesNode(report.by)) &&
-        hasKeptNode(report) &&
-        !wasDownAround(report.by, droppedMs, timeline),
+        !drops.some(involvesNode(report.by)) && hasKeptNode(report) && !wasDownAround(report.by, droppedMs, timeline),
     );
 }
 
@@ -115,16 +93,9 @@ function failureTimeMs({ downtime, droppedMs }: NodeDeparture): number {
 }
 
 /** Returns the latest timestamp that an event can have if the node recorded it before it failed. */
-function lastRecordBeforeFailureMs({
-  downtime,
-  droppedMs,
-  timers,
-}: NodeDeparture): number {
+function lastRecordBeforeFailureMs({ downtime, droppedMs, timers }: NodeDeparture): number {
   if (downtime === undefined) return droppedMs + CROSS_NODE_SKEW_MS;
-  return (
-    downtime.startMs +
-    (downtime.kind === "paused" ? pauseOverestimateMs(timers) : 0)
-  );
+  return downtime.startMs + (downtime.kind === "paused" ? pauseOverestimateMs(timers) : 0);
 }
 
 /** The downtimes of all nodes from a given time until this node failed. */
@@ -134,8 +105,7 @@ function otherDowntimes(
   { downtimes, undatedPauses }: Timeline,
 ): readonly Period[] {
   const untilMs = failureTimeMs(departure);
-  return [
-    ...downtimes.during(fromMs, untilMs),
-    ...undatedPauses.during(fromMs, untilMs),
-  ].filter((other) => other !== departure.downtime);
+  return [...downtimes.during(fromMs, untilMs), ...undatedPauses.during(fromMs, untilMs)].filter(
+    (other) => other !== departure.downtime,
+  );
 }

@@ -2,22 +2,12 @@
 import type { Group } from "../../groups.ts";
 import { minOf, nodesOf } from "../periods.ts";
 import type { NodeId } from "../records.ts";
-import {
-  wasRunningAndRecording,
-  wereInDifferentPartitions,
-} from "../timeline/lookups.ts";
+import { wasRunningAndRecording, wereInDifferentPartitions } from "../timeline/lookups.ts";
 import type { Timeline } from "../timeline/timeline.ts";
 import { createFaultByRules, type RuleTable } from "./decide.ts";
 import { type NodeDeparture, departureExtent } from "./departure.ts";
-import {
-  earliestFailureTimeMs,
-  OWN_FAILURE_RECORD_LAG_MS,
-} from "./downtime-match.ts";
-import {
-  type FaultExtent,
-  mergeFaultExtents,
-  lastTokenTimeMs,
-} from "./extent.ts";
+import { earliestFailureTimeMs, OWN_FAILURE_RECORD_LAG_MS } from "./downtime-match.ts";
+import { type FaultExtent, mergeFaultExtents, lastTokenTimeMs } from "./extent.ts";
 import type { Fault } from "./fault.ts";
 import { haveExpectedVotesFallen } from "./removal.ts";
 import { beganTogether, groupSimultaneous } from "./repeats.ts";
@@ -33,8 +23,7 @@ interface UnexplainedDropEvidence {
   readonly ruledOut: readonly string[];
 }
 
-type OwnJournalEvidence =
-  "undated-pause" | "claims-all-was-well" | "says-nothing";
+type OwnJournalEvidence = "undated-pause" | "claims-all-was-well" | "says-nothing";
 type DepartureSeenByPeers = "clean-stop" | "links-up" | "unreachable";
 
 const unexplainedDropRules: RuleTable<UnexplainedDropEvidence> = {
@@ -53,42 +42,20 @@ const unexplainedDropRules: RuleTable<UnexplainedDropEvidence> = {
       uncertainty: "not-noticed",
     },
     { name: "lost-all-others", when: hasLostAllPeers, cause: "alone" },
-    {
-      name: "left-as-votes-fell",
-      when: ({ haveVotesFallen }) => haveVotesFallen,
-      cause: "removed",
-    },
-    {
-      name: "left-like-clean-stop",
-      when: ({ appearance }) => appearance === "clean-stop",
-      cause: "seems-stopped",
-    },
-    {
-      name: "left-with-links-up",
-      when: ({ appearance }) => appearance === "links-up",
-      cause: "seems-hung",
-    },
+    { name: "left-as-votes-fell", when: ({ haveVotesFallen }) => haveVotesFallen, cause: "removed" },
+    { name: "left-like-clean-stop", when: ({ appearance }) => appearance === "clean-stop", cause: "seems-stopped" },
+    { name: "left-with-links-up", when: ({ appearance }) => appearance === "links-up", cause: "seems-hung" },
   ],
   otherwise: { name: "unreachable", cause: "vanished" },
 };
 
 /** If the only node that can report has lost all others, it may itself be the one that failed. */
-function hasLostAllPeers({
-  ownJournal,
-  appearance,
-  areAllOthers,
-}: UnexplainedDropEvidence): boolean {
-  return (
-    ownJournal === "says-nothing" &&
-    appearance === "unreachable" &&
-    areAllOthers
-  );
+function hasLostAllPeers({ ownJournal, appearance, areAllOthers }: UnexplainedDropEvidence): boolean {
+  return ownJournal === "says-nothing" && appearance === "unreachable" && areAllOthers;
 }
 
 interface UnexplainedDrop
-  extends
-    FaultExtent,
-    Pick<UnexplainedDropEvidence, "ownJournal" | "appearance" | "ruledOut"> {}
+  extends FaultExtent, Pick<UnexplainedDropEvidence, "ownJournal" | "appearance" | "ruledOut"> {}
 
 /**
  * The assumed upper bound for unknown timeouts: a little more than the token + consensus that cloud providers recommend.
@@ -96,16 +63,11 @@ interface UnexplainedDrop
 const MAX_FAILURE_DETECTION_MS = 75_000;
 
 /** The faults for the departures that no downtime explains. */
-export function unexplainedDropFaults(
-  departures: readonly NodeDeparture[],
-  timeline: Timeline,
-): readonly Fault[] {
+export function unexplainedDropFaults(departures: readonly NodeDeparture[], timeline: Timeline): readonly Fault[] {
   const nodes = departures
     .filter(({ downtime }) => downtime === undefined)
     .map((departure): UnexplainedDrop => {
-      const wereLinksDown = departure.drops.some(
-        ({ links }) => links.kind === "down",
-      );
+      const wereLinksDown = departure.drops.some(({ links }) => links.kind === "down");
       return {
         ...departureExtent(departure, wereLinksDown, timeline),
         ownJournal: classifyOwnJournal(departure, timeline),
@@ -113,17 +75,11 @@ export function unexplainedDropFaults(
         ruledOut: departure.ruledOut,
       };
     });
-  const keyOf = ({ ownJournal, appearance }: UnexplainedDrop) =>
-    `${ownJournal} ${appearance}`;
-  return groupSimultaneous(nodes, keyOf, beganTogether).map((group) =>
-    faultOfUnexplainedDrops(group, timeline),
-  );
+  const keyOf = ({ ownJournal, appearance }: UnexplainedDrop) => `${ownJournal} ${appearance}`;
+  return groupSimultaneous(nodes, keyOf, beganTogether).map((group) => faultOfUnexplainedDrops(group, timeline));
 }
 
-function faultOfUnexplainedDrops(
-  group: Group<UnexplainedDrop>,
-  timeline: Timeline,
-): Fault {
+function faultOfUnexplainedDrops(group: Group<UnexplainedDrop>, timeline: Timeline): Fault {
   const extent = mergeFaultExtents(group);
   const evidence: UnexplainedDropEvidence = {
     ownJournal: group[0].ownJournal,
@@ -159,17 +115,10 @@ function isReporterAlone(extent: FaultExtent, timeline: Timeline): boolean {
  * others is back.
  */
 function attributeToReportingNode(extent: FaultExtent): FaultExtent {
-  return {
-    ...extent,
-    nodes: reportingNodesOf(extent),
-    endMs: minOf(extent.separations, ({ endMs }) => endMs),
-  };
+  return { ...extent, nodes: reportingNodesOf(extent), endMs: minOf(extent.separations, ({ endMs }) => endMs) };
 }
 
-function reportingNodesOf({
-  nodes,
-  separations,
-}: FaultExtent): readonly NodeId[] {
+function reportingNodesOf({ nodes, separations }: FaultExtent): readonly NodeId[] {
   return nodesOf(separations).filter((node) => !nodes.includes(node));
 }
 
@@ -179,52 +128,30 @@ function classifyOwnJournal(
 ): OwnJournalEvidence {
   if (isInUndatedPause) return "undated-pause";
   // Unknown timeouts may be longer than assumed, and the failure that much earlier.
-  const fromMs = timers.areKnown
-    ? earliestFailureTimeMs(droppedMs, timers)
-    : droppedMs - MAX_FAILURE_DETECTION_MS;
+  const fromMs = timers.areKnown ? earliestFailureTimeMs(droppedMs, timers) : droppedMs - MAX_FAILURE_DETECTION_MS;
   const wasWell =
-    wasRunningAndRecording(
-      timeline,
-      node,
-      fromMs,
-      droppedMs + OWN_FAILURE_RECORD_LAG_MS,
-    ) && timeline.stalls.of(node, droppedMs, droppedMs).length === 0;
+    wasRunningAndRecording(timeline, node, fromMs, droppedMs + OWN_FAILURE_RECORD_LAG_MS) &&
+    timeline.stalls.of(node, droppedMs, droppedMs).length === 0;
   return wasWell ? "claims-all-was-well" : "says-nothing";
 }
 
-function classifyAsSeenByPeers(
-  departure: NodeDeparture,
-  timeline: Timeline,
-): DepartureSeenByPeers {
+function classifyAsSeenByPeers(departure: NodeDeparture, timeline: Timeline): DepartureSeenByPeers {
   const states = departure.drops.map(({ links }) => links.kind);
   // Leaving without a token loss is a clean stop only if the links did not stay up, because a corosync that fails to
   // receive messages also leaves that way. Ignore the links of a removed node: a reload can delete them before they are
   // read as down.
-  const haveLinksStayedUp =
-    states.includes("up") && timeline.nodeIds.includes(departure.node);
+  const haveLinksStayedUp = states.includes("up") && timeline.nodeIds.includes(departure.node);
   if (departure.token === "kept" && !haveLinksStayedUp) return "clean-stop";
   // If the token was not recorded, a clean stop is recognized by the order: the node is dropped before its links go down.
-  if (
-    departure.token === "unknown" &&
-    states.every((state) => state === "down-later")
-  )
-    return "clean-stop";
-  const stayedUp =
-    states.every((state) => state === "up") &&
-    !hasLinkFailedInStall(departure, timeline);
+  if (departure.token === "unknown" && states.every((state) => state === "down-later")) return "clean-stop";
+  const stayedUp = states.every((state) => state === "up") && !hasLinkFailedInStall(departure, timeline);
   return stayedUp ? "links-up" : "unreachable";
 }
 
 /** Whether a link to the node failed while the token was lost. In a long stall it can be up again before the drop. */
-function hasLinkFailedInStall(
-  { node, drops, droppedMs }: NodeDeparture,
-  timeline: Timeline,
-): boolean {
+function hasLinkFailedInStall({ node, drops, droppedMs }: NodeDeparture, timeline: Timeline): boolean {
   const fromMs = lastTokenTimeMs(drops, timeline);
   return (
-    fromMs !== undefined &&
-    timeline.linkFailures
-      .of(node, fromMs, droppedMs)
-      .some(({ startMs }) => startMs > fromMs)
+    fromMs !== undefined && timeline.linkFailures.of(node, fromMs, droppedMs).some(({ startMs }) => startMs > fromMs)
   );
 }

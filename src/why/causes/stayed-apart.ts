@@ -14,11 +14,7 @@ import {
 } from "../periods.ts";
 import type { NodeId } from "../records.ts";
 import { estimateLinkFailureTime } from "../timeline/links.ts";
-import {
-  downtimesAndGaps,
-  undatedPausesIn,
-  wereInDifferentPartitions,
-} from "../timeline/lookups.ts";
+import { downtimesAndGaps, undatedPausesIn, wereInDifferentPartitions } from "../timeline/lookups.ts";
 import { wasStartRecordedBy, type LossPeriod } from "../timeline/losses.ts";
 import { isHostReboot, type Timeline } from "../timeline/timeline.ts";
 import { RECORDING_LAG_MS, CROSS_NODE_SKEW_MS } from "../tolerances.ts";
@@ -41,28 +37,18 @@ export function failedToRejoinFaults(known: KnownFaults): readonly Fault[] {
   );
   const unexplained = timeline.contactLosses.all
     .filter((loss) => !explained.has(loss))
-    .flatMap(
-      (loss) =>
-        firstUnexplainedPart(backdateToLinkFailure(loss, timeline), known) ??
-        [],
-    );
+    .flatMap((loss) => firstUnexplainedPart(backdateToLinkFailure(loss, timeline), known) ?? []);
   return groupByTime(unexplained, () => CROSS_NODE_SKEW_MS).flatMap((pairs) =>
-    partitionsToBlame(
-      partitionsFromMemberships([
-        ...pairs,
-        ...concurrentContactLosses(pairs, timeline),
-      ]),
-    ).map(({ kind, nodes }) => {
-      const fault = createFaultByRules(
-        partitionRules,
-        { suspect: kind, isFoundLate: true },
-        { ...faultExtentOf(pairs), nodes },
-      );
-      return extendUntilNodesReturn(
-        { ...fault, uncertainty: "found-late" },
-        timeline,
-      );
-    }),
+    partitionsToBlame(partitionsFromMemberships([...pairs, ...concurrentContactLosses(pairs, timeline)])).map(
+      ({ kind, nodes }) => {
+        const fault = createFaultByRules(
+          partitionRules,
+          { suspect: kind, isFoundLate: true },
+          { ...faultExtentOf(pairs), nodes },
+        );
+        return extendUntilNodesReturn({ ...fault, uncertainty: "found-late" }, timeline);
+      },
+    ),
   );
 }
 
@@ -70,53 +56,29 @@ export function failedToRejoinFaults(known: KnownFaults): readonly Fault[] {
  * Moves the start of a loss of contact back to when the links failed. The nodes can drop each other much later, because
  * each attempt to join restarts the timeouts.
  */
-function backdateToLinkFailure(
-  loss: LossPeriod,
-  { linksOf, timersAt }: Timeline,
-): LossPeriod {
+function backdateToLinkFailure(loss: LossPeriod, { linksOf, timersAt }: Timeline): LossPeriod {
   const { nodes, startMs } = loss;
   const links = linksOf(nodes).beforeDrop(startMs);
-  const failure =
-    links.kind === "down"
-      ? estimateLinkFailureTime(links.lastUpMs, timersAt(startMs))
-      : undefined;
-  return failure
-    ? { ...loss, startMs: Math.min(startMs, failure.likelyMs) }
-    : loss;
+  const failure = links.kind === "down" ? estimateLinkFailureTime(links.lastUpMs, timersAt(startMs)) : undefined;
+  return failure ? { ...loss, startMs: Math.min(startMs, failure.likelyMs) } : loss;
 }
 
 /** The first part of a loss of contact in which both nodes ran, and should have found each other. */
-function firstUnexplainedPart(
-  loss: LossPeriod,
-  known: KnownFaults,
-): Period | undefined {
+function firstUnexplainedPart(loss: LossPeriod, known: KnownFaults): Period | undefined {
   const { timeline } = known;
   const timers = timeline.timersAt(loss.startMs);
-  if (!exceedsLinkStartupTime(loss, timeline) || !timers.areKnown)
-    return undefined;
-  if (
-    !loss.nodes.every((node) => hasReliableRecordOfLoss(node, loss, timeline))
-  )
-    return undefined;
+  if (!exceedsLinkStartupTime(loss, timeline) || !timers.areKnown) return undefined;
+  if (!loss.nodes.every((node) => hasReliableRecordOfLoss(node, loss, timeline))) return undefined;
   const parts = subtractPeriods(loss, periodsExplainingLoss(loss, known));
-  if (timers.links.length > 0)
-    return parts.flatMap((part) => periodsWithLinksDown(part, timeline))[0];
+  if (timers.links.length > 0) return parts.flatMap((part) => periodsWithLinksDown(part, timeline))[0];
   // Without knet there are no link states, so only a long wait to join shows a failure. Time without the token is
   // subtracted, because totem admits no node during a membership change.
   const stalls = timeline.stalls.during(loss.startMs, loss.endMs);
-  return parts.find((part) =>
-    subtractPeriods(part, stalls).some((idle) =>
-      exceedsLinkStartupTime(idle, timeline),
-    ),
-  );
+  return parts.find((part) => subtractPeriods(part, stalls).some((idle) => exceedsLinkStartupTime(idle, timeline)));
 }
 
 /** Whether a node has recorded the loss, and its journal shows when corosync ran. */
-function hasReliableRecordOfLoss(
-  node: NodeId,
-  loss: LossPeriod,
-  timeline: Timeline,
-): boolean {
+function hasReliableRecordOfLoss(node: NodeId, loss: LossPeriod, timeline: Timeline): boolean {
   const { startMs, endMs, foundBy = [] } = loss;
   if (!wasStartRecordedBy(loss, node) && !foundBy.includes(node)) return false;
   if (timeline.recordingStarts.has(node)) return true;
@@ -130,31 +92,21 @@ function hasReliableRecordOfLoss(
 }
 
 /** The times in which one of the two nodes may not have run, or a known fault kept them apart. */
-function periodsExplainingLoss(
-  loss: LossPeriod,
-  { faults, timeline }: KnownFaults,
-): readonly Period[] {
+function periodsExplainingLoss(loss: LossPeriod, { faults, timeline }: KnownFaults): readonly Period[] {
   const { nodes, startMs, endMs } = loss;
   const keepingApart = nodes
     .flatMap((node) => faults.of(node, startMs, endMs))
     .filter((fault) => explainsContactLoss(fault, loss, timeline))
     .map((fault) =>
-      isStillAbsentAfterPause(fault)
-        ? { ...fault, endMs: latestEndMs(periodsPossiblyDown(fault, timeline)) }
-        : fault,
+      isStillAbsentAfterPause(fault) ? { ...fault, endMs: latestEndMs(periodsPossiblyDown(fault, timeline)) } : fault,
     );
   return [...periodsPossiblyDown(loss, timeline), ...keepingApart];
 }
 
-function periodsPossiblyDown(
-  period: Period,
-  timeline: Timeline,
-): readonly Period[] {
+function periodsPossiblyDown(period: Period, timeline: Timeline): readonly Period[] {
   const { nodes, startMs, endMs } = period;
   return [
-    ...nodes.flatMap((node) =>
-      downtimesAndGaps(timeline, node, startMs, endMs),
-    ),
+    ...nodes.flatMap((node) => downtimesAndGaps(timeline, node, startMs, endMs)),
     ...undatedPausesIn(timeline, period).map(assumedPausePeriod),
   ];
 }
@@ -170,29 +122,19 @@ function isStillAbsentAfterPause({ uncertainty, endMs }: Fault): boolean {
  * Whether a fault explains why two nodes have no contact. Any network fault does, except that one between nodes A and B
  * does not explain why node C reaches neither of them.
  */
-function explainsContactLoss(
-  fault: Fault,
-  loss: LossPeriod,
-  timeline: Timeline,
-): boolean {
+function explainsContactLoss(fault: Fault, loss: LossPeriod, timeline: Timeline): boolean {
   if (fault.cause !== "apart") return canBeNetworkFailure[fault.cause];
   const third = loss.nodes.find((node) => !fault.nodes.includes(node));
   if (third === undefined) return true;
-  const atMs =
-    Math.min(loss.endMs, fault.endMs, timeline.nowMs) - RECORDING_LAG_MS;
-  return fault.nodes.some(
-    (node) => !wereInDifferentPartitions(timeline, [third, node], atMs),
-  );
+  const atMs = Math.min(loss.endMs, fault.endMs, timeline.nowMs) - RECORDING_LAG_MS;
+  return fault.nodes.some((node) => !wereInDifferentPartitions(timeline, [third, node], atMs));
 }
 
 /**
  * Finds the times in `part` from which the links between two running nodes stayed down for longer than knet needs to
  * bring them up. There can be several, because links can come up and fail again before the nodes have joined.
  */
-function periodsWithLinksDown(
-  part: Period,
-  timeline: Timeline,
-): readonly Period[] {
+function periodsWithLinksDown(part: Period, timeline: Timeline): readonly Period[] {
   const { nodes, startMs, endMs } = part;
   const laterFailures = timeline.linkFailures
     .of(nodes[0] ?? 0, startMs, endMs)
@@ -200,29 +142,18 @@ function periodsWithLinksDown(
     .flatMap(({ episodes }) => episodes)
     .filter((episode) => episode.startMs > startMs);
   return [part, ...laterFailures].flatMap(({ startMs: fromMs }) => {
-    if (!exceedsLinkStartupTime({ ...part, startMs: fromMs }, timeline))
-      return [];
+    if (!exceedsLinkStartupTime({ ...part, startMs: fromMs }, timeline)) return [];
     const timers = timeline.timersAt(fromMs);
     const dueMs = fromMs + linkUpDetectionMs(timers);
     const links = timeline.linksOf(nodes).at(dueMs);
     if (links.kind !== "down" || links.downMs > dueMs) return [];
-    const failedMs =
-      estimateLinkFailureTime(links.lastUpMs, timers, startMs)?.likelyMs ??
-      fromMs;
-    return {
-      ...part,
-      startMs: Math.max(links.lastUpMs > startMs ? startMs : fromMs, failedMs),
-    };
+    const failedMs = estimateLinkFailureTime(links.lastUpMs, timers, startMs)?.likelyMs ?? fromMs;
+    return { ...part, startMs: Math.max(links.lastUpMs > startMs ? startMs : fromMs, failedMs) };
   });
 }
 
-function exceedsLinkStartupTime(
-  { startMs, endMs }: Period,
-  { nowMs, timersAt }: Timeline,
-): boolean {
-  return (
-    Math.min(endMs, nowMs) - startMs > linkUpDetectionMs(timersAt(startMs))
-  );
+function exceedsLinkStartupTime({ startMs, endMs }: Period, { nowMs, timersAt }: Timeline): boolean {
+  return Math.min(endMs, nowMs) - startMs > linkUpDetectionMs(timersAt(startMs));
 }
 
 /**

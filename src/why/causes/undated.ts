@@ -2,12 +2,7 @@
 import type { Cause } from "../../api/incidents.ts";
 import { groupBy } from "../../groups.ts";
 import { indexPeriods, type PeriodIndex } from "../periods.ts";
-import {
-  type Downtime,
-  isHostReboot,
-  hasKnownTime,
-  type Timeline,
-} from "../timeline/timeline.ts";
+import { type Downtime, isHostReboot, hasKnownTime, type Timeline } from "../timeline/timeline.ts";
 import { RECORDING_LAG_MS, CROSS_NODE_SKEW_MS } from "../tolerances.ts";
 import { isPartOfShutdown } from "./downtime-match.ts";
 import { downtimeFault, evidenceForUndroppedNode } from "./downtime-rules.ts";
@@ -24,38 +19,20 @@ interface UndatedDowntime extends Downtime {
  * Attaches each downtime of unknown time to the fault during which its node was absent. If there is no such fault, the
  * downtime becomes a fault of its own, with a guessed time.
  */
-export function addUndatedDowntimes(
-  faults: readonly Fault[],
-  timeline: Timeline,
-): readonly Fault[] {
+export function addUndatedDowntimes(faults: readonly Fault[], timeline: Timeline): readonly Fault[] {
   const index = indexPeriods(faults);
   const undated = groupBy(
-    [
-      ...unassignedUndatedDowntimes(faults, timeline),
-      ...pausesDuringOtherFaults(index, timeline),
-    ],
+    [...unassignedUndatedDowntimes(faults, timeline), ...pausesDuringOtherFaults(index, timeline)],
     (downtime) => faultOverlappingDowntime(downtime, index),
   );
   const guessed = (undated.get(undefined) ?? [])
-    .map((downtime) =>
-      downtimeFault(evidenceForUndroppedNode(downtime, timeline)),
-    )
-    .map((fault) =>
-      extendUntilNodesReturn({ ...fault, uncertainty: "undated" }, timeline),
-    );
-  return [
-    ...faults.map((fault) =>
-      withLaterDowntimes(fault, undated.get(fault) ?? []),
-    ),
-    ...guessed,
-  ];
+    .map((downtime) => downtimeFault(evidenceForUndroppedNode(downtime, timeline)))
+    .map((fault) => extendUntilNodesReturn({ ...fault, uncertainty: "undated" }, timeline));
+  return [...faults.map((fault) => withLaterDowntimes(fault, undated.get(fault) ?? [])), ...guessed];
 }
 
 /** The downtimes that are reported as a part of a fault, but without a time. */
-export function undatedDowntimesOfFault({
-  downtimes,
-  uncertainty,
-}: Fault): readonly UndatedDowntime[] {
+export function undatedDowntimesOfFault({ downtimes, uncertainty }: Fault): readonly UndatedDowntime[] {
   if (uncertainty === "undated") return [];
   return downtimes
     .filter((downtime) => !hasKnownTime(downtime))
@@ -72,48 +49,29 @@ function recordedCauseOf({ kind, hasCrashed }: Downtime): Cause | undefined {
  * Returns the downtimes without a known time. corosync's exit during a shutdown is left out, because the shutdown is
  * reported.
  */
-function unassignedUndatedDowntimes(
-  faults: readonly Fault[],
-  timeline: Timeline,
-): readonly Downtime[] {
+function unassignedUndatedDowntimes(faults: readonly Fault[], timeline: Timeline): readonly Downtime[] {
   return downtimesWithoutFault(faults, timeline).filter(
-    (downtime) =>
-      !hasKnownTime(downtime) &&
-      (isHostReboot(downtime) || !isPartOfShutdown(downtime, timeline)),
+    (downtime) => !hasKnownTime(downtime) && (isHostReboot(downtime) || !isPartOfShutdown(downtime, timeline)),
   );
 }
 
 /** Returns the pauses of unknown time that fell entirely within another fault, when the node had already been dropped. */
-function pausesDuringOtherFaults(
-  faults: PeriodIndex<Fault>,
-  { undatedPauses }: Timeline,
-): readonly Downtime[] {
+function pausesDuringOtherFaults(faults: PeriodIndex<Fault>, { undatedPauses }: Timeline): readonly Downtime[] {
   return undatedPauses.all
     .filter(({ isProven }) => isProven)
     .flatMap<Downtime>(({ node, nodes, startMs, endMs }) => {
       const around = faults.of(node, startMs, endMs);
-      const isReported = around.some(
-        ({ uncertainty }) => uncertainty === "stood-still",
-      );
+      const isReported = around.some(({ uncertainty }) => uncertainty === "stood-still");
       const isOut = around.some(
-        (fault) =>
-          fault.startMs < startMs + CROSS_NODE_SKEW_MS &&
-          fault.endMs > endMs - CROSS_NODE_SKEW_MS,
+        (fault) => fault.startMs < startMs + CROSS_NODE_SKEW_MS && fault.endMs > endMs - CROSS_NODE_SKEW_MS,
       );
-      return isOut && !isReported
-        ? { kind: "paused", node, nodes, startMs, endMs, isUndated: true }
-        : [];
+      return isOut && !isReported ? { kind: "paused", node, nodes, startMs, endMs, isUndated: true } : [];
     });
 }
 
 /** The latest fault of the node at the assumed beginning of the downtime, or else the first one during it. */
-function faultOverlappingDowntime(
-  { node, startMs, endMs }: Downtime,
-  faults: PeriodIndex<Fault>,
-): Fault | undefined {
+function faultOverlappingDowntime({ node, startMs, endMs }: Downtime, faults: PeriodIndex<Fault>): Fault | undefined {
   return (
-    faults
-      .of(node, startMs, Math.min(startMs + RECORDING_LAG_MS, endMs))
-      .at(-1) ?? faults.of(node, startMs, endMs)[0]
+    faults.of(node, startMs, Math.min(startMs + RECORDING_LAG_MS, endMs)).at(-1) ?? faults.of(node, startMs, endMs)[0]
   );
 }

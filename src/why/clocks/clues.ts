@@ -8,11 +8,7 @@ interface EntryWithEvent {
 }
 
 /** When a node records one of these events, other nodes record a failure at the same time. */
-const failureEventKinds: readonly AnalyzedEventKind[] = [
-  "token-lost",
-  "node-left",
-  "corosync-lost",
-];
+const failureEventKinds: readonly AnalyzedEventKind[] = ["token-lost", "node-left", "corosync-lost"];
 
 /** If a node records one of these events while the others cannot see it, it was running rather than paused. */
 const signOfLifeEventKinds: readonly AnalyzedEventKind[] = [
@@ -52,9 +48,7 @@ export function isStartWithoutSavedState({ event }: EntryWithEvent): boolean {
 }
 
 /** For a boot event, CLOCK_MONOTONIC of the previous boot at its last sign of life. */
-export function previousUptimeSeconds({
-  event,
-}: EntryWithEvent): number | undefined {
+export function previousUptimeSeconds({ event }: EntryWithEvent): number | undefined {
   return event.kind === "host-booted" ? event.sinceMonotonicSeconds : undefined;
 }
 
@@ -74,10 +68,7 @@ export function ringIdOf({ event }: EntryWithEvent): string | undefined {
 }
 
 export function showsOtherMembers({ event }: EntryWithEvent): boolean {
-  return (
-    event.kind === "node-joined" ||
-    (event.kind === "observation-started" && event.members.length > 1)
-  );
+  return event.kind === "node-joined" || (event.kind === "observation-started" && event.members.length > 1);
 }
 
 export function isJoinOf({ event }: EntryWithEvent, node: NodeId): boolean {
@@ -85,19 +76,12 @@ export function isJoinOf({ event }: EntryWithEvent, node: NodeId): boolean {
 }
 
 /** Whether corosync has exited by the end of these entries, as opposed to running or hanging. */
-export function endsWithCorosyncExit(
-  entries: readonly EntryWithEvent[],
-): boolean {
-  const last = entries.findLast(
-    ({ event }) =>
-      event.kind === "corosync-lost" || event.kind === "corosync-back",
-  )?.event;
+export function endsWithCorosyncExit(entries: readonly EntryWithEvent[]): boolean {
+  const last = entries.findLast(({ event }) => event.kind === "corosync-lost" || event.kind === "corosync-back")?.event;
   return last?.kind === "corosync-lost" && last.code !== "TIMEOUT";
 }
 
 export function endsWithoutToken(entries: readonly EntryWithEvent[]): boolean {
-  const last = entries.findLast(
-    ({ event }) => event.kind === "token-lost" || event.kind === "token-back",
-  );
+  const last = entries.findLast(({ event }) => event.kind === "token-lost" || event.kind === "token-back");
   return last?.event.kind === "token-lost";
 }

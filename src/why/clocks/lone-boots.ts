@@ -37,10 +37,7 @@ export function dateBootsWithoutSharedRing(
  * as wrong as in the next boot, right at the end, or right at the beginning. The best guess makes this node's failures
  * coincide with those that other nodes recorded.
  */
-export function guessEarlierClockOffsets(
-  segments: readonly JournalSegment[],
-  all: readonly JournalSegment[],
-): void {
+export function guessEarlierClockOffsets(segments: readonly JournalSegment[], all: readonly JournalSegment[]): void {
   let others: readonly FailureMoment[] | undefined;
   let carriedMs: number | undefined;
   let nextMs = Infinity;
@@ -49,18 +46,11 @@ export function guessEarlierClockOffsets(
     let guesses: readonly number[] = [];
     if (carriedMs !== undefined && !isPlaced) {
       shiftSegmentTimes(segment, segment.wallEndMs - segment.endMs);
-      guesses = [carriedMs, 0, first.wallMs - first.atMs].filter(
-        (ms) => segment.endMs + ms <= nextMs,
-      );
+      guesses = [carriedMs, 0, first.wallMs - first.atMs].filter((ms) => segment.endMs + ms <= nextMs);
     }
     if (guesses.some((ms) => ms !== 0)) {
-      others ??= sortByStart(
-        all.filter((each) => each.by !== by).flatMap(failureMomentsIn),
-      );
-      shiftSegmentTimes(
-        segment,
-        bestFittingOffsetMs(guesses, failureMomentsIn(segment), others),
-      );
+      others ??= sortByStart(all.filter((each) => each.by !== by).flatMap(failureMomentsIn));
+      shiftSegmentTimes(segment, bestFittingOffsetMs(guesses, failureMomentsIn(segment), others));
     }
     carriedMs = first.atMs - first.wallMs;
     nextMs = first.atMs;
@@ -71,17 +61,10 @@ interface FailureMoment {
   readonly startMs: number;
 }
 
-function failureMomentsIn({
-  entries,
-  endMs,
-}: JournalSegment): readonly FailureMoment[] {
-  const troubles = entries
-    .filter(isFailureEvent)
-    .map(({ atMs, sinceMs }) => ({ startMs: sinceMs ?? atMs }));
+function failureMomentsIn({ entries, endMs }: JournalSegment): readonly FailureMoment[] {
+  const troubles = entries.filter(isFailureEvent).map(({ atMs, sinceMs }) => ({ startMs: sinceMs ?? atMs }));
   // With the token already lost, peers record nothing when this node goes down, so do not align on that time.
-  return endsWithoutToken(entries)
-    ? troubles
-    : [...troubles, { startMs: endMs }];
+  return endsWithoutToken(entries) ? troubles : [...troubles, { startMs: endMs }];
 }
 
 /**
@@ -96,14 +79,9 @@ function bestFittingOffsetMs(
   if (others.length === 0) return 0;
   const distance = (atMs: number) => {
     const index = countStartedBy(others, atMs);
-    return minOf(
-      others.slice(Math.max(0, index - 1), index + 1),
-      ({ startMs }) => Math.abs(startMs - atMs),
-    );
+    return minOf(others.slice(Math.max(0, index - 1), index + 1), ({ startMs }) => Math.abs(startMs - atMs));
   };
-  const errorOf = (ms: number) =>
-    own.reduce((sum, { startMs }) => sum + distance(startMs + ms), 0) /
-    own.length;
+  const errorOf = (ms: number) => own.reduce((sum, { startMs }) => sum + distance(startMs + ms), 0) / own.length;
   const leastMs = minOf(guesses, errorOf);
   return guesses.find((ms) => errorOf(ms) <= leastMs + CROSS_NODE_SKEW_MS) ?? 0;
 }
@@ -111,10 +89,7 @@ function bestFittingOffsetMs(
 /**
  * Moves a journal segment back in time if it would end after a later one begins. Returns the segments that were moved.
  */
-function keepBeforeLaterBoots(
-  segments: readonly JournalSegment[],
-  nowMs: number,
-): ReadonlySet<JournalSegment> {
+function keepBeforeLaterBoots(segments: readonly JournalSegment[], nowMs: number): ReadonlySet<JournalSegment> {
   const moved = new Set<JournalSegment>();
   let limitMs = nowMs;
   let next: JournalSegment | undefined;
@@ -122,8 +97,7 @@ function keepBeforeLaterBoots(
     const { first, isPlaced, endMs } = segment;
     // If the next segment is not a new boot, the clock was set back there. It was ahead before, so this one
     // must end first.
-    if (next && isBootEntry(first) && !isBootEntry(next.first))
-      limitMs = Math.min(limitMs, next.first.atMs);
+    if (next && isBootEntry(first) && !isBootEntry(next.first)) limitMs = Math.min(limitMs, next.first.atMs);
     if (next && !isPlaced && endMs >= limitMs) {
       shiftSegmentTimes(segment, limitMs - endMs - 1);
       moved.add(segment);
@@ -159,8 +133,7 @@ function keepAfterEarlierBoots(
     // clock, so correcting this boot's clock has shifted it wrongly.
     for (const entry of entries) {
       const { sinceMs, atMs } = entry;
-      if (sinceMs !== undefined && (sinceMs < first.atMs || sinceMs > atMs))
-        entry.sinceMs = Math.min(lastSignMs, atMs);
+      if (sinceMs !== undefined && (sinceMs < first.atMs || sinceMs > atMs)) entry.sinceMs = Math.min(lastSignMs, atMs);
     }
   });
 }
@@ -197,23 +170,14 @@ function isBootTimeAmbiguous(
     .map((errorMs) => wallEndMs + errorMs - endMs)
     .some(
       (moveMs) =>
-        Math.abs(moveMs) > CROSS_NODE_SKEW_MS &&
-        first.atMs + moveMs > previous.endMs &&
-        endMs + moveMs < next.atMs,
+        Math.abs(moveMs) > CROSS_NODE_SKEW_MS && first.atMs + moveMs > previous.endMs && endMs + moveMs < next.atMs,
     );
 }
 
 /** The time from when a node first saw others join until they saw it join. Infinity if either is not recorded. */
-function delayUntilSeenJoiningMs(
-  { by, entries }: JournalSegment,
-  all: readonly JournalSegment[],
-): number {
+function delayUntilSeenJoiningMs({ by, entries }: JournalSegment, all: readonly JournalSegment[]): number {
   const own = entries.find(showsOtherMembers);
   if (own === undefined) return Infinity;
-  const isWelcome = (entry: JournalEntry) =>
-    isJoinOf(entry, by) && entry.atMs >= own.atMs;
-  return (
-    minOf(all, (other) => other.entries.find(isWelcome)?.atMs ?? Infinity) -
-    own.atMs
-  );
+  const isWelcome = (entry: JournalEntry) => isJoinOf(entry, by) && entry.atMs >= own.atMs;
+  return minOf(all, (other) => other.entries.find(isWelcome)?.atMs ?? Infinity) - own.atMs;
 }

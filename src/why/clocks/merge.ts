@@ -1,19 +1,12 @@
 // Puts the events of all nodes on one clock. A node's own order comes from its journal and its monotonic clock; what its
 // wall clock showed counts only where nothing better is known.
 import type { ClusterRecords } from "../records.ts";
-import {
-  guessEarlierClockOffsets,
-  dateBootsWithoutSharedRing,
-} from "./lone-boots.ts";
+import { guessEarlierClockOffsets, dateBootsWithoutSharedRing } from "./lone-boots.ts";
 import { hasMonotonicTime } from "./clues.ts";
 import { markMisdatedShutdowns } from "./outlived.ts";
 import { alignClocksByRingIds } from "./rings.ts";
 import { correctForClockPauses, type ClockPause } from "./pauses.ts";
-import {
-  findJournalSegments,
-  type JournalEntry,
-  shiftSegmentTimes,
-} from "./segments.ts";
+import { findJournalSegments, type JournalEntry, shiftSegmentTimes } from "./segments.ts";
 import { createTimersLookup, type TotemTimersLookup } from "./timers.ts";
 
 export interface MergedJournals {
@@ -50,11 +43,7 @@ export function mergeJournals(cluster: ClusterRecords): MergedJournals {
     dateBootsWithoutSharedRing(segments, all, nowMs);
   }
   markMisdatedShutdowns(journals);
-  return {
-    entries: entries.sort((a, b) => a.atMs - b.atMs),
-    clockPauses,
-    timersAt,
-  };
+  return { entries: entries.sort((a, b) => a.atMs - b.atMs), clockPauses, timersAt };
 }
 
 /** The time of the oldest event of any node; 0 if there is none. */

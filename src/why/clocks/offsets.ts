@@ -22,12 +22,8 @@ export function medianClock(clocks: readonly MeasuredClock[]): MeasuredClock {
 }
 
 /** How far `clock` is ahead of `reference`. Returns 0 if the latency of the requests can explain the difference. */
-export function significantClockOffsetMs(
-  clock: MeasuredClock,
-  reference: MeasuredClock,
-): number {
+export function significantClockOffsetMs(clock: MeasuredClock, reference: MeasuredClock): number {
   const offsetMs = Math.round(clock.offsetMs - reference.offsetMs);
-  const noiseMs =
-    clock.uncertaintyMs + reference.uncertaintyMs + NEGLIGIBLE_OFFSET_MS;
+  const noiseMs = clock.uncertaintyMs + reference.uncertaintyMs + NEGLIGIBLE_OFFSET_MS;
   return Math.abs(offsetMs) > noiseMs ? offsetMs : 0;
 }

@@ -4,19 +4,13 @@ import { indexPeriods } from "../periods.ts";
 import { RECORDING_LAG_MS } from "../tolerances.ts";
 import { endsWithCorosyncExit, isBootAfterStop, ringIdOf } from "./clues.ts";
 import { periodsWithLinkUp } from "./sightings.ts";
-import {
-  type AdjustableEntry,
-  type JournalSegment,
-  markUndated,
-} from "./segments.ts";
+import { type AdjustableEntry, type JournalSegment, markUndated } from "./segments.ts";
 
 /**
  * Marks the time of a shutdown as unknown if other nodes saw the node running after it. The same goes for the events that
  * the node recorded since its last membership change.
  */
-export function markMisdatedShutdowns(
-  journals: readonly (readonly JournalSegment[])[],
-): void {
+export function markMisdatedShutdowns(journals: readonly (readonly JournalSegment[])[]): void {
   const shutdowns = journals.flatMap(shutdownsIn);
   if (shutdowns.length === 0) return;
   const links = indexPeriods(journals.flat().flatMap(periodsWithLinkUp));
@@ -29,9 +23,7 @@ export function markMisdatedShutdowns(
       .some(({ startMs, endMs }) => startMs > fromMs && endMs < boot.atMs);
     if (!isOutlived) continue;
     const { entries } = segment;
-    const lastRing = entries.findLastIndex(
-      (entry) => ringIdOf(entry) !== undefined,
-    );
+    const lastRing = entries.findLastIndex((entry) => ringIdOf(entry) !== undefined);
     markUndated([...entries.slice(lastRing + 1), boot]);
   }
 }
@@ -48,8 +40,6 @@ function shutdownsIn(journal: readonly JournalSegment[]): readonly Shutdown[] {
   return journal.flatMap((segment, index) => {
     const next = journal[index + 1];
     if (!segment.isPlaced || next?.isPlaced !== true) return [];
-    return isBootAfterStop(next.first) && endsWithCorosyncExit(segment.entries)
-      ? { segment, boot: next.first }
-      : [];
+    return isBootAfterStop(next.first) && endsWithCorosyncExit(segment.entries) ? { segment, boot: next.first } : [];
   });
 }

@@ -15,18 +15,8 @@ import { RECORDING_LAG_MS, CROSS_NODE_SKEW_MS } from "../tolerances.ts";
 import { isBootEntry, isSignOfLife, showsOtherMembers } from "./clues.ts";
 import type { ClockOffsetChange } from "./rings.ts";
 import { periodsUnseenByPeers } from "./sightings.ts";
-import {
-  type AdjustableEntry,
-  shiftEntryTime,
-  type JournalSegment,
-} from "./segments.ts";
-import {
-  pingTimeoutMs,
-  maxRejoinDelayMs,
-  type TotemTimers,
-  type TotemTimersLookup,
-  tokenHoldMs,
-} from "./timers.ts";
+import { type AdjustableEntry, shiftEntryTime, type JournalSegment } from "./segments.ts";
+import { pingTimeoutMs, maxRejoinDelayMs, type TotemTimers, type TotemTimersLookup, tokenHoldMs } from "./timers.ts";
 
 export interface ClockPause extends Period {
   readonly node: NodeId;
@@ -60,23 +50,13 @@ export function correctForClockPauses(
   timersAt: TotemTimersLookup,
 ): readonly ClockPause[] {
   const unseen = new Map<NodeId, PeriodIndex<Period>>();
-  const misdated = indexPeriods(
-    offsetChanges.filter(isCertainlyPause).map(periodBetweenComparisons),
-  );
+  const misdated = indexPeriods(offsetChanges.filter(isCertainlyPause).map(periodBetweenComparisons));
   const unseenOf = (node: NodeId) =>
-    getOrAdd(unseen, node, () =>
-      indexPeriods(periodsUnseenByPeers(node, journals, misdated, timersAt)),
-    );
+    getOrAdd(unseen, node, () => indexPeriods(periodsUnseenByPeers(node, journals, misdated, timersAt)));
   return offsetChanges.flatMap((offsetChange) => {
     const { segment, lostMs, assumes } = offsetChange;
     const clockPause =
-      lostMs < 0
-        ? undefined
-        : findClockPause(
-            offsetChange,
-            unseenOf(segment.by),
-            timersAt(offsetChange.untilMs),
-          );
+      lostMs < 0 ? undefined : findClockPause(offsetChange, unseenOf(segment.by), timersAt(offsetChange.untilMs));
     const before = entriesBeforeClockPause(offsetChange, clockPause);
     for (const entry of before) shiftEntryTime(entry, -lostMs);
     if (assumes === "end" && !clockPause) segment.endMs -= lostMs;
@@ -87,21 +67,12 @@ export function correctForClockPauses(
 }
 
 /** Returns the period that the pause was assumed to cover when the node's journal entries were dated. */
-export function assumedPausePeriod({
-  nodes,
-  assumedAtMs,
-  lostMs,
-}: ClockPause): Period {
+export function assumedPausePeriod({ nodes, assumedAtMs, lostMs }: ClockPause): Period {
   return { nodes, startMs: assumedAtMs, endMs: assumedAtMs + lostMs };
 }
 
 /** Returns the period in which the clock fell behind: from one comparison with other clocks to the next. */
-function periodBetweenComparisons({
-  entries,
-  lostMs,
-  untilMs,
-  segment,
-}: ClockOffsetChange): Period {
+function periodBetweenComparisons({ entries, lostMs, untilMs, segment }: ClockOffsetChange): Period {
   const startMs = (entries[0]?.atMs ?? untilMs) - lostMs;
   return { nodes: [segment.by], startMs, endMs: untilMs };
 }
@@ -110,9 +81,7 @@ function periodBetweenComparisons({
 function isCertainlyPause(offsetChange: ClockOffsetChange): boolean {
   // Each of the two clock comparisons has its own margin of error.
   const noiseMs =
-    2 * RING_TIMESTAMP_TOLERANCE_MS +
-    MAX_CLOCK_DRIFT_RATIO *
-      periodLengthMs(periodBetweenComparisons(offsetChange));
+    2 * RING_TIMESTAMP_TOLERANCE_MS + MAX_CLOCK_DRIFT_RATIO * periodLengthMs(periodBetweenComparisons(offsetChange));
   return offsetChange.assumes === "nothing" && offsetChange.lostMs > noiseMs;
 }
 
@@ -122,77 +91,46 @@ function findClockPause(
   timers: TotemTimers,
 ): ClockPauseEstimate | undefined {
   const { lostMs, assumes, segment } = offsetChange;
-  const { startMs: fromMs, endMs: untilMs } =
-    periodBetweenComparisons(offsetChange);
-  const isProven =
-    isCertainlyPause(offsetChange) ||
-    isPauseProvenByPeers(offsetChange, unseen);
+  const { startMs: fromMs, endMs: untilMs } = periodBetweenComparisons(offsetChange);
+  const isProven = isCertainlyPause(offsetChange) || isPauseProvenByPeers(offsetChange, unseen);
   if (wasClockWrongSinceBoot(offsetChange, unseen, isProven)) return undefined;
   // The other nodes must have missed this node for as long as its clock fell behind. At the end of a boot require more,
   // because going down also makes a node disappear.
-  const shortestMs =
-    assumes === "end"
-      ? lostMs + tokenHoldMs(timers)
-      : lostMs - RECORDING_LAG_MS;
+  const shortestMs = assumes === "end" ? lostMs + tokenHoldMs(timers) : lostMs - RECORDING_LAG_MS;
   const longEnough = unseen
     .during(fromMs, untilMs)
-    .filter(
-      (time) =>
-        isProven || recordedNothingWhileUnseen(time, offsetChange, timers),
-    )
+    .filter((time) => isProven || recordedNothingWhileUnseen(time, offsetChange, timers))
     .map(({ nodes, startMs, endMs }) => ({
       nodes,
       startMs: Math.max(startMs, fromMs + 1),
       endMs: Math.min(endMs, untilMs),
     }))
     .filter((time) => periodLengthMs(time) > shortestMs);
-  const fitting = longEnough.filter((time) =>
-    doesPauseCoverAbsence(offsetChange, time, timers),
-  );
+  const fitting = longEnough.filter((time) => doesPauseCoverAbsence(offsetChange, time, timers));
   const ofNode = { node: segment.by, nodes: [segment.by], isProven };
   const [only, another] = fitting;
   if (only && !another) {
-    const latestMs = Math.max(
-      fromMs + 1,
-      untilMs - lostMs - RESUME_TO_REJOIN_MS,
-    );
+    const latestMs = Math.max(fromMs + 1, untilMs - lostMs - RESUME_TO_REJOIN_MS);
     const startMs = Math.min(only.startMs, latestMs);
     return { ...ofNode, startMs, endMs: startMs + lostMs, isDated: true };
   }
   // If no other journal proves a pause, assume one only if the clock was right at first and later had to be stepped
   // forward.
-  if (longEnough.length === 0 || (!isProven && assumes !== "end"))
-    return undefined;
+  if (longEnough.length === 0 || (!isProven && assumes !== "end")) return undefined;
   const possible = fitting.length > 0 ? fitting : longEnough;
-  return {
-    ...ofNode,
-    startMs: earliestStartMs(possible),
-    endMs: latestEndMs(possible),
-    isDated: false,
-  };
+  return { ...ofNode, startMs: earliestStartMs(possible), endMs: latestEndMs(possible), isDated: false };
 }
 
 /**
  * Whether the other journals rule out that the clock was behind from the beginning: the node would then have been a
  * member at a time at which nobody saw it.
  */
-function isPauseProvenByPeers(
-  { assumes, entries, lostMs }: ClockOffsetChange,
-  unseen: PeriodIndex<Period>,
-): boolean {
+function isPauseProvenByPeers({ assumes, entries, lostMs }: ClockOffsetChange, unseen: PeriodIndex<Period>): boolean {
   const together = entries.find(showsOtherMembers);
   const wasUnseen = (atMs: number) =>
-    unseen
-      .during(atMs, atMs)
-      .some(
-        ({ startMs, endMs }) =>
-          startMs < atMs && endMs > atMs + RECORDING_LAG_MS,
-      );
+    unseen.during(atMs, atMs).some(({ startMs, endMs }) => startMs < atMs && endMs > atMs + RECORDING_LAG_MS);
   return (
-    assumes === "beginning" &&
-    together !== undefined &&
-    wasUnseen(together.atMs) &&
-    !wasUnseen(together.atMs - lostMs)
+    assumes === "beginning" && together !== undefined && wasUnseen(together.atMs) && !wasUnseen(together.atMs - lostMs)
   );
 }
 
@@ -207,11 +145,7 @@ function wasClockWrongSinceBoot(
   isPauseProven: boolean,
 ): boolean {
   if (assumes !== "beginning" || !isBootEntry(first)) return false;
-  if (
-    previous?.isPlaced === true &&
-    first.wallMs <= previous.endMs + RING_TIMESTAMP_TOLERANCE_MS
-  )
-    return true;
+  if (previous?.isPlaced === true && first.wallMs <= previous.endMs + RING_TIMESTAMP_TOLERANCE_MS) return true;
   // A proven pause cannot be contradicted by the other nodes' records, because it was proven from those records.
   if (isPauseProven) return false;
   const { atMs, sinceMs = atMs } = first;
@@ -239,33 +173,18 @@ function recordedNothingWhileUnseen(
 }
 
 /** Whether a pause as long as the clock fell behind accounts for the whole period in which no other node saw this one. */
-function doesPauseCoverAbsence(
-  offsetChange: ClockOffsetChange,
-  time: Period,
-  timers: TotemTimers,
-): boolean {
+function doesPauseCoverAbsence(offsetChange: ClockOffsetChange, time: Period, timers: TotemTimers): boolean {
   const restMs = periodLengthMs(time) - offsetChange.lostMs;
   // After a pause, the node stays unseen until it has rejoined. If it recorded failures meanwhile, it was running but cut
   // off, so allow only the time that links need to come up.
-  const limitMs = hasNoSignOfLifeBetween(
-    offsetChange,
-    time.endMs - restMs,
-    time.endMs,
-  )
+  const limitMs = hasNoSignOfLifeBetween(offsetChange, time.endMs - restMs, time.endMs)
     ? maxRejoinDelayMs(timers)
     : pingTimeoutMs(timers) + CROSS_NODE_SKEW_MS;
   return restMs < limitMs;
 }
 
-function hasNoSignOfLifeBetween(
-  { entries }: ClockOffsetChange,
-  fromMs: number,
-  untilMs: number,
-): boolean {
-  return !entries.some(
-    (entry) =>
-      entry.atMs > fromMs && entry.atMs < untilMs && isSignOfLife(entry),
-  );
+function hasNoSignOfLifeBetween({ entries }: ClockOffsetChange, fromMs: number, untilMs: number): boolean {
+  return !entries.some((entry) => entry.atMs > fromMs && entry.atMs < untilMs && isSignOfLife(entry));
 }
 
 /**
@@ -276,17 +195,12 @@ function entriesBeforeClockPause(
   { entries, untilMs, lostMs, assumes }: ClockOffsetChange,
   clockPause: ClockPauseEstimate | undefined,
 ): readonly AdjustableEntry[] {
-  if (!clockPause && assumes !== "nothing")
-    return assumes === "end" ? entries : [];
-  const surely = entries.filter(
-    ({ atMs }) => clockPause && atMs - lostMs < clockPause.startMs,
-  );
+  if (!clockPause && assumes !== "nothing") return assumes === "end" ? entries : [];
+  const surely = entries.filter(({ atMs }) => clockPause && atMs - lostMs < clockPause.startMs);
   if (clockPause?.isDated === true) return surely;
   // Events come in bursts that belong together, so put a pause of unknown time into the longest silence between them.
   const silences = entries.map(({ atMs }, index) =>
-    index < surely.length - 1
-      ? 0
-      : (entries[index + 1]?.atMs ?? untilMs) - atMs,
+    index < surely.length - 1 ? 0 : (entries[index + 1]?.atMs ?? untilMs) - atMs,
   );
   return entries.slice(0, silences.indexOf(Math.max(...silences)) + 1);
 }

@@ -2,12 +2,7 @@
 import { RING_TIMESTAMP_TOLERANCE_MS } from "../../state/quorum/change.ts";
 import { getOrAdd } from "../periods.ts";
 import { ringIdOf } from "./clues.ts";
-import {
-  type AdjustableEntry,
-  shiftEntryTime,
-  shiftSegmentTimes,
-  type JournalSegment,
-} from "./segments.ts";
+import { type AdjustableEntry, shiftEntryTime, shiftSegmentTimes, type JournalSegment } from "./segments.ts";
 
 /**
  * A node's clock fell behind the others between two points at which the clocks could be compared, as in a paused virtual
@@ -97,27 +92,18 @@ export function alignClocksByRingIds(
   return offsetChanges;
 }
 
-function alignMemberToRingTime(
-  member: RingEntry,
-  formedMs: number,
-): ClockOffsetChange | undefined {
+function alignMemberToRingTime(member: RingEntry, formedMs: number): ClockOffsetChange | undefined {
   const { cursor, index, entry } = member;
   const { segment, next } = cursor;
   const wasPlaced = segment.isPlaced;
   if (!wasPlaced) {
     // A clock that was right at this ring and was stepped forward later probably fell behind in a pause, so report the
     // step as a `ClockOffsetChange`. But if the next boot's clock is ahead by just that much, the step itself was the error.
-    const stepMs =
-      segment.wallEndMs - segment.endMs + entry.atMs - entry.wallMs;
-    const isLeftAhead =
-      next !== undefined && areTimesClose(next.wallMs - next.atMs, stepMs);
-    const isSetForward =
-      stepMs > RING_TIMESTAMP_TOLERANCE_MS &&
-      areTimesClose(entry.wallMs, formedMs) &&
-      !isLeftAhead;
+    const stepMs = segment.wallEndMs - segment.endMs + entry.atMs - entry.wallMs;
+    const isLeftAhead = next !== undefined && areTimesClose(next.wallMs - next.atMs, stepMs);
+    const isSetForward = stepMs > RING_TIMESTAMP_TOLERANCE_MS && areTimesClose(entry.wallMs, formedMs) && !isLeftAhead;
     const targetMs = isSetForward ? entry.wallMs + stepMs : formedMs;
-    if (!areTimesClose(entry.atMs, targetMs))
-      shiftSegmentTimes(segment, targetMs - entry.atMs);
+    if (!areTimesClose(entry.atMs, targetMs)) shiftSegmentTimes(segment, targetMs - entry.atMs);
     segment.isPlaced = true;
   }
   const lostMs = correctedTimeMs(member) - formedMs;
@@ -126,24 +112,14 @@ function alignMemberToRingTime(
   cursor.atMs = formedMs;
   if (areTimesClose(lostMs, 0)) return undefined;
   cursor.moveMs -= lostMs;
-  return {
-    entries,
-    untilMs,
-    lostMs,
-    segment,
-    previous: cursor.previous,
-    assumes: wasPlaced ? "nothing" : "end",
-  };
+  return { entries, untilMs, lostMs, segment, previous: cursor.previous, assumes: wasPlaced ? "nothing" : "end" };
 }
 
 function areTimesClose(aMs: number, bMs: number): boolean {
   return Math.abs(aMs - bMs) <= RING_TIMESTAMP_TOLERANCE_MS;
 }
 
-function correctEntriesBackTo(
-  cursor: AlignmentCursor,
-  index: number,
-): readonly AdjustableEntry[] {
+function correctEntriesBackTo(cursor: AlignmentCursor, index: number): readonly AdjustableEntry[] {
   const entries = cursor.segment.entries.slice(index, cursor.index);
   for (const entry of entries) shiftEntryTime(entry, cursor.moveMs);
   cursor.index = index;
@@ -151,9 +127,7 @@ function correctEntriesBackTo(
 }
 
 /** The rings that several nodes recorded, newest first. */
-function sharedRings(
-  cursors: readonly AlignmentCursor[],
-): readonly (readonly RingEntry[])[] {
+function sharedRings(cursors: readonly AlignmentCursor[]): readonly (readonly RingEntry[])[] {
   const rings = new Map<string, RingEntry[]>();
   for (const cursor of cursors) {
     let previousId: string | undefined;
@@ -170,18 +144,13 @@ function sharedRings(
     ring.every(({ entry }, index) => entry.by !== ring[index + 1]?.entry.by);
   return [...rings]
     .filter(([, ring]) => ring.length > 1 && isUnique(ring))
-    .map(([id, ring]) => ({
-      ring,
-      sequence: parseInt(id.slice(id.indexOf(".") + 1), 16),
-    }))
+    .map(([id, ring]) => ({ ring, sequence: parseInt(id.slice(id.indexOf(".") + 1), 16) }))
     .sort((a, b) => b.sequence - a.sequence)
     .map(({ ring }) => ring);
 }
 
 /** Returns the journal segments whose clock agreed with the next member's about the time of at least one ring. */
-function segmentsWithAgreeingClocks(
-  rings: readonly (readonly RingEntry[])[],
-): ReadonlySet<JournalSegment> {
+function segmentsWithAgreeingClocks(rings: readonly (readonly RingEntry[])[]): ReadonlySet<JournalSegment> {
   const segments = new Set<JournalSegment>();
   for (const ring of rings) {
     let previous: RingEntry | undefined;
@@ -198,20 +167,12 @@ function segmentsWithAgreeingClocks(
  * Returns when a ring formed, by majority of its members. Each member offers its recorded wall time, and the time that
  * results from counting its monotonic clock back from now.
  */
-function majorityRingTimeMs(
-  members: readonly RingEntry[],
-  onceRight: ReadonlySet<JournalSegment>,
-): number {
+function majorityRingTimeMs(members: readonly RingEntry[], onceRight: ReadonlySet<JournalSegment>): number {
   const placed = members.filter(({ cursor }) => cursor.segment.isPlaced);
-  const counted =
-    placed.length > 0
-      ? ringTimesEarliestFirst(placed)
-      : ringTimesFromEarlierBoots(members, onceRight);
+  const counted = placed.length > 0 ? ringTimesEarliestFirst(placed) : ringTimesFromEarlierBoots(members, onceRight);
   const readings = [...counted, ...members.map(({ entry }) => entry.wallMs)];
   // If the times derived from two monotonic clocks agree, ignore the recorded wall times: those clocks were stepped since.
-  const isConfirmed = counted.some((ms, index) =>
-    areTimesClose(ms, counted[index + 1] ?? Infinity),
-  );
+  const isConfirmed = counted.some((ms, index) => areTimesClose(ms, counted[index + 1] ?? Infinity));
   const read = isConfirmed ? [] : placed.map(({ entry }) => entry.wallMs);
   let best = { atMs: 0, support: 0 };
   for (const atMs of [...counted, ...read]) {
@@ -226,9 +187,7 @@ function majorityRingTimeMs(
  * Sorts the members' times for a ring by trust, earliest first: counting a paused clock back from now dates everything
  * before the pause too late.
  */
-function ringTimesEarliestFirst(
-  members: readonly RingEntry[],
-): readonly number[] {
+function ringTimesEarliestFirst(members: readonly RingEntry[]): readonly number[] {
   return members.map(correctedTimeMs).sort((a, b) => a - b);
 }
 
@@ -242,18 +201,13 @@ function ringTimesFromEarlierBoots(
 ): readonly number[] {
   const trusted = members.filter(({ cursor }) => onceRight.has(cursor.segment));
   // Prefer the latest time: a clock that once agreed with another can have fallen behind in a pause, but not run ahead.
-  if (trusted.length > 0)
-    return trusted.map(correctedTimeMs).sort((a, b) => b - a);
-  const inOrder = members.filter(
-    ({ cursor }) => !hasBootedWithClockBehind(cursor.segment),
-  );
+  if (trusted.length > 0) return trusted.map(correctedTimeMs).sort((a, b) => b - a);
+  const inOrder = members.filter(({ cursor }) => !hasBootedWithClockBehind(cursor.segment));
   return ringTimesEarliestFirst(inOrder.length > 0 ? inOrder : members);
 }
 
 /** Whether the clock showed a time before the last sign of life of the previous boot. */
-function hasBootedWithClockBehind({
-  first: { atMs, sinceMs = atMs },
-}: JournalSegment): boolean {
+function hasBootedWithClockBehind({ first: { atMs, sinceMs = atMs } }: JournalSegment): boolean {
   return atMs < sinceMs;
 }
 

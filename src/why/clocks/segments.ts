@@ -50,32 +50,19 @@ export interface JournalSegment {
 const MAX_OUT_OF_ORDER_MS = 10_000;
 
 /** Splits a node's journal into segments, usually one per boot, and undoes wall clock steps within each. Oldest first. */
-export function findJournalSegments(
-  by: NodeId,
-  record: NodeRecord,
-): readonly JournalSegment[] {
-  const segments = splitIntoSegments(
-    by,
-    record.journal.map(createEventUpgrader()).filter(isAnalyzedEvent),
-  );
+export function findJournalSegments(by: NodeId, record: NodeRecord): readonly JournalSegment[] {
+  const segments = splitIntoSegments(by, record.journal.map(createEventUpgrader()).filter(isAnalyzedEvent));
   segments.forEach((segment, index) => {
     const next = segments[index + 1]?.first;
-    undoClockSteps(
-      segment,
-      next ? previousBootStartMs(next) : record.monotonicZeroMs,
-    );
+    undoClockSteps(segment, next ? previousBootStartMs(next) : record.monotonicZeroMs);
     const lastSignMs = next && isBootEntry(next) ? next.sinceMs : undefined;
-    segment.endMs =
-      lastSignMs ?? (segment.entries.at(-1) ?? segment.first).atMs;
+    segment.endMs = lastSignMs ?? (segment.entries.at(-1) ?? segment.first).atMs;
     segment.wallEndMs = segment.endMs;
   });
   return segments;
 }
 
-function splitIntoSegments(
-  by: NodeId,
-  journal: readonly AnalyzedEvent[],
-): readonly JournalSegment[] {
+function splitIntoSegments(by: NodeId, journal: readonly AnalyzedEvent[]): readonly JournalSegment[] {
   const segments: JournalSegment[] = [];
   let segment: JournalSegment | undefined;
   let wallMs = 0;
@@ -84,18 +71,10 @@ function splitIntoSegments(
     // Parse a timestamp only if it differs from the previous one, since all events of a membership change share theirs.
     if (event.time !== wallText) wallMs = Date.parse(event.time);
     wallText = event.time;
-    const sinceMs =
-      event.since === undefined ? undefined : Date.parse(event.since);
+    const sinceMs = event.since === undefined ? undefined : Date.parse(event.since);
     const entry = { by, atMs: wallMs, sinceMs, wallMs, event };
     if (segment === undefined || !belongsToSegment(segment, entry)) {
-      segment = {
-        by,
-        first: entry,
-        entries: [],
-        endMs: 0,
-        wallEndMs: 0,
-        isPlaced: false,
-      };
+      segment = { by, first: entry, entries: [], endMs: 0, wallEndMs: 0, isPlaced: false };
       segments.push(segment);
     }
     segment.entries.push(entry);
@@ -103,19 +82,13 @@ function splitIntoSegments(
   return segments;
 }
 
-function belongsToSegment(
-  { first, entries }: JournalSegment,
-  entry: AdjustableEntry,
-): boolean {
-  if (isBootEntry(entry) || hasMonotonicTime(entry) !== hasMonotonicTime(first))
-    return false;
+function belongsToSegment({ first, entries }: JournalSegment, entry: AdjustableEntry): boolean {
+  if (isBootEntry(entry) || hasMonotonicTime(entry) !== hasMonotonicTime(first)) return false;
   if (hasMonotonicTime(entry)) return !isStartWithoutSavedState(entry);
   // Without monotonic timestamps, start a new segment at each visible step of the wall clock: time runs backwards, or a
   // clock that booted behind the end of the previous boot passes that time again.
   const { wallMs } = entry;
-  const isSetBack =
-    !isBackdated(entry) &&
-    wallMs < (entries.at(-1) ?? first).wallMs - MAX_OUT_OF_ORDER_MS;
+  const isSetBack = !isBackdated(entry) && wallMs < (entries.at(-1) ?? first).wallMs - MAX_OUT_OF_ORDER_MS;
   const { sinceMs: lastSignMs = 0 } = first;
   const hasCaughtUp = first.wallMs < lastSignMs && wallMs > lastSignMs;
   return !isSetBack && !hasCaughtUp;
@@ -125,27 +98,20 @@ function belongsToSegment(
  * Recomputes the times of entries from CLOCK_MONOTONIC wherever the wall clock was stepped afterwards.
  * @param endZeroMs when CLOCK_MONOTONIC was 0, by the node's wall clock at the end of the segment
  */
-function undoClockSteps(
-  { first, entries }: JournalSegment,
-  endZeroMs: number | undefined,
-): void {
+function undoClockSteps({ first, entries }: JournalSegment, endZeroMs: number | undefined): void {
   if (!hasMonotonicTime(first)) return;
-  const zeroOf = ({ wallMs, event }: AdjustableEntry) =>
-    wallMs - (event.monotonicSeconds ?? 0) * 1000;
+  const zeroOf = ({ wallMs, event }: AdjustableEntry) => wallMs - (event.monotonicSeconds ?? 0) * 1000;
   const zeroMs = endZeroMs ?? zeroOf(entries.at(-1) ?? first);
   for (const entry of entries) {
     const stepMs = Math.round(zeroMs - zeroOf(entry));
-    if (Math.abs(stepMs) > CLOCK_STEP_THRESHOLD_MS)
-      shiftEntryTime(entry, stepMs);
+    if (Math.abs(stepMs) > CLOCK_STEP_THRESHOLD_MS) shiftEntryTime(entry, stepMs);
   }
 }
 
 function previousBootStartMs(boot: AdjustableEntry): number | undefined {
   const { sinceMs } = boot;
   const seconds = previousUptimeSeconds(boot);
-  return sinceMs === undefined || seconds === undefined
-    ? undefined
-    : sinceMs - seconds * 1000;
+  return sinceMs === undefined || seconds === undefined ? undefined : sinceMs - seconds * 1000;
 }
 
 export function shiftEntryTime(entry: AdjustableEntry, ms: number): void {

@@ -1,10 +1,5 @@
 // Finds the times at which other nodes saw a node running. It can have been paused only between them.
-import {
-  getOrAdd,
-  type Period,
-  type PeriodIndex,
-  subtractPeriods,
-} from "../periods.ts";
+import { getOrAdd, type Period, type PeriodIndex, subtractPeriods } from "../periods.ts";
 import type { NodeId } from "../records.ts";
 import { RECORDING_LAG_MS } from "../tolerances.ts";
 import type { JournalEntry, JournalSegment } from "./segments.ts";
@@ -87,9 +82,7 @@ function sightingFromEvent(
     case "node-joined":
       return ranAfter(sinceMs + JOIN_RECORD_LAG_MS);
     case "node-left":
-      return event.isTokenLost === false
-        ? ranAfter(sinceMs + EXIT_RECORD_LAG_MS)
-        : undefined;
+      return event.isTokenLost === false ? ranAfter(sinceMs + EXIT_RECORD_LAG_MS) : undefined;
     case "node-added":
       return undefined;
   }
@@ -107,8 +100,7 @@ function periodsAsRingMember(
   let startMs: number | undefined;
   function end(endMs: number): void {
     // Ignore very short periods: after a token stall or a gap in the journal, the member list can be briefly out of date.
-    if (startMs !== undefined && endMs > startMs + RECORDING_LAG_MS)
-      sightings.push({ nodes: [node], startMs, endMs });
+    if (startMs !== undefined && endMs > startMs + RECORDING_LAG_MS) sightings.push({ nodes: [node], startMs, endMs });
     startMs = undefined;
   }
   /** Ends the period token + consensus before `atMs`, because the token can have stopped that much earlier unrecorded. */
@@ -122,10 +114,7 @@ function periodsAsRingMember(
       end(sinceMs);
     } else if (event.kind === "token-late" && startMs !== undefined) {
       const gapMs = event.gapSeconds * 1000;
-      const backMs = Math.max(
-        startMs,
-        event.count > 1 ? atMs : sinceMs + gapMs,
-      );
+      const backMs = Math.max(startMs, event.count > 1 ? atMs : sinceMs + gapMs);
       end(Math.min(sinceMs, atMs - gapMs));
       sightings.push({ nodes: [node], startMs: backMs, endMs: backMs });
       startMs = backMs;
@@ -153,10 +142,7 @@ function periodsAsRingMember(
  * Returns the periods in which a link to another node may have been up: from the last reading of "down" before a reading
  * of "up" until the next "down".
  */
-export function periodsWithLinkUp({
-  entries,
-  isPlaced,
-}: JournalSegment): readonly Period[] {
+export function periodsWithLinkUp({ entries, isPlaced }: JournalSegment): readonly Period[] {
   if (!isPlaced) return [];
   const times: Period[] = [];
   const upSince = new Map<number, Map<number, number>>();
@@ -166,8 +152,7 @@ export function periodsWithLinkUp({
     const byNode = getOrAdd(upSince, link, () => new Map<number, number>());
     const startMs = byNode.get(nodeId);
     if (event.kind === "link-up") byNode.set(nodeId, sinceMs);
-    else if (startMs !== undefined)
-      times.push({ nodes: [nodeId], startMs, endMs: atMs });
+    else if (startMs !== undefined) times.push({ nodes: [nodeId], startMs, endMs: atMs });
   }
   return times;
 }

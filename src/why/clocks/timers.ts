@@ -29,27 +29,19 @@ export type TotemTimersLookup = (atMs: number) => TotemTimers;
 /**
  * Returns a lookup for the timeouts in force at any time. The oldest recorded settings also apply before their record.
  */
-export function createTimersLookup(
-  entries: readonly JournalEntry[],
-  cluster: ClusterRecords,
-): TotemTimersLookup {
+export function createTimersLookup(entries: readonly JournalEntry[], cluster: ClusterRecords): TotemTimersLookup {
   const recorded: { startMs: number; timers: TotemTimers }[] = [];
   for (const { event, atMs } of entries) {
     if (event.kind !== "totem-configured") continue;
     recorded.push({ startMs: atMs, timers: timersOf(event) });
   }
   recorded.sort((a, b) => a.startMs - b.startMs);
-  const oldest =
-    recorded[0]?.timers ??
-    (cluster.totem ? timersOf(cluster.totem) : defaultTimers(entries, cluster));
-  return (atMs) =>
-    recorded[countStartedBy(recorded, atMs) - 1]?.timers ?? oldest;
+  const oldest = recorded[0]?.timers ?? (cluster.totem ? timersOf(cluster.totem) : defaultTimers(entries, cluster));
+  return (atMs) => recorded[countStartedBy(recorded, atMs) - 1]?.timers ?? oldest;
 }
 
 /** How long a node can keep its old quorum state while it waits for the quorum device. */
-export function qdeviceWaitMs({
-  syncTimeoutMs = QDEVICE_SYNC_TIMEOUT_MS,
-}: ClusterRecords): number {
+export function qdeviceWaitMs({ syncTimeoutMs = QDEVICE_SYNC_TIMEOUT_MS }: ClusterRecords): number {
   return syncTimeoutMs + CROSS_NODE_SKEW_MS;
 }
 
@@ -100,10 +92,7 @@ function timersOf(totem: TotemSettings): TotemTimers {
 }
 
 /** The default timeouts, as in corosync.conf(5), with the links that any node has seen. */
-function defaultTimers(
-  entries: readonly JournalEntry[],
-  { nodeIds, records }: ClusterRecords,
-): TotemTimers {
+function defaultTimers(entries: readonly JournalEntry[], { nodeIds, records }: ClusterRecords): TotemTimers {
   const links = new Set<number>();
   for (const { event } of entries) {
     if ("link" in event) links.add(event.link);
@@ -113,11 +102,5 @@ function defaultTimers(
   }
   const tokenMs = 3000 + 650 * Math.max(0, nodeIds.length - 2);
   const detectionMs = tokenMs + 1.2 * tokenMs;
-  return {
-    areKnown: false,
-    tokenMs,
-    detectionMs,
-    links: [...links],
-    isMulticast: false,
-  };
+  return { areKnown: false, tokenMs, detectionMs, links: [...links], isMulticast: false };
 }

@@ -8,33 +8,12 @@ import {
   type KnownFaults,
 } from "../causes/consequences.ts";
 import type { Fault } from "../causes/fault.ts";
-import {
-  earliestStartMs,
-  periodLengthMs,
-  maxOf,
-  minOf,
-  nodesOf,
-  type Period,
-  sortByStart,
-} from "../periods.ts";
+import { earliestStartMs, periodLengthMs, maxOf, minOf, nodesOf, type Period, sortByStart } from "../periods.ts";
 import type { NodeId } from "../records.ts";
 import { hadQuorum, undatedPausesIn } from "../timeline/lookups.ts";
-import {
-  wasStartRecorded,
-  wasStartRecordedBy,
-  type LossPeriod,
-} from "../timeline/losses.ts";
-import {
-  type Downtime,
-  hasKnownTime,
-  isHangOrPause,
-  type Timeline,
-} from "../timeline/timeline.ts";
-import {
-  QUORUM_LAG_MS,
-  RECORDING_LAG_MS,
-  CROSS_NODE_SKEW_MS,
-} from "../tolerances.ts";
+import { wasStartRecorded, wasStartRecordedBy, type LossPeriod } from "../timeline/losses.ts";
+import { type Downtime, hasKnownTime, isHangOrPause, type Timeline } from "../timeline/timeline.ts";
+import { QUORUM_LAG_MS, RECORDING_LAG_MS, CROSS_NODE_SKEW_MS } from "../tolerances.ts";
 
 export interface FaultEffects {
   readonly quorumLosses: readonly Period[];
@@ -63,9 +42,7 @@ const EXPORTER_RECONNECT_DELAY_MS = 3_000;
  * Assigns each effect, such as a quorum loss, to the fault that caused it. Returns a function that lists the effects of
  * given faults.
  */
-export function indexEffectsByFault(
-  known: KnownFaults,
-): (faults: readonly Fault[]) => FaultEffects {
+export function indexEffectsByFault(known: KnownFaults): (faults: readonly Fault[]) => FaultEffects {
   const { timeline } = known;
   function byFault<Effect>(
     effects: readonly Effect[],
@@ -74,20 +51,11 @@ export function indexEffectsByFault(
     const groups = groupBy(effects, (effect) => faultBehind(effect, known));
     return (fault) => groups.get(fault) ?? [];
   }
-  const quorumLosses = byFault(
-    timeline.quorumLosses.all.filter(wasStartRecorded),
-    faultBehindQuorumChange,
-  );
+  const quorumLosses = byFault(timeline.quorumLosses.all.filter(wasStartRecorded), faultBehindQuorumChange);
   const stalls = byFault(timeline.stalls.all, faultBehindStall);
-  const splitBrains = byFault(
-    findSplitBrains(timeline),
-    faultBehindQuorumChange,
-  );
+  const splitBrains = byFault(findSplitBrains(timeline), faultBehindQuorumChange);
   const moves = byFault(findQuorumMoves(timeline), faultBehindQuorumChange);
-  const blackouts = byFault(
-    findAllNodesDownPeriods(timeline),
-    faultBehindDowntime,
-  );
+  const blackouts = byFault(findAllNodesDownPeriods(timeline), faultBehindDowntime);
   return (faults) => ({
     quorumLosses: faults.flatMap(quorumLosses),
     stalls: faults.flatMap(stalls),
@@ -101,18 +69,11 @@ function findSplitBrains(timeline: Timeline): readonly SplitBrain[] {
   // With two_node both sides keep quorum by design. Otherwise a short overlap only means that one side had not noticed
   // the split yet.
   const isLongEnough = ({ startMs, endMs }: Period) =>
-    timeline.isTwoNode ||
-    Math.min(endMs, timeline.nowMs) - startMs >= timeline.qdeviceWaitMs;
+    timeline.isTwoNode || Math.min(endMs, timeline.nowMs) - startMs >= timeline.qdeviceWaitMs;
   return timeline.separations.all
-    .filter(
-      (loss) =>
-        isLongEnough(loss) &&
-        loss.nodes.every((node) => wasStartRecordedBy(loss, node)),
-    )
+    .filter((loss) => isLongEnough(loss) && loss.nodes.every((node) => wasStartRecordedBy(loss, node)))
     .flatMap((loss) => periodsWithBothQuorate(loss, timeline))
-    .filter(
-      (split) => isLongEnough(split) && isLongerThanAnyPause(split, timeline),
-    );
+    .filter((split) => isLongEnough(split) && isLongerThanAnyPause(split, timeline));
 }
 
 /**
@@ -120,96 +81,61 @@ function findSplitBrains(timeline: Timeline): readonly SplitBrain[] {
  * throughout, and have dropped the other only afterwards.
  */
 function isLongerThanAnyPause(period: Period, timeline: Timeline): boolean {
-  return undatedPausesIn(timeline, period).every(
-    ({ lostMs }) => periodLengthMs(period) > lostMs,
-  );
+  return undatedPausesIn(timeline, period).every(({ lostMs }) => periodLengthMs(period) > lostMs);
 }
 
-function periodsWithBothQuorate(
-  { nodes, reports, endMs }: LossPeriod,
-  timeline: Timeline,
-): readonly SplitBrain[] {
+function periodsWithBothQuorate({ nodes, reports, endMs }: LossPeriod, timeline: Timeline): readonly SplitBrain[] {
   const apartMs = maxOf(reports, ({ atMs }) => atMs);
   const downtimes = nodes
     .flatMap((node) => timeline.downtimes.of(node, apartMs, endMs))
     .filter(({ kind }) => kind !== "paused");
   // End the split brain at the first downtime, because a restarted corosync lacks quorum without recording a loss.
-  const untilMs = Math.max(
-    apartMs,
-    Math.min(endMs, earliestStartMs(downtimes)),
-  );
-  const inquorate = sortByStart(
-    nodes.flatMap((node) => timeline.quorumLosses.of(node, apartMs, untilMs)),
-  );
+  const untilMs = Math.max(apartMs, Math.min(endMs, earliestStartMs(downtimes)));
+  const inquorate = sortByStart(nodes.flatMap((node) => timeline.quorumLosses.of(node, apartMs, untilMs)));
   const found: SplitBrain[] = [];
   let startMs = apartMs;
   for (const loss of inquorate) {
     const lostMs = loss.reports[0]?.sinceMs ?? loss.startMs;
-    if (lostMs > startMs + QUORUM_LAG_MS)
-      found.push({ nodes, startMs, endMs: lostMs, reset: [] });
+    if (lostMs > startMs + QUORUM_LAG_MS) found.push({ nodes, startMs, endMs: lostMs, reset: [] });
     startMs = Math.max(startMs, loss.endMs);
   }
   if (startMs > untilMs || startMs === Infinity) return found;
-  const resets = downtimes.filter(
-    (each) => each.kind === "reset" && each.startMs <= untilMs,
-  );
+  const resets = downtimes.filter((each) => each.kind === "reset" && each.startMs <= untilMs);
   return [...found, { nodes, startMs, endMs: untilMs, reset: nodesOf(resets) }];
 }
 
 function findQuorumMoves(timeline: Timeline): readonly QuorumMove[] {
   return timeline.quorumLosses.all
-    .filter(
-      (loss) => wasStartRecorded(loss) && endedWithDeviceVote(loss, timeline),
-    )
+    .filter((loss) => wasStartRecorded(loss) && endedWithDeviceVote(loss, timeline))
     .flatMap((loss) => {
       const { nodes, endMs } = loss;
       const stillApart = nodes
         .flatMap((node) => timeline.separations.of(node, endMs, endMs))
-        .filter(
-          (each) =>
-            each.startMs < endMs && each.endMs > endMs + RECORDING_LAG_MS,
-        );
+        .filter((each) => each.startMs < endMs && each.endMs > endMs + RECORDING_LAG_MS);
       const from = nodesOf(stillApart).filter(
         (node) =>
-          hadQuorum(
-            timeline,
-            node,
-            loss.startMs,
-            loss.startMs + QUORUM_LAG_MS,
-          ) &&
+          hadQuorum(timeline, node, loss.startMs, loss.startMs + QUORUM_LAG_MS) &&
           !hadQuorum(timeline, node, endMs, endMs + timeline.qdeviceWaitMs),
       );
       return from.length === 0 ? [] : { nodes, from, startMs: endMs, endMs };
     });
 }
 
-function endedWithDeviceVote(
-  { nodes, endMs }: LossPeriod,
-  { qdeviceLosses }: Timeline,
-): boolean {
+function endedWithDeviceVote({ nodes, endMs }: LossPeriod, { qdeviceLosses }: Timeline): boolean {
   return nodes
-    .flatMap((node) =>
-      qdeviceLosses.of(node, endMs - CROSS_NODE_SKEW_MS, endMs),
-    )
+    .flatMap((node) => qdeviceLosses.of(node, endMs - CROSS_NODE_SKEW_MS, endMs))
     .some((loss) => loss.endMs < endMs + CROSS_NODE_SKEW_MS);
 }
 
 /** Finds the periods in which corosync ran on no node: from when the last node went down until the first is up again. */
-function findAllNodesDownPeriods({
-  downtimes,
-  answering,
-}: Timeline): readonly Downtime[] {
-  const isDown = (downtime: Downtime) =>
-    hasKnownTime(downtime) && !isHangOrPause(downtime);
+function findAllNodesDownPeriods({ downtimes, answering }: Timeline): readonly Downtime[] {
+  const isDown = (downtime: Downtime) => hasKnownTime(downtime) && !isHangOrPause(downtime);
   return downtimes.all.filter(isDown).flatMap((downtime) => {
     const atMs = certainlyDownSinceMs(downtime);
     const down = downtimes
       .during(atMs, atMs)
       .filter((each) => isDown(each) && certainlyDownSinceMs(each) <= atMs)
-      .filter(
-        ({ kind, endMs }) =>
-          kind !== "ended" || endMs > atMs + EXPORTER_RECONNECT_DELAY_MS,
-      );
+      .filter(({ kind, endMs }) => kind !== "ended" || endMs > atMs + EXPORTER_RECONNECT_DELAY_MS);
     if (nodesOf(down).length < answering.length) return [];
     return { ...downtime, endMs: minOf(down, ({ endMs }) => endMs) };
   });
@@ -219,7 +145,5 @@ function findAllNodesDownPeriods({
  * Returns when the node was certainly down. Before a reset it may have run for one save interval after its last record.
  */
 function certainlyDownSinceMs({ kind, startMs, endMs }: Downtime): number {
-  return kind === "reset"
-    ? Math.min(startMs + SAVE_INTERVAL_MS, endMs)
-    : startMs;
+  return kind === "reset" ? Math.min(startMs + SAVE_INTERVAL_MS, endMs) : startMs;
 }

@@ -1,14 +1,7 @@
 // The worst that an incident did to the cluster, and whether some node had quorum throughout.
 import type { Group } from "../../groups.ts";
 import type { Fault } from "../causes/fault.ts";
-import {
-  earliestStartMs,
-  latestEndMs,
-  periodLengthMs,
-  maxOf,
-  nodesOf,
-  type Period,
-} from "../periods.ts";
+import { earliestStartMs, latestEndMs, periodLengthMs, maxOf, nodesOf, type Period } from "../periods.ts";
 import type { NodeId } from "../records.ts";
 import { hadQuorum } from "../timeline/lookups.ts";
 import { wasStartRecordedBy } from "../timeline/losses.ts";
@@ -25,11 +18,7 @@ export type Impact =
       readonly reset: readonly NodeId[];
     }
   | { readonly kind: "all-down"; readonly isOngoing: boolean }
-  | {
-      readonly kind: "quorum-moved";
-      readonly from: readonly NodeId[];
-      readonly to: readonly NodeId[];
-    }
+  | { readonly kind: "quorum-moved"; readonly from: readonly NodeId[]; readonly to: readonly NodeId[] }
   | {
       readonly kind: "quorum-lost";
       readonly isEverywhere: boolean;
@@ -47,15 +36,10 @@ const SAME_QUORUM_LOSS_WINDOW_MS = 18_000;
 /** A host can take this long from the start of the exporter until corosync has joined. */
 const JOIN_AFTER_BOOT_MS = 60_000;
 
-export function worstImpact(
-  effects: FaultEffects,
-  isKept: boolean,
-  timeline: Timeline,
-): Impact {
+export function worstImpact(effects: FaultEffects, isKept: boolean, timeline: Timeline): Impact {
   const { nodeIds, answering, gaps } = timeline;
   const { splitBrains, blackouts, moves, quorumLosses } = effects;
-  const areAll = (nodes: readonly NodeId[]) =>
-    nodeIds.every((node) => nodes.includes(node));
+  const areAll = (nodes: readonly NodeId[]) => nodeIds.every((node) => nodes.includes(node));
   const isAllDown = blackouts.length > 0 && areAll(answering);
   // Two nodes that fence each other had a split brain first, but that both were down matters more.
   if (splitBrains.some(({ reset }) => !isAllDown || reset.length === 0)) {
@@ -66,20 +50,13 @@ export function worstImpact(
       reset: [...new Set(splitBrains.flatMap(({ reset }) => reset))],
     };
   }
-  if (isAllDown)
-    return { kind: "all-down", isOngoing: latestEndMs(blackouts) === Infinity };
+  if (isAllDown) return { kind: "all-down", isOngoing: latestEndMs(blackouts) === Infinity };
   if (moves[0]) {
     const { from } = moves[0];
-    return {
-      kind: "quorum-moved",
-      from,
-      to: nodesOf(moves).filter((node) => !from.includes(node)),
-    };
+    return { kind: "quorum-moved", from, to: nodesOf(moves).filter((node) => !from.includes(node)) };
   }
   const endsAfterGap = ({ nodes, endMs }: Period) =>
-    nodes.some(
-      (node) => gaps.of(node, endMs - RECORDING_LAG_MS, endMs).length > 0,
-    );
+    nodes.some((node) => gaps.of(node, endMs - RECORDING_LAG_MS, endMs).length > 0);
   if (quorumLosses.length > 0)
     return {
       kind: "quorum-lost",
@@ -108,12 +85,7 @@ export function wasQuorumKept(
   }
   const keptItThrough = ({ startMs }: Period) =>
     timeline.answering.some((node) =>
-      hasProvablyKeptQuorum(
-        node,
-        startMs,
-        startMs + SAME_QUORUM_LOSS_WINDOW_MS,
-        timeline,
-      ),
+      hasProvablyKeptQuorum(node, startMs, startMs + SAME_QUORUM_LOSS_WINDOW_MS, timeline),
     );
   // While these losses last, the other nodes can go down or lose quorum too, in an incident of their own.
   const fromMs = earliestStartMs(quorumLosses);
@@ -122,51 +94,28 @@ export function wasQuorumKept(
     .filter(({ startMs }) => startMs > fromMs);
   return (
     quorumLosses.every(keptItThrough) &&
-    laterFailures.every(({ startMs }) =>
-      hadAnyNodeQuorum(startMs, startMs, timeline),
-    )
+    laterFailures.every(({ startMs }) => hadAnyNodeQuorum(startMs, startMs, timeline))
   );
 }
 
-function hadAnyNodeQuorum(
-  fromMs: number,
-  untilMs: number,
-  timeline: Timeline,
-): boolean {
-  return timeline.answering.some((node) =>
-    hadQuorum(timeline, node, fromMs, untilMs),
-  );
+function hadAnyNodeQuorum(fromMs: number, untilMs: number, timeline: Timeline): boolean {
+  return timeline.answering.some((node) => hadQuorum(timeline, node, fromMs, untilMs));
 }
 
 /**
  * Like `hadQuorum()`, but false for nodes that can lack quorum without having recorded a loss: one that has just booted,
  * and one that all others dropped without it noticing.
  */
-function hasProvablyKeptQuorum(
-  node: NodeId,
-  fromMs: number,
-  untilMs: number,
-  timeline: Timeline,
-): boolean {
+function hasProvablyKeptQuorum(node: NodeId, fromMs: number, untilMs: number, timeline: Timeline): boolean {
   if (!hadQuorum(timeline, node, fromMs, untilMs)) return false;
-  const mayNotHaveJoined = timeline.downtimes
-    .of(node, fromMs - JOIN_AFTER_BOOT_MS, fromMs)
-    .some(isHostReboot);
-  const unnoticed = timeline.separations
-    .of(node, fromMs, untilMs)
-    .filter((each) => !wasStartRecordedBy(each, node));
+  const mayNotHaveJoined = timeline.downtimes.of(node, fromMs - JOIN_AFTER_BOOT_MS, fromMs).some(isHostReboot);
+  const unnoticed = timeline.separations.of(node, fromMs, untilMs).filter((each) => !wasStartRecordedBy(each, node));
   const isDroppedByAll = nodesOf(unnoticed).length >= timeline.nodeIds.length;
   return !mayNotHaveJoined && !isDroppedByAll;
 }
 
 /** Whether the journal of each node shows that it was down or without quorum. */
-function wereAllNodesWithoutQuorum(
-  atMs: number,
-  { nodeIds, downtimes, quorumLosses }: Timeline,
-): boolean {
-  const without = nodesOf([
-    ...quorumLosses.during(atMs, atMs),
-    ...downtimes.during(atMs, atMs),
-  ]);
+function wereAllNodesWithoutQuorum(atMs: number, { nodeIds, downtimes, quorumLosses }: Timeline): boolean {
+  const without = nodesOf([...quorumLosses.during(atMs, atMs), ...downtimes.during(atMs, atMs)]);
   return nodeIds.every((node) => without.includes(node));
 }

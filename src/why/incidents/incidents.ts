@@ -47,11 +47,7 @@ export function findIncidents(cluster: ClusterRecords): readonly Incident[] {
   const faults = indexPeriods(findFaults(timeline));
   const effectsOf = indexEffectsByFault({ faults, timeline });
   // Widen the gap for long timeouts, with which faults that are further apart can end in the same membership change.
-  const gapAt = (atMs: number) =>
-    Math.max(
-      INCIDENT_GAP_MS,
-      timeline.timersAt(atMs).detectionMs + CROSS_NODE_SKEW_MS,
-    );
+  const gapAt = (atMs: number) => Math.max(INCIDENT_GAP_MS, timeline.timersAt(atMs).detectionMs + CROSS_NODE_SKEW_MS);
   const groups = [
     ...groupByTime(
       faults.all.filter((fault) => !isUnobservedDeparture(fault)),
@@ -72,16 +68,10 @@ function isUnobservedDeparture({ cause, uncertainty }: Fault): boolean {
   return cause === "vanished" && uncertainty === "found-late";
 }
 
-function createIncident(
-  faults: Group<Fault>,
-  effects: FaultEffects,
-  timeline: Timeline,
-): Incident {
+function createIncident(faults: Group<Fault>, effects: FaultEffects, timeline: Timeline): Incident {
   const { quorumLosses, stalls } = effects;
   const isKept = wasQuorumKept(faults, effects, timeline);
-  const lengths = quorumLosses.map((loss) =>
-    possibleDurationRange(loss, timeline),
-  );
+  const lengths = quorumLosses.map((loss) => possibleDurationRange(loss, timeline));
   return {
     startMs: earliestStartMs(quorumLosses.length > 0 ? quorumLosses : faults),
     endMs: Math.max(

@@ -14,40 +14,23 @@ export function selectIncidents(
   { sinceMs, nodes }: IncidentQuery,
 ): readonly Incident[] {
   const involves = ({ faults, quorumLost }: Incident, node: NodeId) =>
-    quorumLost.includes(node) ||
-    faults.some((fault) => fault.nodes.includes(node));
+    quorumLost.includes(node) || faults.some((fault) => fault.nodes.includes(node));
   return incidents
     .filter(({ endMs }) => endMs >= sinceMs)
-    .filter(
-      (incident) =>
-        nodes.length === 0 || nodes.some((node) => involves(incident, node)),
-    );
+    .filter((incident) => nodes.length === 0 || nodes.some((node) => involves(incident, node)));
 }
 
 /**
  * Picks the incident to explain in full: the latest one whose impact is ongoing, else the latest important one, else the
  * latest. A node that merely stays off, such as a spare, must not hide later incidents for days.
  */
-export function mainIncident(
-  selected: readonly Incident[],
-  { sinceMs, nodes }: IncidentQuery,
-): Incident | undefined {
+export function mainIncident(selected: readonly Incident[], { sinceMs, nodes }: IncidentQuery): Incident | undefined {
   const matters = (incident: Incident) =>
-    nodes.length > 0 ||
-    affectsQuorum(incident) ||
-    (incident.endMs === Infinity && incident.startMs >= sinceMs);
-  return (
-    selected.findLast(isImpactOngoing) ??
-    selected.findLast(matters) ??
-    selected.at(-1)
-  );
+    nodes.length > 0 || affectsQuorum(incident) || (incident.endMs === Infinity && incident.startMs >= sinceMs);
+  return selected.findLast(isImpactOngoing) ?? selected.findLast(matters) ?? selected.at(-1);
 }
 
-export function isImpactOngoing({
-  impact,
-  lostMs,
-  blockedMs,
-}: Incident): boolean {
+export function isImpactOngoing({ impact, lostMs, blockedMs }: Incident): boolean {
   switch (impact.kind) {
     case "split-brain":
       return impact.lengthMs === Infinity;

@@ -1,8 +1,5 @@
 // Describes the packet loss, latency, MTU and retransmits in the minute before a network fault, and what they point to.
-import {
-  type DegradationSign,
-  degradationSigns,
-} from "../../state/ring/degradation.ts";
+import { type DegradationSign, degradationSigns } from "../../state/ring/degradation.ts";
 import type { DegradedLink } from "../../state/quorum/change.ts";
 import { durationText, listText } from "../../text.ts";
 import type { NetworkDegradation } from "../timeline/timeline.ts";
@@ -21,10 +18,7 @@ export function explainDegradation(
 ): DegradationText | undefined {
   const facts = degradationSigns.flatMap((sign) => {
     const showing = degradations.filter(({ signs }) => signs.includes(sign));
-    const text =
-      showing.length > 0
-        ? degradationSignText(sign, showing, nameOf)
-        : undefined;
+    const text = showing.length > 0 ? degradationSignText(sign, showing, nameOf) : undefined;
     return text === undefined ? [] : { sign, text };
   });
   if (facts.length === 0) return undefined;
@@ -38,14 +32,12 @@ export function explainDegradation(
   if (degradations.some(({ isMulticast }) => isMulticast)) {
     return {
       message: `${before}, which points to multicast that is not forwarded, or to congestion, rather than a cut cable.`,
-      nextStep:
-        "multicast on the switches (IGMP snooping needs a querier), then other traffic on the ring network",
+      nextStep: "multicast on the switches (IGMP snooping needs a querier), then other traffic on the ring network",
     };
   }
   return {
     message: `${before}, which points to congestion or a bad link rather than a cut cable.`,
-    nextStep:
-      "backup, migration or storage traffic on the ring network, and the error counters of its ports",
+    nextStep: "backup, migration or storage traffic on the ring network, and the error counters of its ports",
   };
 }
 
@@ -68,23 +60,15 @@ function degradationSignText(
   switch (sign) {
     case "loss": {
       const worst = ranked(({ lossRatio }) => lossRatio).at(-1);
-      return (
-        worst &&
-        `${worst.name} lost ${Math.round(worst.value * 100)}% of its pings`
-      );
+      return worst && `${worst.name} lost ${Math.round(worst.value * 100)}% of its pings`;
     }
     case "latency": {
       const worst = ranked((link) => link.recentLatencySeconds).at(-1);
-      return (
-        worst &&
-        `${worst.name} had a latency of ${durationText(worst.value * 1000)}`
-      );
+      return worst && `${worst.name} had a latency of ${durationText(worst.value * 1000)}`;
     }
     case "mtu": {
       const [worst] = ranked(({ mtuBytes }) => mtuBytes);
-      return (
-        worst && `${worst.name} carried only ${worst.value} bytes per packet`
-      );
+      return worst && `${worst.name} carried only ${worst.value} bytes per packet`;
     }
     case "retransmits":
       return `${maxOf(degradations, ({ retransmits }) => retransmits)} messages were retransmitted`;

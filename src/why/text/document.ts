@@ -12,21 +12,13 @@ import { undatedDowntimesOfFault } from "../causes/undated.ts";
  * @param labelOf the name of a node in metrics and alerts
  * @param nameOf its name in sentences
  */
-export function incidentDocument(
-  incident: Incident,
-  labelOf: NodeNameLookup,
-  nameOf = labelOf,
-): IncidentDocument {
+export function incidentDocument(incident: Incident, labelOf: NodeNameLookup, nameOf = labelOf): IncidentDocument {
   return {
     startMs: incident.startMs,
-    faults: incident.faults.map((fault) =>
-      faultDocument(fault, labelOf, nameOf),
-    ),
+    faults: incident.faults.map((fault) => faultDocument(fault, labelOf, nameOf)),
     quorumLost: sortedNodeLabels(incident.quorumLost, labelOf),
     lostMs: finiteOrNull(incident.lostMs),
-    ...(incident.maxLostMs > incident.lostMs && {
-      maxLostMs: incident.maxLostMs,
-    }),
+    ...(incident.maxLostMs > incident.lostMs && { maxLostMs: incident.maxLostMs }),
     isKept: incident.isKept,
     impact: incident.impact.kind,
     blockedMs: finiteOrNull(incident.blockedMs),
@@ -35,11 +27,7 @@ export function incidentDocument(
   };
 }
 
-function faultDocument(
-  fault: Fault,
-  labelOf: NodeNameLookup,
-  nameOf: NodeNameLookup,
-): FaultDocument {
+function faultDocument(fault: Fault, labelOf: NodeNameLookup, nameOf: NodeNameLookup): FaultDocument {
   const undated = undatedDowntimesOfFault(fault).flatMap(({ cause, node }) =>
     cause === undefined ? [] : { cause, node: labelOf(node) },
   );
@@ -50,10 +38,7 @@ function faultDocument(
     startMs: fault.startMs,
     endMs: finiteOrNull(fault.endMs),
     reset: sortedNodeLabels(nodesBootedAfterFault(fault, "reset"), labelOf),
-    shutDown: sortedNodeLabels(
-      nodesBootedAfterFault(fault, "shut-down"),
-      labelOf,
-    ),
+    shutDown: sortedNodeLabels(nodesBootedAfterFault(fault, "shut-down"), labelOf),
     times: fault.times,
     nodeIds: fault.nodes.map(originalNodeId),
     message: explainFault(fault, nameOf).message,
@@ -61,10 +46,7 @@ function faultDocument(
   };
 }
 
-function sortedNodeLabels(
-  nodes: readonly NodeId[],
-  labelOf: NodeNameLookup,
-): readonly string[] {
+function sortedNodeLabels(nodes: readonly NodeId[], labelOf: NodeNameLookup): readonly string[] {
   return nodes.map(labelOf).sort();
 }
 

@@ -7,29 +7,21 @@ import type { NodeNameLookup, NodeId } from "../records.ts";
 
 const ONGOING_SUFFIX = " (still going on)";
 
-export function incidentHeadline(
-  incident: Incident,
-  nameOf: NodeNameLookup,
-): string {
+export function incidentHeadline(incident: Incident, nameOf: NodeNameLookup): string {
   const text = impactText(incident, (nodes) => listText(nodes.map(nameOf)));
   // A fault can outlast its impact: a node is still off, or a link still down.
   const isFaultLeft = incident.endMs === Infinity && !isImpactOngoing(incident);
   return isFaultLeft ? `${text} (not everything is back yet)` : text;
 }
 
-function impactText(
-  incident: Incident,
-  names: (nodes: readonly NodeId[]) => string,
-): string {
+function impactText(incident: Incident, names: (nodes: readonly NodeId[]) => string): string {
   const { impact, quorumLost, lostMs, maxLostMs, isKept, blockedMs } = incident;
   const isOnce = incident.faults.every(({ times }) => times === 1);
   switch (impact.kind) {
     case "split-brain": {
       const { nodes, reset, lengthMs } = impact;
       const length =
-        reset.length > 0
-          ? ` until the reset of ${names(reset)}`
-          : durationSuffix(lengthMs, isOnce ? "" : "up to ");
+        reset.length > 0 ? ` until the reset of ${names(reset)}` : durationSuffix(lengthMs, isOnce ? "" : "up to ");
       return `Split brain: ${names(nodes)} were separated, and both sides had quorum${length}`;
     }
     case "all-down":
@@ -42,24 +34,15 @@ function impactText(
       const areAll = impact.isEverywhere && quorumLost.length > 1;
       const who = areAll && !isKept ? "All nodes" : names(quorumLost);
       const inTurn = areAll && isKept ? " in turn" : "";
-      const isExact =
-        impact.isEndObserved &&
-        lostMs === maxLostMs &&
-        quorumLost.length === 1 &&
-        isOnce;
-      const noneLeft =
-        impact.wasNoneLeft && !impact.isEverywhere ? ", so no node had it" : "";
+      const isExact = impact.isEndObserved && lostMs === maxLostMs && quorumLost.length === 1 && isOnce;
+      const noneLeft = impact.wasNoneLeft && !impact.isEverywhere ? ", so no node had it" : "";
       const lost = `${who} lost quorum${inTurn}${durationSuffix(maxLostMs, isExact ? "" : "up to ")}${noneLeft}`;
-      if (blockedMs === 0)
-        return isKept ? `${lost}; other nodes kept it` : lost;
-      const others = isKept
-        ? "other nodes kept it, but were"
-        : "the cluster was also";
+      if (blockedMs === 0) return isKept ? `${lost}; other nodes kept it` : lost;
+      const others = isKept ? "other nodes kept it, but were" : "the cluster was also";
       return `${lost}; ${others} blocked${blockedDurationSuffix(incident)}`;
     }
     case "quorum-kept":
-      if (blockedMs === Infinity)
-        return `The cluster is blocked although it reports quorum${ONGOING_SUFFIX}`;
+      if (blockedMs === Infinity) return `The cluster is blocked although it reports quorum${ONGOING_SUFFIX}`;
       return blockedMs > 0
         ? `The cluster was blocked${blockedDurationSuffix(incident)}, but kept quorum`
         : "Quorum was kept";
@@ -74,16 +57,12 @@ function impactText(
  * Formats how long the cluster was blocked. For a repeated fault it says "at least", as only the longest stall is known.
  */
 function blockedDurationSuffix({ blockedMs, faults }: Incident): string {
-  const isRepeated = faults.some(
-    (fault) => fault.times > 1 || keepsRingUnstable(fault),
-  );
+  const isRepeated = faults.some((fault) => fault.times > 1 || keepsRingUnstable(fault));
   return durationSuffix(blockedMs, isRepeated ? "at least " : "");
 }
 
 function durationSuffix(ms: number, qualifier = ""): string {
   // Omit a duration of zero: events that were read together have the same timestamp, however far apart they were.
   if (ms < 1) return "";
-  return ms === Infinity
-    ? ONGOING_SUFFIX
-    : ` for ${qualifier}${durationText(ms)}`;
+  return ms === Infinity ? ONGOING_SUFFIX : ` for ${qualifier}${durationText(ms)}`;
 }

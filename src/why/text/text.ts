@@ -3,11 +3,7 @@ import type { Cause } from "../../api/incidents.ts";
 import { groupBy } from "../../groups.ts";
 import { listText } from "../../text.ts";
 import { explainDegradation } from "./degradation-text.ts";
-import {
-  nodesBootedAfterFault,
-  canBeNetworkFailure,
-  type Fault,
-} from "../causes/fault.ts";
+import { nodesBootedAfterFault, canBeNetworkFailure, type Fault } from "../causes/fault.ts";
 import { incidentHeadline } from "./headline.ts";
 import type { Incident } from "../incidents/incidents.ts";
 import { nodesOf } from "../periods.ts";
@@ -64,10 +60,7 @@ interface LocalHostEvidence {
   readonly manager: ClusterManager;
 }
 
-const EMPTY_HOST_EVIDENCE: LocalHostEvidence = {
-  facts: [],
-  manager: "unknown",
-};
+const EMPTY_HOST_EVIDENCE: LocalHostEvidence = { facts: [], manager: "unknown" };
 
 /** How long a fence agent usually takes to confirm a reset. */
 const USUAL_FENCING_DELAY_MS = 30_000;
@@ -80,9 +73,7 @@ export function explainIncident(
   { facts, manager }: LocalHostEvidence = EMPTY_HOST_EVIDENCE,
 ): ExplainedIncident {
   const { startMs, endMs, faults } = incident;
-  const factsOf = groupBy(facts, (fact) =>
-    faultMatchingLogFact(fact, incident),
-  );
+  const factsOf = groupBy(facts, (fact) => faultMatchingLogFact(fact, incident));
   return {
     startMs,
     endMs,
@@ -92,8 +83,7 @@ export function explainIncident(
       // A log entry from long after the fault is not its cause: somebody can also fence a node that had already failed.
       const own = (factsOf.get(fault) ?? []).map((fact) => ({
         ...fact,
-        isCause:
-          fact.isCause && fact.timeMs < fencingLogDeadlineMs(fault, incident),
+        isCause: fact.isCause && fact.timeMs < fencingLogDeadlineMs(fault, incident),
       }));
       return explainFault(fault, nameOf, { facts: own, manager });
     }),
@@ -104,22 +94,14 @@ export function explainIncident(
  * Returns the latest time at which a fencing that caused the fault can have been logged. It is logged only once the
  * cluster is no longer blocked.
  */
-function fencingLogDeadlineMs(
-  { startMs, noticedMs }: Fault,
-  { blockedMs }: Incident,
-): number {
+function fencingLogDeadlineMs({ startMs, noticedMs }: Fault, { blockedMs }: Incident): number {
   return Math.max(noticedMs, startMs + blockedMs) + USUAL_FENCING_DELAY_MS;
 }
 
-function faultMatchingLogFact(
-  { kind, nodeId, timeMs }: SystemLogFact,
-  incident: Incident,
-): Fault | undefined {
+function faultMatchingLogFact({ kind, nodeId, timeMs }: SystemLogFact, incident: Incident): Fault | undefined {
   // Attach a lost carrier only to possible network faults, because some drivers also log one when the host shuts down.
   return incident.faults
-    .filter(
-      ({ cause }) => kind !== "carrier-lost" || canBeNetworkFailure[cause],
-    )
+    .filter(({ cause }) => kind !== "carrier-lost" || canBeNetworkFailure[cause])
     .findLast(
       (fault) =>
         fault.nodes.includes(nodeId) &&
@@ -149,26 +131,18 @@ export function explainFault(
     uncertainty === undefined
       ? wordingsByCause[cause](subject(nodes))
       : uncertaintyWordings[uncertainty](subject(nodes), cause);
-  const factsAbout = (node: NodeId) =>
-    facts.filter(({ nodeId }) => nodeId === node);
+  const factsAbout = (node: NodeId) => facts.filter(({ nodeId }) => nodeId === node);
 
   // If the system log shows the cause for every node, leave out the list of possible causes.
-  const isDecided = nodes.every((node) =>
-    factsAbout(node).some(({ isCause }) => isCause),
-  );
+  const isDecided = nodes.every((node) => factsAbout(node).some(({ isCause }) => isCause));
   const isFencedFirst = isDecided && facts.every(isFencing);
-  const sentences = [
-    `${wording.summary}${isDecided ? "" : (wording.detail ?? "")}.`,
-  ];
+  const sentences = [`${wording.summary}${isDecided ? "" : (wording.detail ?? "")}.`];
   const nextSteps = isFencedFirst ? [] : [...wording.nextSteps];
-  if (times > 1)
-    sentences.push(`This happened at least ${times} times in a row.`);
+  if (times > 1) sentences.push(`This happened at least ${times} times in a row.`);
 
   sentences.push(...undatedDowntimeSentences(fault, subject));
 
-  const degradation = isDecided
-    ? undefined
-    : explainDegradation(fault.degradations, nameOf);
+  const degradation = isDecided ? undefined : explainDegradation(fault.degradations, nameOf);
   if (degradation) {
     sentences.push(degradation.message);
     nextSteps.unshift(degradation.nextStep);
@@ -176,27 +150,20 @@ export function explainFault(
   sentences.push(...new Set(facts.map(({ message }) => message)));
 
   const boots = fault.boots.filter(hasKnownTime);
-  const reset = nodesBootedAfterFault({ boots }, "reset").filter(
-    (node) => !factsAbout(node).some(isFencing),
-  );
+  const reset = nodesBootedAfterFault({ boots }, "reset").filter((node) => !factsAbout(node).some(isFencing));
   if (reset.length > 0 && (cause === "stopped" || cause === "shut-down")) {
     // Do not suggest fencing for this reset, because a node is not fenced for leaving cleanly.
     sentences.push(`Then ${wordingsByCause.reset(subject(reset)).summary}.`);
   } else if (reset.length > 0 && cause === "vanished") {
-    sentences.push(
-      `Later ${subject(reset).nodes} booted without having been shut down.`,
-    );
+    sentences.push(`Later ${subject(reset).nodes} booted without having been shut down.`);
     nextSteps.push(...wordingsByCause.reset(subject(reset)).nextSteps);
   } else if (reset.length > 0) {
     const { nodes, was, commands } = subject(reset);
-    sentences.push(
-      `Then ${nodes} ${was} reset: probably fenced, or by a watchdog.`,
-    );
+    sentences.push(`Then ${nodes} ${was} reset: probably fenced, or by a watchdog.`);
     nextSteps.push(`${commands.fencingHistory} for who fenced ${nodes}`);
   }
   const rebooted = nodesBootedAfterFault({ boots }, "rebooted");
-  if (rebooted.length > 0)
-    sentences.push(`Later ${subject(rebooted).nodes} booted.`);
+  if (rebooted.length > 0) sentences.push(`Later ${subject(rebooted).nodes} booted.`);
   const shutDown = nodesBootedAfterFault({ boots }, "shut-down");
   if (shutDown.length > 0) {
     const { nodes, was } = subject(shutDown);
@@ -205,9 +172,7 @@ export function explainFault(
   const [forced] = fault.forcedQuorum;
   if (forced) {
     const { nodes } = subject(nodesOf(fault.forcedQuorum));
-    sentences.push(
-      `Quorum was restored on ${nodes} by lowering expected votes from ${forced.from} to ${forced.to}.`,
-    );
+    sentences.push(`Quorum was restored on ${nodes} by lowering expected votes from ${forced.from} to ${forced.to}.`);
   }
   return {
     cause,
@@ -227,19 +192,9 @@ function undatedDowntimeSentences(
   return undatedDowntimesOfFault(fault).map((part, index, parts) => {
     const { cause, node, kind, hasCrashed } = part;
     const what =
-      cause === undefined
-        ? `${subject([node]).nodes} booted`
-        : wordingsByCause[cause](subject([node])).summary;
-    const told = [
-      ...fault.downtimes.filter(hasKnownTime),
-      ...parts.slice(0, index),
-    ];
-    const isAgain = told.some(
-      (each) =>
-        each.node === node &&
-        each.kind === kind &&
-        each.hasCrashed === hasCrashed,
-    );
+      cause === undefined ? `${subject([node]).nodes} booted` : wordingsByCause[cause](subject([node])).summary;
+    const told = [...fault.downtimes.filter(hasKnownTime), ...parts.slice(0, index)];
+    const isAgain = told.some((each) => each.node === node && each.kind === kind && each.hasCrashed === hasCrashed);
     return `At some point in that time, ${what}${isAgain ? " again" : ""}.`;
   });
 }

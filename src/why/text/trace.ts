@@ -4,10 +4,7 @@ import type { Fault } from "../causes/fault.ts";
 import type { NodeNameLookup } from "../records.ts";
 
 /** One line for each distinct decision. A fault that flaps has the same one many times. */
-export function ruleDebugLines(
-  { cause, decisions }: Fault,
-  nameOf: NodeNameLookup,
-): readonly string[] {
+export function ruleDebugLines({ cause, decisions }: Fault, nameOf: NodeNameLookup): readonly string[] {
   const lines = decisions.map(({ rule, nodes, evidence }) => {
     const facts = Object.entries(evidence)
       .filter(([, value]) => value !== undefined)

@@ -28,26 +28,16 @@ interface DiagnosticCommands {
   readonly stopLog: string;
 }
 
-export const diagnosticCommandsByManager: Readonly<
-  Record<ClusterManager, DiagnosticCommands>
-> = {
-  pacemaker: {
-    fencingHistory: `"stonith_admin --history '*'"`,
-    stopLog: '"journalctl -u corosync -u pacemaker"',
-  },
+export const diagnosticCommandsByManager: Readonly<Record<ClusterManager, DiagnosticCommands>> = {
+  pacemaker: { fencingHistory: `"stonith_admin --history '*'"`, stopLog: '"journalctl -u corosync -u pacemaker"' },
   proxmox: {
     fencingHistory: '"journalctl -u watchdog-mux -u pve-ha-lrm"',
     stopLog: '"journalctl -u corosync -u pve-cluster"',
   },
-  unknown: {
-    fencingHistory: "the cluster manager's log",
-    stopLog: '"journalctl -u corosync"',
-  },
+  unknown: { fencingHistory: "the cluster manager's log", stopLog: '"journalctl -u corosync"' },
 };
 
-export const wordingsByCause: Readonly<
-  Record<Cause, (subject: FaultTextParams) => CauseWording>
-> = {
+export const wordingsByCause: Readonly<Record<Cause, (subject: FaultTextParams) => CauseWording>> = {
   "shut-down": ({ nodes, was }) => ({
     summary: `${nodes} ${was} shut down or rebooted cleanly`,
     nextSteps: [`"last -x" on ${nodes}`],
@@ -59,9 +49,7 @@ export const wordingsByCause: Readonly<
   crashed: ({ nodes }) => ({
     summary: `corosync on ${nodes} crashed or was killed`,
     detail: " while the host kept running",
-    nextSteps: [
-      `"journalctl -u corosync" and "coredumpctl list corosync" on ${nodes}`,
-    ],
+    nextSteps: [`"journalctl -u corosync" and "coredumpctl list corosync" on ${nodes}`],
   }),
   ended: ({ nodes }) => ({
     summary: `corosync on ${nodes} exited`,
@@ -70,8 +58,7 @@ export const wordingsByCause: Readonly<
   }),
   hung: ({ nodes }) => ({
     summary: `corosync on ${nodes} hung`,
-    detail:
-      " while the host kept running: a stuck disk or network card, overload, or a debugger",
+    detail: " while the host kept running: a stuck disk or network card, overload, or a debugger",
     nextSteps: [`"journalctl -k" on ${nodes} for disk errors and hung tasks`],
   }),
   paused: ({ nodes }) => ({
@@ -84,11 +71,8 @@ export const wordingsByCause: Readonly<
   }),
   reset: ({ nodes, commands }) => ({
     summary: `${nodes} went down without a clean shutdown`,
-    detail:
-      ": power failure, kernel crash or freeze, or a reset by fencing or a watchdog",
-    nextSteps: [
-      `${commands.fencingHistory}, "ipmitool sel list" and "ls /var/lib/systemd/pstore" on ${nodes}`,
-    ],
+    detail: ": power failure, kernel crash or freeze, or a reset by fencing or a watchdog",
+    nextSteps: [`${commands.fencingHistory}, "ipmitool sel list" and "ls /var/lib/systemd/pstore" on ${nodes}`],
   }),
   "power-failure": ({ nodes }) => ({
     summary: `${nodes} went down at the same time without a clean shutdown`,
@@ -101,38 +85,28 @@ export const wordingsByCause: Readonly<
   }),
   "seems-hung": ({ nodes }) => ({
     summary: `${nodes} left although the links were up`,
-    detail:
-      ": corosync was stopped there or hangs, or its packets did not reach all nodes",
+    detail: ": corosync was stopped there or hangs, or its packets did not reach all nodes",
     nextSteps: [`"systemctl status corosync" on ${nodes}`],
   }),
   vanished: ({ nodes }) => ({
     summary: `Contact with ${nodes} was lost`,
-    detail:
-      ": network failure, power failure, crash, pause, or corosync exited there",
-    nextSteps: [
-      `the console of ${nodes} and, if the host is running, its network`,
-    ],
+    detail: ": network failure, power failure, crash, pause, or corosync exited there",
+    nextSteps: [`the console of ${nodes} and, if the host is running, its network`],
   }),
   removed: ({ nodes }) => ({
     summary: `${nodes} left, and expected votes fell`,
     detail: ': removed from corosync.conf, or stopped with "allow_downscale"',
-    nextSteps: [
-      `corosync.conf on all nodes, and "systemctl status corosync" on ${nodes}`,
-    ],
+    nextSteps: [`corosync.conf on all nodes, and "systemctl status corosync" on ${nodes}`],
   }),
   alone: ({ nodes }) => ({
     summary: `${nodes} lost contact with all other nodes`,
     detail:
       ". Either its network failed, all other nodes went down, or their corosync.conf no longer lists its node ID",
-    nextSteps: [
-      `the consoles of the other nodes, then the network card and cable of ${nodes}`,
-    ],
+    nextSteps: [`the consoles of the other nodes, then the network card and cable of ${nodes}`],
   }),
   isolated: ({ nodes }) => ({
     summary: `${nodes} was cut off from the ring network`,
-    nextSteps: [
-      `network card, cable, switch port, VLAN and firewall of ${nodes}`,
-    ],
+    nextSteps: [`network card, cable, switch port, VLAN and firewall of ${nodes}`],
   }),
   split: ({ nodes }) => ({
     summary: `The ring network split: ${nodes} could only reach each other`,
@@ -160,8 +134,7 @@ export const wordingsByCause: Readonly<
   }),
   stalled: () => ({
     summary: "The token stopped circulating without any node leaving",
-    detail:
-      ": the ring network dropped out or was congested, or a host froze or failed",
+    detail: ": the ring network dropped out or was congested, or a host froze or failed",
     nextSteps: ["the switches' logs, and backups or migrations at that time"],
   }),
   link: ({ nodes, links }) => ({
@@ -171,9 +144,7 @@ export const wordingsByCause: Readonly<
   }),
   qdevice: ({ nodes }) => ({
     summary: `The quorum device stopped voting for ${nodes}`,
-    nextSteps: [
-      `corosync-qnetd, and "systemctl status corosync-qdevice" on ${nodes}`,
-    ],
+    nextSteps: [`corosync-qnetd, and "systemctl status corosync-qdevice" on ${nodes}`],
   }),
   expected: ({ nodes }) => ({
     summary: `Expected votes were changed on ${nodes}`,
@@ -193,17 +164,12 @@ export const uncertaintyWordings: Readonly<
     summary: `${nodes} ${was} dropped, but recorded nothing`,
     detail:
       ". The journals contradict each other: a virtual machine was paused with its clock, a clock was wrong, or the network failed in part",
-    nextSteps: [
-      `the hypervisor's log, and "journalctl -u corosync" on ${nodes}`,
-    ],
+    nextSteps: [`the hypervisor's log, and "journalctl -u corosync" on ${nodes}`],
   }),
   "not-missed": ({ nodes, was }) => ({
     summary: `${nodes} recorded an outage, but ${was} not dropped`,
-    detail:
-      ". The journals contradict each other: a clock was wrong, or a journal was restored or copied",
-    nextSteps: [
-      `"journalctl --list-boots" and "journalctl -u corosync" on ${nodes}`,
-    ],
+    detail: ". The journals contradict each other: a clock was wrong, or a journal was restored or copied",
+    nextSteps: [`"journalctl --list-boots" and "journalctl -u corosync" on ${nodes}`],
   }),
   "stood-still": (subject) => ({
     summary: wordingsByCause.vanished(subject).summary,
@@ -220,10 +186,7 @@ export const uncertaintyWordings: Readonly<
   }),
   undated: (subject, cause) => {
     const wording = wordingsByCause[cause](subject);
-    return {
-      ...wording,
-      detail: `${wording.detail ?? ""}. The time is a guess, because the clock there was wrong`,
-    };
+    return { ...wording, detail: `${wording.detail ?? ""}. The time is a guess, because the clock there was wrong` };
   },
   "links-evicted": (subject) => ({
     summary: wordingsByCause.vanished(subject).summary,
@@ -234,29 +197,20 @@ export const uncertaintyWordings: Readonly<
   "found-late": unobservedStartWording,
 };
 
-function unobservedStartWording(
-  subject: FaultTextParams,
-  cause: Cause,
-): CauseWording {
+function unobservedStartWording(subject: FaultTextParams, cause: Cause): CauseWording {
   const { nodes, was } = subject;
   const doctor = `"votequorum-exporter doctor" on ${nodes}`;
-  if (cause === "vanished")
-    return {
-      ...wordingsByCause.vanished(subject),
-      summary: `${nodes} ${was} found missing`,
-    };
+  if (cause === "vanished") return { ...wordingsByCause.vanished(subject), summary: `${nodes} ${was} found missing` };
   if (cause === "alone") {
     return {
       summary: `${nodes} has not reached any other node`,
-      detail:
-        ". Either its ring network is down, corosync.conf or the authkey differ, or corosync runs nowhere else",
+      detail: ". Either its ring network is down, corosync.conf or the authkey differ, or corosync runs nowhere else",
       nextSteps: [`the ring interface, cable and firewall of ${nodes}`, doctor],
     };
   }
   return {
     summary: `corosync ran on ${nodes}, but ${cause === "apart" ? "they did not reach each other" : "did not reach the other nodes"}`,
-    detail:
-      ": the ring network had failed by then, or corosync.conf or the authkey differ",
+    detail: ": the ring network had failed by then, or corosync.conf or the authkey differ",
     nextSteps: [...wordingsByCause[cause](subject).nextSteps, doctor],
   };
 }

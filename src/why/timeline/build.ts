@@ -4,23 +4,12 @@ import type { JournalEntry } from "../clocks/segments.ts";
 import { qdeviceWaitMs } from "../clocks/timers.ts";
 import type { AnalyzedEventKind } from "../events.ts";
 import { renumberReplacedNodes } from "../former-nodes.ts";
-import {
-  countStartedBy,
-  getOrAdd,
-  indexPeriods,
-  type PeriodIndex,
-  sortByStart,
-} from "../periods.ts";
+import { countStartedBy, getOrAdd, indexPeriods, type PeriodIndex, sortByStart } from "../periods.ts";
 import type { ClusterRecords, NodeId } from "../records.ts";
 import { findLinkFailures } from "./link-failures.ts";
 import { indexLinks } from "./links.ts";
 import { beginsInUndatedPause } from "./lookups.ts";
-import {
-  allLosses,
-  wasStartRecorded,
-  type LossPeriod,
-  type LossHistory,
-} from "./losses.ts";
+import { allLosses, wasStartRecorded, type LossPeriod, type LossHistory } from "./losses.ts";
 import { periodsFromEvents } from "./observations.ts";
 import {
   type Downtime,
@@ -36,27 +25,18 @@ export function buildTimeline(cluster: ClusterRecords): Timeline {
   const { entries, clockPauses, timersAt } = merged;
   const observed = periodsFromEvents(merged, cluster);
   const contactLosses = indexPeriods(allLosses(observed.contactLosses));
-  const undatedPauses = indexPeriods(
-    clockPauses.filter(({ isDated }) => !isDated),
-  );
+  const undatedPauses = indexPeriods(clockPauses.filter(({ isDated }) => !isDated));
   const downtimes = indexPeriods(
     observed.downtimes.map((downtime) =>
-      !isHostReboot(downtime) &&
-      beginsInUndatedPause({ undatedPauses }, downtime)
+      !isHostReboot(downtime) && beginsInUndatedPause({ undatedPauses }, downtime)
         ? { ...downtime, isUndated: true }
         : downtime,
     ),
   );
   const stalls = observed.stalls.filter(
-    (stall) =>
-      !isStallOfFrozenNode(stall, downtimes) &&
-      !beginsInUndatedPause({ undatedPauses }, stall),
+    (stall) => !isStallOfFrozenNode(stall, downtimes) && !beginsInUndatedPause({ undatedPauses }, stall),
   );
-  const linksOf = indexLinks(
-    observed.linkLosses,
-    observed.linksEvictedUntil,
-    timersAt,
-  );
+  const linksOf = indexLinks(observed.linkLosses, observed.linksEvictedUntil, timersAt);
   return {
     nodeIds: cluster.nodeIds,
     answering: [...cluster.records.keys()],
@@ -72,9 +52,7 @@ export function buildTimeline(cluster: ClusterRecords): Timeline {
     contactLosses,
     separations: indexPeriods(findSeparations(observed.contactLosses, linksOf)),
     reunionsOf: indexRejoinsByNode(contactLosses),
-    linkFailures: indexPeriods(
-      findLinkFailures(observed.linkLosses, { contactLosses, timersAt }),
-    ),
+    linkFailures: indexPeriods(findLinkFailures(observed.linkLosses, { contactLosses, timersAt })),
     linksOf,
     stalls: indexPeriods(stalls),
     degradations: indexPeriods(observed.degradations),
@@ -88,24 +66,14 @@ export function buildTimeline(cluster: ClusterRecords): Timeline {
  * Whether a token stall was recorded by a node that hung or was paused. It says nothing about the cluster: such a node
  * misses the token until it resumes, even if the others have long gone on without it.
  */
-function isStallOfFrozenNode(
-  { nodes, startMs, endMs }: TokenStall,
-  downtimes: PeriodIndex<Downtime>,
-): boolean {
+function isStallOfFrozenNode({ nodes, startMs, endMs }: TokenStall, downtimes: PeriodIndex<Downtime>): boolean {
   return nodes
     .flatMap((node) => downtimes.of(node, startMs, endMs))
-    .some(
-      (each) => isHangOrPause(each) && each.startMs < endMs && endMs < Infinity,
-    );
+    .some((each) => isHangOrPause(each) && each.startMs < endMs && endMs < Infinity);
 }
 
-function nodesWithEventKind(
-  kind: AnalyzedEventKind,
-  entries: readonly JournalEntry[],
-): ReadonlySet<NodeId> {
-  return new Set(
-    entries.filter(({ event }) => event.kind === kind).map(({ by }) => by),
-  );
+function nodesWithEventKind(kind: AnalyzedEventKind, entries: readonly JournalEntry[]): ReadonlySet<NodeId> {
+  return new Set(entries.filter(({ event }) => event.kind === kind).map(({ by }) => by));
 }
 
 function findSeparations(
@@ -127,13 +95,8 @@ function findSeparations(
   });
 }
 
-function indexRejoinsByNode(
-  losses: PeriodIndex<LossPeriod>,
-): Timeline["reunionsOf"] {
-  const byNode = new Map<
-    NodeId,
-    readonly { startMs: number; loss: LossPeriod }[]
-  >();
+function indexRejoinsByNode(losses: PeriodIndex<LossPeriod>): Timeline["reunionsOf"] {
+  const byNode = new Map<NodeId, readonly { startMs: number; loss: LossPeriod }[]>();
   return function* (node, afterMs) {
     const reunions = getOrAdd(byNode, node, () =>
       sortByStart(
@@ -144,7 +107,6 @@ function indexRejoinsByNode(
       ),
     );
     let index = countStartedBy(reunions, afterMs);
-    for (let next = reunions[index]; next; next = reunions[++index])
-      yield next.loss;
+    for (let next = reunions[index]; next; next = reunions[++index]) yield next.loss;
   };
 }

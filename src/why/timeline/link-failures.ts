@@ -3,12 +3,7 @@ import type { Group } from "../../groups.ts";
 import { latestEndMs } from "../periods.ts";
 import { FAULT_REPEAT_WINDOW_MS, RECORDING_LAG_MS } from "../tolerances.ts";
 import { contactLossesOf } from "./lookups.ts";
-import {
-  wasStartRecorded,
-  wasStartRecordedBy,
-  type LossPeriod,
-  type LossHistory,
-} from "./losses.ts";
+import { wasStartRecorded, wasStartRecordedBy, type LossPeriod, type LossHistory } from "./losses.ts";
 import type { LinkFailure, Timeline } from "./timeline.ts";
 
 type ContactLossTimeline = Pick<Timeline, "contactLosses" | "timersAt">;
@@ -25,10 +20,7 @@ export function findLinkFailures(
         nodes: episodes[0].nodes,
         startMs: episodes[0].startMs,
         endMs: latestEndMs(episodes),
-        reports:
-          episodes.length === 1
-            ? episodes[0].reports
-            : episodes.flatMap(({ reports }) => reports),
+        reports: episodes.length === 1 ? episodes[0].reports : episodes.flatMap(({ reports }) => reports),
         link,
         episodes,
       })),
@@ -40,18 +32,14 @@ export function findLinkFailures(
  * one that fails by itself.
  * @param losses of one pair of nodes, oldest first
  */
-function groupFlaps(
-  losses: readonly LossPeriod[],
-  contacts: ContactLossTimeline,
-): readonly Group<LossPeriod>[] {
+function groupFlaps(losses: readonly LossPeriod[], contacts: ContactLossTimeline): readonly Group<LossPeriod>[] {
   const groups: [LossPeriod, ...LossPeriod[]][] = [];
   for (const loss of losses.filter(wasStartRecorded)) {
     const group = groups.at(-1);
     const isRepeat =
       group !== undefined &&
       continuesFlapping(group, loss) &&
-      isCausedByNodeLeaving(loss, contacts) ===
-        isCausedByNodeLeaving(group[0], contacts);
+      isCausedByNodeLeaving(loss, contacts) === isCausedByNodeLeaving(group[0], contacts);
     if (isRepeat) group.push(loss);
     else groups.push([loss]);
   }
@@ -63,34 +51,20 @@ function groupFlaps(
  * must be close enough to be a late record of the same failure, because in a rolling restart both nodes report separate
  * failures one after the other.
  */
-function continuesFlapping(
-  episodes: Group<LossPeriod>,
-  next: LossPeriod,
-): boolean {
+function continuesFlapping(episodes: Group<LossPeriod>, next: LossPeriod): boolean {
   const [report] = next.reports;
-  const isFromSameEnd =
-    report && episodes.some((each) => wasStartRecordedBy(each, report.by));
+  const isFromSameEnd = report && episodes.some((each) => wasStartRecordedBy(each, report.by));
   const { endMs } = episodes.at(-1) ?? episodes[0];
-  return (
-    next.startMs <
-    endMs + (isFromSameEnd ? FAULT_REPEAT_WINDOW_MS : RECORDING_LAG_MS)
-  );
+  return next.startMs < endMs + (isFromSameEnd ? FAULT_REPEAT_WINDOW_MS : RECORDING_LAG_MS);
 }
 
 /**
  * Whether a link went down because its node left. A node that stops cleanly is dropped at once, so a link that went down
  * before such a drop has failed by itself.
  */
-function isCausedByNodeLeaving(
-  { nodes, startMs, endMs }: LossPeriod,
-  contacts: ContactLossTimeline,
-): boolean {
-  const untilMs = Math.min(
-    endMs,
-    startMs + contacts.timersAt(startMs).detectionMs,
-  );
+function isCausedByNodeLeaving({ nodes, startMs, endMs }: LossPeriod, contacts: ContactLossTimeline): boolean {
+  const untilMs = Math.min(endMs, startMs + contacts.timersAt(startMs).detectionMs);
   return contactLossesOf(contacts, nodes, startMs, untilMs).some(
-    (drop) =>
-      drop.startMs < startMs + RECORDING_LAG_MS || drop.token !== "kept",
+    (drop) => drop.startMs < startMs + RECORDING_LAG_MS || drop.token !== "kept",
   );
 }

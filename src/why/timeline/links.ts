@@ -6,21 +6,10 @@ import {
   type TotemTimersLookup,
   type TotemTimers,
 } from "../clocks/timers.ts";
-import {
-  getOrAdd,
-  indexPeriods,
-  maxOf,
-  type PeriodIndex,
-  sortByStart,
-} from "../periods.ts";
+import { getOrAdd, indexPeriods, maxOf, type PeriodIndex, sortByStart } from "../periods.ts";
 import type { NodeId } from "../records.ts";
 import { CROSS_NODE_SKEW_MS } from "../tolerances.ts";
-import {
-  wasStartRecorded,
-  type LossPeriod,
-  type LossHistory,
-  type TokenStateBeforeDrop,
-} from "./losses.ts";
+import { wasStartRecorded, type LossPeriod, type LossHistory, type TokenStateBeforeDrop } from "./losses.ts";
 
 export interface NodePairLinks {
   /** Returns the state of the links between the two nodes at a given time. */
@@ -29,10 +18,7 @@ export interface NodePairLinks {
    * Returns the state of the links when the nodes were dropped, counting failed links that caused the drop but are up
    * again.
    */
-  readonly beforeDrop: (
-    dropMs: number,
-    token?: TokenStateBeforeDrop,
-  ) => LinkState;
+  readonly beforeDrop: (dropMs: number, token?: TokenStateBeforeDrop) => LinkState;
 }
 
 export type LinkState =
@@ -81,35 +67,23 @@ export function indexLinks(
   const byPair = new Map<string, Map<number, PeriodIndex<LossPeriod>>>();
   for (const [link, ofLink] of histories) {
     for (const { nodes, losses } of ofLink) {
-      const byLink = getOrAdd(
-        byPair,
-        nodes.join(),
-        () => new Map<number, PeriodIndex<LossPeriod>>(),
-      );
+      const byLink = getOrAdd(byPair, nodes.join(), () => new Map<number, PeriodIndex<LossPeriod>>());
       byLink.set(link, indexPeriods(losses));
     }
   }
   return (pair) => {
     const byLink: LossesByLink = byPair.get(pair.join()) ?? new Map();
-    const evictedMs = maxOf(
-      pair,
-      (node) => evictedUntil.get(node) ?? -Infinity,
-    );
+    const evictedMs = maxOf(pair, (node) => evictedUntil.get(node) ?? -Infinity);
     // Do not trust "up" until token + consensus after the last evicted event: an evicted failure can cause a
     // drop that late.
     const unlessEvicted = (state: LinkState, atMs: number): LinkState =>
-      state.kind === "up" &&
-      atMs - timersAt(atMs).detectionMs - CROSS_NODE_SKEW_MS <= evictedMs
+      state.kind === "up" && atMs - timersAt(atMs).detectionMs - CROSS_NODE_SKEW_MS <= evictedMs
         ? { kind: "evicted" }
         : state;
     return {
-      at: (atMs) =>
-        unlessEvicted(linkStateAt(byLink, atMs, timersAt(atMs)), atMs),
+      at: (atMs) => unlessEvicted(linkStateAt(byLink, atMs, timersAt(atMs)), atMs),
       beforeDrop: (dropMs, token) =>
-        unlessEvicted(
-          linkStateBeforeDrop(byLink, dropMs, token, timersAt(dropMs)),
-          dropMs,
-        ),
+        unlessEvicted(linkStateBeforeDrop(byLink, dropMs, token, timersAt(dropMs)), dropMs),
     };
   };
 }
@@ -133,16 +107,11 @@ export function estimateLinkFailureTime(
   return { earliestMs, likelyMs: Math.round((earliestMs + latestMs) / 2) };
 }
 
-function linkStateAt(
-  byLink: LossesByLink,
-  atMs: number,
-  timers: TotemTimers,
-): LinkState {
+function linkStateAt(byLink: LossesByLink, atMs: number, timers: TotemTimers): LinkState {
   return combinedLinkState(
     atMs,
     timers,
-    (link) =>
-      byLink.get(link)?.during(atMs, atMs + linkDownDetectionMs(timers))[0],
+    (link) => byLink.get(link)?.during(atMs, atMs + linkDownDetectionMs(timers))[0],
   );
 }
 
@@ -161,9 +130,7 @@ function linkStateBeforeDrop(
   const earlierMs = dropMs - CROSS_NODE_SKEW_MS;
   const earlier = linkStateDuringConsensus(byLink, earlierMs, timers);
   const haveJustReturned =
-    earlier.kind === "down" &&
-    wasStartRecorded(earlier.lastFailure) &&
-    earlier.lastFailure.endMs > earlierMs;
+    earlier.kind === "down" && wasStartRecorded(earlier.lastFailure) && earlier.lastFailure.endMs > earlierMs;
   return haveJustReturned ? earlier : state;
 }
 
@@ -172,16 +139,11 @@ function linkStateBeforeDrop(
  * its links come back, so an ended failure counts if it began with this token loss. Links that were down only while a
  * node started do not count.
  */
-function linkStateDuringConsensus(
-  byLink: LossesByLink,
-  dropMs: number,
-  timers: TotemTimers,
-): LinkState {
+function linkStateDuringConsensus(byLink: LossesByLink, dropMs: number, timers: TotemTimers): LinkState {
   const { areKnown, detectionMs, tokenMs } = timers;
   const consensusMs = areKnown ? detectionMs - tokenMs : 0;
   const counts = (loss: LossPeriod) =>
-    loss.endMs >= dropMs ||
-    (wasStartRecorded(loss) && loss.startMs > dropMs - detectionMs);
+    loss.endMs >= dropMs || (wasStartRecorded(loss) && loss.startMs > dropMs - detectionMs);
   return combinedLinkState(dropMs, timers, (link) =>
     byLink
       .get(link)
@@ -200,14 +162,10 @@ function combinedLinkState(
   const last = sortByStart(failures).at(-1);
   if (last === undefined) return { kind: "unknown" };
   const [report] = last.reports;
-  const upMs = report
-    ? (report.sinceMs ?? report.atMs - LINK_READ_DELAY_MS)
-    : last.startMs;
+  const upMs = report ? (report.sinceMs ?? report.atMs - LINK_READ_DELAY_MS) : last.startMs;
   // Ignore late reports: their node may have been paused, and have read a stale "up" from before its pause.
   const lastUpMs = maxOf(last.reports, (each) =>
-    each.atMs <= atMs + LINK_READ_DELAY_MS
-      ? (each.sinceMs ?? -Infinity)
-      : -Infinity,
+    each.atMs <= atMs + LINK_READ_DELAY_MS ? (each.sinceMs ?? -Infinity) : -Infinity,
   );
   return {
     kind: upMs > atMs ? "down-later" : "down",

@@ -32,16 +32,8 @@ export function runStateOf(
 }
 
 /** Whether corosync ran on the node throughout, with an exporter new enough to have recorded any boot or pause. */
-export function wasRunningAndRecording(
-  timeline: Timeline,
-  node: NodeId,
-  fromMs: number,
-  untilMs: number,
-): boolean {
-  return (
-    timeline.recordingDowntimes.has(node) &&
-    runStateOf(timeline, node, fromMs, untilMs) === "ran"
-  );
+export function wasRunningAndRecording(timeline: Timeline, node: NodeId, fromMs: number, untilMs: number): boolean {
+  return timeline.recordingDowntimes.has(node) && runStateOf(timeline, node, fromMs, untilMs) === "ran";
 }
 
 /** The times in which corosync did not run on a node, or its journal does not show whether it did. */
@@ -51,27 +43,18 @@ export function downtimesAndGaps(
   fromMs: number,
   untilMs = fromMs,
 ): readonly Period[] {
-  return [
-    ...downtimes.of(node, fromMs, untilMs),
-    ...gaps.of(node, fromMs, untilMs),
-  ];
+  return [...downtimes.of(node, fromMs, untilMs), ...gaps.of(node, fromMs, untilMs)];
 }
 
 /** The shutdown of the host that began with this exit of corosync, if any. */
-export function shutdownAfter(
-  { downtimes }: Timeline,
-  { node, startMs, endMs }: Downtime,
-): Downtime | undefined {
+export function shutdownAfter({ downtimes }: Timeline, { node, startMs, endMs }: Downtime): Downtime | undefined {
   return downtimes
     .of(node, startMs, Math.min(endMs, startMs + MAX_EXIT_TO_SHUTDOWN_MS))
     .find((each) => each.kind === "shut-down" && each.startMs >= startMs);
 }
 
 /** Returns the pauses of unknown time that may overlap the period, on any of the period's nodes. */
-export function undatedPausesIn(
-  { undatedPauses }: Timeline,
-  { nodes, startMs, endMs }: Period,
-): readonly ClockPause[] {
+export function undatedPausesIn({ undatedPauses }: Timeline, { nodes, startMs, endMs }: Period): readonly ClockPause[] {
   return nodes.flatMap((node) => undatedPauses.of(node, startMs, endMs));
 }
 
@@ -80,9 +63,7 @@ export function beginsInUndatedPause(
   { undatedPauses }: Pick<Timeline, "undatedPauses">,
   { nodes, startMs }: Pick<Period, "nodes" | "startMs">,
 ): boolean {
-  return nodes.some(
-    (node) => undatedPauses.of(node, startMs, startMs).length > 0,
-  );
+  return nodes.some((node) => undatedPauses.of(node, startMs, startMs).length > 0);
 }
 
 export function contactLossesOf(
@@ -91,9 +72,7 @@ export function contactLossesOf(
   fromMs: number,
   untilMs = fromMs,
 ): readonly LossPeriod[] {
-  return contactLosses
-    .of(pair[0] ?? 0, fromMs, untilMs)
-    .filter(involvesAllNodes(pair));
+  return contactLosses.of(pair[0] ?? 0, fromMs, untilMs).filter(involvesAllNodes(pair));
 }
 
 /** Whether a journal shows that two nodes were in different partitions for some of the time. */
@@ -107,12 +86,7 @@ export function wereInDifferentPartitions(
 }
 
 /** Whether a node's journal shows that it ran with quorum all the time. */
-export function hadQuorum(
-  timeline: Timeline,
-  node: NodeId,
-  fromMs: number,
-  untilMs = fromMs,
-): boolean {
+export function hadQuorum(timeline: Timeline, node: NodeId, fromMs: number, untilMs = fromMs): boolean {
   return (
     runStateOf(timeline, node, fromMs, untilMs) === "ran" &&
     timeline.quorumLosses.of(node, fromMs, untilMs).length === 0
@@ -120,11 +94,7 @@ export function hadQuorum(
 }
 
 /** The first time from `fromMs` on at which a node's journal shows that it ran with quorum. Infinity if there is none. */
-export function nextQuorateTimeMs(
-  timeline: Timeline,
-  node: NodeId,
-  fromMs: number,
-): number {
+export function nextQuorateTimeMs(timeline: Timeline, node: NodeId, fromMs: number): number {
   if (!timeline.answering.includes(node)) return Infinity;
   let atMs = fromMs;
   for (;;) {

@@ -38,11 +38,7 @@ export interface LossHistory {
 /** Pairs begin and end events, given in time order, into periods. `peer` is set for a loss of contact or of a link. */
 export interface LossTracker {
   readonly histories: () => readonly LossHistory[];
-  readonly begin: (
-    report: LossReport,
-    peer?: NodeId,
-    token?: TokenStateBeforeDrop,
-  ) => void;
+  readonly begin: (report: LossReport, peer?: NodeId, token?: TokenStateBeforeDrop) => void;
   readonly end: (report: LossReport, peer?: NodeId) => void;
   /** Records a loss that began at some unknown earlier time. */
   readonly find: (report: LossReport, peer?: NodeId) => void;
@@ -69,29 +65,14 @@ interface MutableLossHistory extends LossHistory {
 }
 
 /** @param startsOf when corosync or the exporter of a node has started so far, oldest first */
-export function createLossTracker(
-  startsOf: (node: NodeId) => readonly number[],
-): LossTracker {
-  const histories = new Map<
-    NodeId,
-    Map<NodeId | undefined, MutableLossHistory>
-  >();
+export function createLossTracker(startsOf: (node: NodeId) => readonly number[]): LossTracker {
+  const histories = new Map<NodeId, Map<NodeId | undefined, MutableLossHistory>>();
   const lastStart = (node: NodeId) => startsOf(node).at(-1) ?? 0;
 
-  function historyOf(
-    node: NodeId,
-    peer: NodeId | undefined,
-  ): MutableLossHistory {
+  function historyOf(node: NodeId, peer: NodeId | undefined): MutableLossHistory {
     if (peer !== undefined && peer < node) return historyOf(peer, node);
-    const byPeer = getOrAdd(
-      histories,
-      node,
-      () => new Map<NodeId | undefined, MutableLossHistory>(),
-    );
-    return getOrAdd(byPeer, peer, () => ({
-      nodes: peer === undefined ? [node] : [node, peer],
-      losses: [],
-    }));
+    const byPeer = getOrAdd(histories, node, () => new Map<NodeId | undefined, MutableLossHistory>());
+    return getOrAdd(byPeer, peer, () => ({ nodes: peer === undefined ? [node] : [node, peer], losses: [] }));
   }
 
   function hasWatched({ reports }: LossPeriod, node: NodeId): boolean {
@@ -110,29 +91,21 @@ export function createLossTracker(
     return endMs > startMs ? endMs : undefined;
   }
 
-  function addSinceStart(
-    { nodes, losses }: MutableLossHistory,
-    by: NodeId,
-    endMs: number,
-  ): void {
+  function addSinceStart({ nodes, losses }: MutableLossHistory, by: NodeId, endMs: number): void {
     const startMs = lastStart(by);
     const isCovered = (losses.at(-1)?.endMs ?? -1) >= startMs;
-    if (!isCovered)
-      losses.push({ nodes, startMs, endMs, reports: [], token: "unknown" });
+    if (!isCovered) losses.push({ nodes, startMs, endMs, reports: [], token: "unknown" });
   }
 
   return {
-    histories: () =>
-      [...histories.values()].flatMap((byPeer) => [...byPeer.values()]),
+    histories: () => [...histories.values()].flatMap((byPeer) => [...byPeer.values()]),
     begin(report, peer, token = "unknown") {
       const { nodes, losses } = historyOf(report.by, peer);
       const last = losses.at(-1);
       if (last?.endMs === Infinity) {
         // Both nodes of a pair report the same loss. But if the first reporter has restarted since, it may have missed
         // the end, and this may be a new loss.
-        const isWatched = last.reports.some(
-          ({ by, atMs }) => atMs >= lastStart(by) || last.foundBy?.includes(by),
-        );
+        const isWatched = last.reports.some(({ by, atMs }) => atMs >= lastStart(by) || last.foundBy?.includes(by));
         if (isWatched && !wasStartRecordedBy(last, report.by)) {
           last.reports.push(report);
           last.token = combineTokenStates(last.token, token);
@@ -153,24 +126,14 @@ export function createLossTracker(
     find({ by, atMs }, peer) {
       const { nodes, losses } = historyOf(by, peer);
       const last = losses.at(-1);
-      if (last?.endMs === Infinity)
-        last.foundBy = [...new Set(last.foundBy).add(by)];
-      else
-        losses.push({
-          nodes,
-          startMs: atMs,
-          endMs: Infinity,
-          reports: [],
-          token: "unknown",
-          foundBy: [by],
-        });
+      if (last?.endMs === Infinity) last.foundBy = [...new Set(last.foundBy).add(by)];
+      else losses.push({ nodes, startMs: atMs, endMs: Infinity, reports: [], token: "unknown", foundBy: [by] });
     },
     end({ by, atMs }, peer) {
       const { nodes, losses } = historyOf(by, peer);
       const last = losses.at(-1);
       // If both nodes saw the loss begin, both record its end, and it lasts until the later of the two.
-      if (last && (last.endMs === Infinity || hasWatched(last, by)))
-        last.endMs = atMs;
+      if (last && (last.endMs === Infinity || hasWatched(last, by))) last.endMs = atMs;
       else addSinceStart({ nodes, losses }, by, atMs);
     },
     lostSince(node, peer) {
@@ -186,8 +149,7 @@ export function createLossTracker(
       const { nodes, losses } = historyOf(node, peer);
       const last = losses.at(-1);
       if (isLost) addSinceStart({ nodes, losses }, node, Infinity);
-      else if (last?.endMs === Infinity)
-        last.endMs = hiddenEnd(last) ?? Infinity;
+      else if (last?.endMs === Infinity) last.endMs = hiddenEnd(last) ?? Infinity;
     },
   };
 }
@@ -196,30 +158,20 @@ export function wasStartRecorded({ reports }: LossPeriod): boolean {
   return reports.length > 0;
 }
 
-export function wasStartRecordedBy(
-  { reports }: LossPeriod,
-  node: NodeId,
-): boolean {
+export function wasStartRecordedBy({ reports }: LossPeriod, node: NodeId): boolean {
   return reports.some(({ by }) => by === node);
 }
 
-export function allLosses(
-  histories: readonly LossHistory[],
-): readonly LossPeriod[] {
+export function allLosses(histories: readonly LossHistory[]): readonly LossPeriod[] {
   return histories.flatMap(({ losses }) => losses);
 }
 
-export function tokenStateBeforeDrops(
-  drops: readonly LossPeriod[],
-): TokenStateBeforeDrop {
+export function tokenStateBeforeDrops(drops: readonly LossPeriod[]): TokenStateBeforeDrop {
   return drops.map(({ token }) => token).reduce(combineTokenStates, "unknown");
 }
 
 /** One node that lost the token is enough to rule out a clean stop. */
-function combineTokenStates(
-  a: TokenStateBeforeDrop,
-  b: TokenStateBeforeDrop,
-): TokenStateBeforeDrop {
+function combineTokenStates(a: TokenStateBeforeDrop, b: TokenStateBeforeDrop): TokenStateBeforeDrop {
   if (a === "lost" || b === "lost") return "lost";
   return a === "unknown" ? b : a;
 }

@@ -7,18 +7,8 @@ import type { TotemTimersLookup } from "../clocks/timers.ts";
 import { getOrAdd, periodLengthMs, type Period } from "../periods.ts";
 import type { ClusterRecords, CurrentNodeView, NodeId } from "../records.ts";
 import { RECORDING_LAG_MS, CROSS_NODE_SKEW_MS } from "../tolerances.ts";
-import {
-  type LossHistory,
-  type LossTracker,
-  type TokenStateBeforeDrop,
-  createLossTracker,
-} from "./losses.ts";
-import type {
-  NetworkDegradation,
-  Downtime,
-  TokenStall,
-  ExpectedVotesChange,
-} from "./timeline.ts";
+import { type LossHistory, type LossTracker, type TokenStateBeforeDrop, createLossTracker } from "./losses.ts";
+import type { NetworkDegradation, Downtime, TokenStall, ExpectedVotesChange } from "./timeline.ts";
 
 interface Observations {
   readonly downtimes: readonly Downtime[];
@@ -36,9 +26,7 @@ interface Observations {
   readonly linksEvictedUntil: ReadonlyMap<NodeId, number>;
 }
 
-type WithMutableEnd<Item extends Period> = Omit<Item, "endMs"> & {
-  endMs: number;
-};
+type WithMutableEnd<Item extends Period> = Omit<Item, "endMs"> & { endMs: number };
 
 /** What is remembered about a node between its events. */
 interface NodeScanState {
@@ -121,11 +109,7 @@ export function periodsFromEvents(
     ...recordedPauses(entries),
   ].sort((a, b) => b.endMs - a.endMs);
   for (const entry of entries) {
-    for (
-      let pause = pauses.at(-1);
-      pause && pause.endMs - PAUSE_REPORT_LAG_MS <= entry.atMs;
-      pause = pauses.at(-1)
-    ) {
+    for (let pause = pauses.at(-1); pause && pause.endMs - PAUSE_REPORT_LAG_MS <= entry.atMs; pause = pauses.at(-1)) {
       addPause(reading, pause);
       pauses.pop();
     }
@@ -135,12 +119,10 @@ export function periodsFromEvents(
   for (const pause of pauses) addPause(reading, pause);
   for (const [id, { view, isTruncated }] of records) {
     const { waitingSinceMs: startMs } = node(id);
-    if (startMs !== undefined)
-      reading.gaps.push({ nodes: [id], startMs, endMs: Infinity });
+    if (startMs !== undefined) reading.gaps.push({ nodes: [id], startMs, endMs: Infinity });
     if (view) applyCurrentView(reading, id, view);
     const first = isTruncated && entries.find(({ by }) => by === id);
-    if (first)
-      reading.gaps.push({ nodes: [id], startMs: 0, endMs: first.atMs });
+    if (first) reading.gaps.push({ nodes: [id], startMs: 0, endMs: first.atMs });
   }
   const { downtimes, gaps, stalls, degradations, expectedVotes } = reading;
   return {
@@ -153,19 +135,14 @@ export function periodsFromEvents(
     contactLosses: reading.contact.histories(),
     quorumLosses: reading.quorum.histories(),
     qdeviceLosses: reading.qdevice.histories(),
-    linkLosses: new Map(
-      [...links].map(([link, { histories }]) => [link, histories()]),
-    ),
+    linkLosses: new Map([...links].map(([link, { histories }]) => [link, histories()])),
   };
 }
 
 /**
  * Returns a lookup of a node's peers at the time of an entry. Nodes added later are left out, so they are not missing.
  */
-function createPeerLookup(
-  entries: readonly JournalEntry[],
-  nodeIds: readonly NodeId[],
-): JournalScanState["peersAt"] {
+function createPeerLookup(entries: readonly JournalEntry[], nodeIds: readonly NodeId[]): JournalScanState["peersAt"] {
   const additions = entries.filter(({ event }) => event.kind === "node-added");
   return ({ by, atMs }) => {
     const addedLater = additions
@@ -175,51 +152,33 @@ function createPeerLookup(
   };
 }
 
-function createBeforeExitCheck(
-  entries: readonly JournalEntry[],
-): JournalScanState["isBeforeExit"] {
+function createBeforeExitCheck(entries: readonly JournalEntry[]): JournalScanState["isBeforeExit"] {
   const exits: JournalEntry[] = [];
   for (const entry of entries) {
     const { event, by } = entry;
-    if (event.kind === "corosync-lost" && event.code !== "TIMEOUT")
-      exits.push(entry);
+    if (event.kind === "corosync-lost" && event.code !== "TIMEOUT") exits.push(entry);
     if (event.kind !== "corosync-exited" || event.hasCrashed !== true) continue;
     const crash = exits.findLastIndex((exit) => exit.by === by);
     if (crash >= 0) exits.splice(crash, 1);
   }
   return ({ by, atMs }) =>
-    exits.some(
-      (exit) =>
-        exit.by === by &&
-        exit.atMs >= atMs &&
-        exit.atMs < atMs + CROSS_NODE_SKEW_MS,
-    );
+    exits.some((exit) => exit.by === by && exit.atMs >= atMs && exit.atMs < atMs + CROSS_NODE_SKEW_MS);
 }
 
-function applyJournalEntry(
-  reading: JournalScanState,
-  entry: JournalEntry,
-): void {
+function applyJournalEntry(reading: JournalScanState, entry: JournalEntry): void {
   const { event, by, atMs, sinceMs } = entry;
   const node = reading.node(by);
   switch (event.kind) {
     case "node-left":
-      if (isDelayedRecord(reading, entry, event.nodeId))
-        reading.contact.find(entry, event.nodeId);
-      else
-        reading.contact.begin(
-          entry,
-          event.nodeId,
-          toTokenState(event.isTokenLost),
-        );
+      if (isDelayedRecord(reading, entry, event.nodeId)) reading.contact.find(entry, event.nodeId);
+      else reading.contact.begin(entry, event.nodeId, toTokenState(event.isTokenLost));
       break;
     case "node-joined":
       if (sinceMs === undefined) reading.node(event.nodeId).lastJoin = entry;
       reading.contact.end(entry, event.nodeId);
       break;
     case "node-added":
-      if (!event.isMember && event.nodeId !== by)
-        reading.contact.find(entry, event.nodeId);
+      if (!event.isMember && event.nodeId !== by) reading.contact.find(entry, event.nodeId);
       break;
     case "link-down":
       reading.link(event.link).begin(entry, event.nodeId);
@@ -231,8 +190,7 @@ function applyJournalEntry(
       if (event.scope === "links") reading.linksEvictedUntil.set(by, atMs);
       break;
     case "quorum-lost":
-      if (event.mayBeQdeviceStop && reading.isBeforeExit(entry))
-        reading.quorum.find(entry);
+      if (event.mayBeQdeviceStop && reading.isBeforeExit(entry)) reading.quorum.find(entry);
       else reading.quorum.begin(entry);
       break;
     case "quorum-gained":
@@ -267,9 +225,7 @@ function applyJournalEntry(
       break;
     case "exporter-started":
       // If the previous exporter's last save time is lost, as after a full disk, the gap begins at its last event.
-      reading.gaps.push(
-        periodEndingAtEntry(entry, sinceMs ?? node.lastEntryMs ?? 0),
-      );
+      reading.gaps.push(periodEndingAtEntry(entry, sinceMs ?? node.lastEntryMs ?? 0));
       if (hasMonotonicTime(entry)) node.waitingSinceMs ??= atMs;
       handleExporterRestart(node, entry);
       break;
@@ -277,9 +233,7 @@ function applyJournalEntry(
       handleObservationStarted(reading, entry, event.quorate, event.members);
       break;
     case "token-late":
-      reading.stalls.push(
-        stallFromLateTokens(entry, event.gapSeconds, event.count),
-      );
+      reading.stalls.push(stallFromLateTokens(entry, event.gapSeconds, event.count));
       break;
     case "token-lost":
       beginStall(reading, entry);
@@ -314,17 +268,12 @@ function toTokenState(isTokenLost: boolean | undefined): TokenStateBeforeDrop {
  * Whether a node records the loss of a peer only because it was frozen or unobserved when that happened. Such a record
  * does not show that the node ran at the time.
  */
-function isDelayedRecord(
-  reading: JournalScanState,
-  { by, atMs, sinceMs }: JournalEntry,
-  peer: NodeId,
-): boolean {
+function isDelayedRecord(reading: JournalScanState, { by, atMs, sinceMs }: JournalEntry, peer: NodeId): boolean {
   const { freeze } = reading.node(by);
   if (sinceMs !== undefined) return true;
   if (freeze === undefined) return false;
   const metMs = reading.contact.endedAt(by, peer) ?? 0;
-  const hasRejoined =
-    metMs > freeze.endMs - RECORDING_LAG_MS && metMs < atMs - RECORDING_LAG_MS;
+  const hasRejoined = metMs > freeze.endMs - RECORDING_LAG_MS && metMs < atMs - RECORDING_LAG_MS;
   if (hasRejoined) return false;
   const { tokenMs, detectionMs } = reading.timersAt(atMs);
   const frozenMs = periodLengthMs(freeze);
@@ -332,10 +281,7 @@ function isDelayedRecord(
   if (frozenMs <= tokenMs) return atMs < freeze.endMs + frozenMs;
   // After a longer freeze, the node's own timeouts have to run out before it notices that it was dropped.
   const apartMs = reading.contact.lostSince(by, peer) ?? atMs;
-  return (
-    apartMs <
-    freeze.endMs + detectionMs + Math.min(frozenMs, CATCH_UP_AFTER_FREEZE_MS)
-  );
+  return apartMs < freeze.endMs + detectionMs + Math.min(frozenMs, CATCH_UP_AFTER_FREEZE_MS);
 }
 
 /**
@@ -356,8 +302,7 @@ function handleObservationStarted(
   delete node.waitingSinceMs;
   for (const peer of reading.peersAt(entry)) {
     if (!members.includes(peer)) reading.contact.find(entry, peer);
-    else if (!isStaleMember(reading, by, peer))
-      reading.contact.settle(false, by, peer);
+    else if (!isStaleMember(reading, by, peer)) reading.contact.settle(false, by, peer);
   }
 }
 
@@ -366,18 +311,12 @@ function handleObservationStarted(
  * its old members until it notices that they are gone. The entry is also stale if `peer` saw the node leave
  * and has not seen it join.
  */
-function isStaleMember(
-  reading: JournalScanState,
-  by: NodeId,
-  peer: NodeId,
-): boolean {
+function isStaleMember(reading: JournalScanState, by: NodeId, peer: NodeId): boolean {
   if (reading.contact.isWatchedBy(peer, by)) return true;
   const { freeze } = reading.node(by);
   const apartMs = reading.contact.lostSince(by, peer);
   return (
-    freeze !== undefined &&
-    apartMs !== undefined &&
-    apartMs < freeze.endMs + reading.timersAt(apartMs).detectionMs
+    freeze !== undefined && apartMs !== undefined && apartMs < freeze.endMs + reading.timersAt(apartMs).detectionMs
   );
 }
 
@@ -417,11 +356,7 @@ function discardHangCausedByExit(
   { freeze, silence }: NodeScanState,
   exitMs: number,
 ): void {
-  if (
-    freeze &&
-    freeze === silence &&
-    exitMs - freeze.startMs < UNRESPONSIVE_AT_EXIT_MS
-  )
+  if (freeze && freeze === silence && exitMs - freeze.startMs < UNRESPONSIVE_AT_EXIT_MS)
     downtimes.splice(downtimes.lastIndexOf(freeze), 1);
 }
 
@@ -431,18 +366,12 @@ function handleCorosyncBack(node: NodeScanState, atMs: number): void {
   delete node.silence;
 }
 
-function addBoot(
-  reading: JournalScanState,
-  entry: JournalEntry,
-  wasStopped: boolean,
-): void {
+function addBoot(reading: JournalScanState, entry: JournalEntry, wasStopped: boolean): void {
   const { by, atMs, sinceMs = atMs } = entry;
   const node = reading.node(by);
   const period = periodEndingAtEntry(
     entry,
-    wasStopped
-      ? sinceMs
-      : Math.max(sinceMs, lastJoinSeenByPeersMs(reading, entry)),
+    wasStopped ? sinceMs : Math.max(sinceMs, lastJoinSeenByPeersMs(reading, entry)),
   );
   if (wasStopped) discardHangCausedByExit(reading, node, sinceMs);
   const wasDown = node.silence !== undefined && node.silence !== node.freeze;
@@ -460,10 +389,7 @@ function addBoot(
  * Returns when another node last saw this node join before its reset, or 0. That can be later than the node's own last
  * record. The join belongs to the old boot if it precedes the new boot, or if the node has been lost again since.
  */
-function lastJoinSeenByPeersMs(
-  reading: JournalScanState,
-  { by: node, atMs, event }: JournalEntry,
-): number {
+function lastJoinSeenByPeersMs(reading: JournalScanState, { by: node, atMs, event }: JournalEntry): number {
   const { lastJoin } = reading.node(node);
   if (lastJoin === undefined) return 0;
   const { by: witness, atMs: joinedMs } = lastJoin;
@@ -472,11 +398,7 @@ function lastJoinSeenByPeersMs(
   const isLostAgain =
     reading.contact.lostSince(witness, node) !== undefined ||
     reading.node(witness).stall !== undefined ||
-    reading
-      .timersAt(joinedMs)
-      .links.some(
-        (link) => (reading.link(link).lostSince(witness, node) ?? 0) > joinedMs,
-      );
+    reading.timersAt(joinedMs).links.some((link) => (reading.link(link).lostSince(witness, node) ?? 0) > joinedMs);
   return isLostAgain ? joinedMs : 0;
 }
 
@@ -485,58 +407,33 @@ function recordedPauses(entries: readonly JournalEntry[]): readonly Pause[] {
   for (const entry of entries) {
     const { event, by, atMs } = entry;
     if (event.kind === "corosync-paused")
-      pauses.push({
-        ...periodEndingAtEntry(entry, atMs - event.seconds * 1000),
-        node: by,
-        hasClockStopped: false,
-      });
+      pauses.push({ ...periodEndingAtEntry(entry, atMs - event.seconds * 1000), node: by, hasClockStopped: false });
   }
   return pauses;
 }
 
-function addPause(
-  reading: JournalScanState,
-  { hasClockStopped, ...period }: Pause,
-): void {
+function addPause(reading: JournalScanState, { hasClockStopped, ...period }: Pause): void {
   const node = reading.node(period.node);
   const pause: Downtime = { ...period, kind: "paused" };
   const isInHang =
-    node.freeze?.kind === "hung" &&
-    node.freeze.endMs > Math.max(pause.startMs, pause.endMs - RECORDING_LAG_MS);
+    node.freeze?.kind === "hung" && node.freeze.endMs > Math.max(pause.startMs, pause.endMs - RECORDING_LAG_MS);
   if (!isInHang) node.freeze = pause;
   // corosync also reports a hang as a pause. Keep only the hang, which says more: the exporter saw it, so the host ran.
   if (!isInHang || hasClockStopped) reading.downtimes.push(pause);
 }
 
-function stallFromLateTokens(
-  { by, atMs, sinceMs }: JournalEntry,
-  gapSeconds: number,
-  times: number,
-): TokenStall {
+function stallFromLateTokens({ by, atMs, sinceMs }: JournalEntry, gapSeconds: number, times: number): TokenStall {
   const gapMs = Math.round(gapSeconds * 1000);
   const startMs = sinceMs ?? atMs - gapMs;
-  return {
-    nodes: [by],
-    startMs,
-    latestStartMs: startMs,
-    endMs: startMs + gapMs,
-    isTokenLost: false,
-    times,
-  };
+  return { nodes: [by], startMs, latestStartMs: startMs, endMs: startMs + gapMs, isTokenLost: false, times };
 }
 
-function handleExporterRestart(
-  node: NodeScanState,
-  { atMs, sinceMs }: JournalEntry,
-): void {
+function handleExporterRestart(node: NodeScanState, { atMs, sinceMs }: JournalEntry): void {
   node.starts.push(atMs);
   endStall(node, sinceMs ?? atMs);
 }
 
-function beginStall(
-  reading: JournalScanState,
-  { by, atMs, sinceMs = atMs }: JournalEntry,
-): void {
+function beginStall(reading: JournalScanState, { by, atMs, sinceMs = atMs }: JournalEntry): void {
   const node = reading.node(by);
   endStall(node, sinceMs);
   node.stall = {
@@ -556,29 +453,17 @@ function endStall(node: NodeScanState, atMs: number): void {
 }
 
 /** Uses a node's current view to end the losses whose end no journal has recorded. */
-function applyCurrentView(
-  reading: JournalScanState,
-  node: NodeId,
-  view: CurrentNodeView,
-): void {
+function applyCurrentView(reading: JournalScanState, node: NodeId, view: CurrentNodeView): void {
   if (reading.node(node).silence) return;
   reading.quorum.settle(!view.isQuorate, node);
   reading.qdevice.settle(view.lacksQdeviceVote, node);
-  for (const member of view.members)
-    reading.contact.settle(false, node, member);
+  for (const member of view.members) reading.contact.settle(false, node, member);
   for (const { nodeId, link, connected } of view.links) {
     reading.link(link).settle(!connected, node, nodeId);
   }
 }
 
-function periodEndingAtEntry(
-  { by, atMs }: JournalEntry,
-  startMs: number,
-): Period {
+function periodEndingAtEntry({ by, atMs }: JournalEntry, startMs: number): Period {
   // Clamp the start to the end, because a host can boot with its clock behind the last record of its previous boot.
-  return {
-    nodes: [by],
-    startMs: Math.min(Math.max(0, Math.round(startMs)), atMs),
-    endMs: atMs,
-  };
+  return { nodes: [by], startMs: Math.min(Math.max(0, Math.round(startMs)), atMs), endMs: atMs };
 }

@@ -12,25 +12,13 @@ import { text } from "node:stream/consumers";
 import { after, test, type TestContext } from "node:test";
 import { isDeepStrictEqual } from "node:util";
 import { until } from "../../../lab/until.ts";
-import {
-  alertmanagerFromUrl,
-  readReceiversFile,
-} from "../../../src/config/receivers/receivers-file.ts";
+import { alertmanagerFromUrl, readReceiversFile } from "../../../src/config/receivers/receivers-file.ts";
 import { createHttpClient } from "../../../src/net/client.ts";
-import {
-  createPager,
-  type Pager,
-} from "../../../src/alerting/delivery/pager.ts";
+import { createPager, type Pager } from "../../../src/alerting/delivery/pager.ts";
 import { startAlertmanager } from "../../../src/alerting/delivery/alertmanager.ts";
 import { makeCertificate } from "../../service/http/serve.ts";
 import { needs } from "../../needs.ts";
-import {
-  at,
-  cmap,
-  healthy,
-  membership,
-  run,
-} from "../../state/quorum/events.ts";
+import { at, cmap, healthy, membership, run } from "../../state/quorum/events.ts";
 import { firingAlert, realDeps, resolved, toAll } from "./receivers.ts";
 
 const folder = mkdtempSync(join(tmpdir(), "votequorum-pager-"));
@@ -48,17 +36,13 @@ async function page(
   // JSON is YAML.
   writeFileSync(path, JSON.stringify({ alertmanagers }));
   const log: string[] = [];
-  const write = (...line: readonly unknown[]) =>
-    void log.push(JSON.stringify(line));
+  const write = (...line: readonly unknown[]) => void log.push(JSON.stringify(line));
   const startMs = performance.now();
   const pager = createPager(await readReceiversFile(path, {}), {
     ...realDeps,
     log: { debug: write, info: write, warn: write, error: write },
     // The date stands still. Retries go by the monotonic clock.
-    now: () => ({
-      ...at(2500),
-      monotonicMs: 2500 + performance.now() - startMs,
-    }),
+    now: () => ({ ...at(2500), monotonicMs: 2500 + performance.now() - startMs }),
   });
   t.after(() => pager.close());
   pager.update(lost.changes, lost.state);
@@ -111,9 +95,7 @@ test("a failing Alertmanager is logged once, retried until it accepts the alert,
   });
   // Accepts connections but never answers, so the TLS handshake hangs.
   const silent = net.createServer((socket) => socket.resume());
-  const ports = await Promise.all(
-    [...bad, good].map((server) => listen(t, server)),
-  );
+  const ports = await Promise.all([...bad, good].map((server) => listen(t, server)));
   const silentPort = await listen(t, silent);
   const { pager, log } = await page(t, [
     { url: `https://127.0.0.1:${silentPort}` },
@@ -122,14 +104,10 @@ test("a failing Alertmanager is logged once, retried until it accepts the alert,
 
   const [, ...others] = pager.alertmanagers();
   const goodUrl = others.at(-1)?.url;
-  const failing = () =>
-    pager.alertmanagers().filter(({ error }) => error !== null);
+  const failing = () => pager.alertmanagers().filter(({ error }) => error !== null);
   await until("the good one has it", () => posts.length > 0);
   assert.deepEqual(posts, ["/prefix/api/v2/alerts"]);
-  await until(
-    "the others have the alert",
-    () => failing().length === bad.length + 1,
-  );
+  await until("the others have the alert", () => failing().length === bad.length + 1);
   assert.ok(failing().every(({ url, pending }) => url !== goodUrl && pending));
   for (const { url, error } of failing()) {
     const lines = log.filter((line) => line.includes(`"${url}"`));
@@ -150,26 +128,17 @@ function certify(name: string) {
 
 test("while Alertmanager does not answer, a page is retried without any GET for other alerts in between", async (t) => {
   const methods: string[] = [];
-  const sender = startAlertmanager(
-    alertmanagerFromUrl("http://am1:9093") ?? assert.fail(),
-    {
-      ...realDeps,
-      createClient:
-        () =>
-        ({ method }) => {
-          methods.push(method);
-          return Promise.reject(new Error("no answer"));
-        },
-    },
-  );
+  const sender = startAlertmanager(alertmanagerFromUrl("http://am1:9093") ?? assert.fail(), {
+    ...realDeps,
+    createClient:
+      () =>
+      ({ method }) => {
+        methods.push(method);
+        return Promise.reject(new Error("no answer"));
+      },
+  });
   t.after(() => sender.close());
-  sender.update(
-    [
-      firingAlert("CorosyncQuorumLost"),
-      resolved(firingAlert("CorosyncMembershipStuck"), 1),
-    ],
-    toAll(),
-  );
+  sender.update([firingAlert("CorosyncQuorumLost"), resolved(firingAlert("CorosyncMembershipStuck"), 1)], toAll());
   await until("it tries again", () => methods.length > 1);
   assert.deepEqual([...new Set(methods)], ["POST"]);
 });
@@ -179,15 +148,12 @@ test(
   needs("openssl"),
   async (t) => {
     const { cert: ca } = certify("node1");
-    const server = https.createServer(
-      { ...certify("am.example"), ca, requestCert: true },
-      (request, response) => {
-        const login = Buffer.from("node1:new").toString("base64");
-        const isRight = request.headers.authorization === `Basic ${login}`;
-        if (isRight) takeIt(request, response);
-        else response.writeHead(401).end();
-      },
-    );
+    const server = https.createServer({ ...certify("am.example"), ca, requestCert: true }, (request, response) => {
+      const login = Buffer.from("node1:new").toString("base64");
+      const isRight = request.headers.authorization === `Basic ${login}`;
+      if (isRight) takeIt(request, response);
+      else response.writeHead(401).end();
+    });
     const port = await listen(t, server);
     writeFileSync(join(folder, "password"), "old\n");
     const ca_file = "am.example.pem";
@@ -239,9 +205,7 @@ test("a clock difference of more than a minute to Alertmanager is logged once an
   const url = `http://127.0.0.1:${await listen(t, server)}`;
   const { pager, log } = await page(t, [{ url }]);
   await until("an answer", () => bodies.length > 0);
-  assert.deepEqual(await pager.test("info"), [
-    { url, kind: "alertmanager", severity: "info" },
-  ]);
+  assert.deepEqual(await pager.test("info"), [{ url, kind: "alertmanager", severity: "info" }]);
   assert.equal(pager.alertmanagers()[0]?.clockSkewSeconds, 300);
   assert.equal(log.filter((line) => line.includes("clock")).length, 1);
   const [{ startsAt }] = JSON.parse(bodies[0] ?? "") as [{ startsAt: string }];
@@ -252,26 +216,16 @@ test("an Alertmanager is reached by name even if two name servers and its first 
   const port = await listen(t, http.createServer(takeIt));
   t.mock.timers.enable({ apis: ["setTimeout"] });
   type Found = (error: null, addresses: readonly object[]) => void;
-  t.mock.method(
-    dns,
-    "lookup",
-    (_name: string, _options: object, found: Found) => {
-      setImmediate(() => {
-        t.mock.timers.tick(8_000);
-        found(null, [
-          { address: "::1", family: 6 },
-          { address: "127.0.0.1", family: 4 },
-        ]);
-      });
-    },
-  );
-  const [config = assert.fail()] = [
-    alertmanagerFromUrl(`http://am.example:${port}`),
-  ];
-  const { status } = await createHttpClient(config)({
-    method: "POST",
-    url: `${config.url}/api/v2/alerts`,
-    body: "[]",
+  t.mock.method(dns, "lookup", (_name: string, _options: object, found: Found) => {
+    setImmediate(() => {
+      t.mock.timers.tick(8_000);
+      found(null, [
+        { address: "::1", family: 6 },
+        { address: "127.0.0.1", family: 4 },
+      ]);
+    });
   });
+  const [config = assert.fail()] = [alertmanagerFromUrl(`http://am.example:${port}`)];
+  const { status } = await createHttpClient(config)({ method: "POST", url: `${config.url}/api/v2/alerts`, body: "[]" });
   assert.equal(status, 200);
 });

@@ -23,10 +23,7 @@ test("a quorum loss sends one firing and one resolved notification, even if the 
 
   /** Sends an alert from a new exporter, which is then killed. */
   async function send(...alerts: readonly Alert[]): Promise<void> {
-    const sender = startSender(
-      alertmanagerFromUrl(url) ?? assert.fail(),
-      realDeps,
-    );
+    const sender = startSender(alertmanagerFromUrl(url) ?? assert.fail(), realDeps);
     for (const alert of alerts) sender.update([alert], toAll());
     await until("it is accepted", () => sender.status().pending === 0);
     await sender.close();

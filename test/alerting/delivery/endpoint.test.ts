@@ -22,11 +22,7 @@ import { respond } from "../../histories/receivers.ts";
 
 const message = { title: "shop", body: "ü", priority: "urgent" } as const;
 const alert = firingAlert("CorosyncQuorumLost");
-const notification = {
-  ...(alert.text ?? assert.fail()),
-  startsAtMs: 0,
-  endsAtMs: undefined,
-};
+const notification = { ...(alert.text ?? assert.fail()), startsAtMs: 0, endsAtMs: undefined };
 
 /** Makes no connection. */
 function answering(response: Partial<HttpResponse>): typeof realDeps {
@@ -40,24 +36,15 @@ test("after url_file changes, messages go to the new URL and the status shows it
     url: `ntfy+${old.url}/a`,
     yml: `notify: [{ url_file: url }, { url: "ntfy+${next.url}/other" }]`,
   });
-  const { notifiers } = await readExporterConfig(
-    [`--alertmanager.config.file=${folder}/yml`],
-    {},
-  );
-  const notifier = createNotifyTransport(
-    notifiers[0] ?? assert.fail(),
-    realDeps,
-  );
+  const { notifiers } = await readExporterConfig([`--alertmanager.config.file=${folder}/yml`], {});
+  const notifier = createNotifyTransport(notifiers[0] ?? assert.fail(), realDeps);
   await notifier.send(message);
   writeFileSync(`${folder}/url`, `ntfy+${next.url}/b`);
   // A request does not wait for a slow disk.
-  const { path, headers, body } = await until(
-    "the new URL is used",
-    async () => {
-      await notifier.send(message);
-      return next.requests[0];
-    },
-  );
+  const { path, headers, body } = await until("the new URL is used", async () => {
+    await notifier.send(message);
+    return next.requests[0];
+  });
   assert.deepEqual([path, headers["title"], body], ["/b", "shop", "ü"]);
   assert.equal(notifier.endpoint.status().name, `${next.url} (2)`);
 });
@@ -65,8 +52,7 @@ test("after url_file changes, messages go to the new URL and the status shows it
 test("while the disk is stuck, only one read of a receiver's files is started, and no message is lost", async (t) => {
   using receiver = await startRecorder();
   const reload = t.mock.fn(() => new Promise<never>(() => undefined));
-  const target =
-    notifyUrlFormat.parse(`ntfy+${receiver.url}/a`) ?? assert.fail();
+  const target = notifyUrlFormat.parse(`ntfy+${receiver.url}/a`) ?? assert.fail();
   const notifier = createNotifyTransport({ ...target, reload }, realDeps);
   await notifier.send(message);
   await notifier.send(message);
@@ -76,24 +62,17 @@ test("while the disk is stuck, only one read of a receiver's files is started, a
 test("a login page with status 200 does not count as delivered, but Slack's ok does", async () => {
   const target = notifyUrlFormat.parse("slack+http://chat/a") ?? assert.fail();
   const kindOf = async (text: string) =>
-    (
-      await createNotifyTransport(
-        target,
-        answering({ contentType: "text/html", text }),
-      ).send(message)
-    ).kind;
+    (await createNotifyTransport(target, answering({ contentType: "text/html", text })).send(message)).kind;
   assert.equal(await kindOf("<!DOCTYPE html>"), "rejected");
   assert.equal(await kindOf("ok"), "accepted");
 });
 
 test("a heartbeat test fails if Healthchecks answers 200 with 'OK (not found)' for an unknown UUID", async (t) => {
-  using receiver = await startRecorder("127.0.0.1", (_, response) =>
-    response.end("OK (not found)"),
-  );
-  const heartbeat = startHeartbeat(
-    webhookUrlFormat.parse(receiver.url) ?? assert.fail(),
-    { ...realDeps, quorum: () => currentQuorumState(healthy, at(1_000)) },
-  );
+  using receiver = await startRecorder("127.0.0.1", (_, response) => response.end("OK (not found)"));
+  const heartbeat = startHeartbeat(webhookUrlFormat.parse(receiver.url) ?? assert.fail(), {
+    ...realDeps,
+    quorum: () => currentQuorumState(healthy, at(1_000)),
+  });
   t.after(heartbeat.close);
   await assert.rejects(heartbeat.test(notification), /check the UUID/);
 });
@@ -104,10 +83,7 @@ test("test-alert warns if the URL of a chat is configured as a webhook", async (
     ["https://discord.com/api/webhooks/1/a", 400],
     ["https://chat.example/a", 400],
   ] as const) {
-    const webhook = startWebhook(
-      webhookUrlFormat.parse(url) ?? assert.fail(),
-      answering({ status }),
-    );
+    const webhook = startWebhook(webhookUrlFormat.parse(url) ?? assert.fail(), answering({ status }));
     t.after(webhook.close);
     await assert.rejects(webhook.test(notification), /format/);
   }
@@ -121,17 +97,14 @@ for (const [retryAfterMs, expected] of [
     t.mock.timers.enable({ apis: ["setTimeout"] });
     let second = 0;
     const requests: number[] = [];
-    const alertmanager = startAlertmanager(
-      alertmanagerFromUrl("http://am") ?? assert.fail(),
-      {
-        ...realDeps,
-        now: () => at(second * 1_000),
-        createClient: () => () => {
-          requests.push(second);
-          return respond({ status: 429, retryAfterMs });
-        },
+    const alertmanager = startAlertmanager(alertmanagerFromUrl("http://am") ?? assert.fail(), {
+      ...realDeps,
+      now: () => at(second * 1_000),
+      createClient: () => () => {
+        requests.push(second);
+        return respond({ status: 429, retryAfterMs });
       },
-    );
+    });
     alertmanager.update([alert], toAll());
     while (second < 35) {
       await settled();

@@ -2,16 +2,9 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import { webhookIncidents } from "../../incidents/webhook-incidents.ts";
-import {
-  type ScriptedCluster,
-  startScriptedCluster,
-} from "../../histories/scripted-cluster.ts";
+import { type ScriptedCluster, startScriptedCluster } from "../../histories/scripted-cluster.ts";
 
-const RELEASED = [
-  "CorosyncQuorumLost",
-  "CorosyncMembershipStuck",
-  "CorosyncNodeReset",
-];
+const RELEASED = ["CorosyncQuorumLost", "CorosyncMembershipStuck", "CorosyncNodeReset"];
 
 for (const incident of webhookIncidents) {
   test(`${incident.what}: ${incident.expected.length} messages, and a new alert for Alertmanager only with two_node`, async () => {
@@ -21,10 +14,7 @@ for (const incident of webhookIncidents) {
     const others = cluster.alertmanagerPosts
       .filter(({ labels }) => !RELEASED.includes(labels["alertname"] ?? ""))
       .map(({ labels }) => `${labels["alertname"]} ${labels["severity"]}`);
-    assert.deepEqual(
-      [...new Set(others)],
-      incident.mode === "two_node" ? ["CorosyncPeerVanished warning"] : [],
-    );
+    assert.deepEqual([...new Set(others)], incident.mode === "two_node" ? ["CorosyncPeerVanished warning"] : []);
   });
 }
 
@@ -37,10 +27,7 @@ test("a split of 32 nodes sends two messages from each side within a second, wit
   await cluster.play("split 23 24 25 26 27 28 29 30 31 32", "wait 7");
   assert.equal(cluster.messages.length, 4);
   const loss = cluster.lines.indexOf("node23: firing CorosyncQuorumLost");
-  assert.match(
-    descriptionOf(cluster, loss),
-    /no quorum, 10 of 32 votes.*Missing: node1, /,
-  );
+  assert.match(descriptionOf(cluster, loss), /no quorum, 10 of 32 votes.*Missing: node1, /);
 });
 
 test("after a dead switch, only two nodes send the resolved message, whatever the size of the cluster", async () => {
@@ -75,27 +62,13 @@ test("a quorum loss that only one node saw is reported when the webhook is back,
 
 test("a quorum loss is reported when the webhook is back, even if corosync was restarted meanwhile", async () => {
   using cluster = await startScriptedCluster({ nodes: 3 });
-  await cluster.play(
-    "receiver down",
-    "shutdown 1 2",
-    "wait 5",
-    "stop 3",
-    "start 3",
-    "receiver up",
-    "wait 70",
-  );
+  await cluster.play("receiver down", "shutdown 1 2", "wait 5", "stop 3", "start 3", "receiver up", "wait 70");
   assert.deepEqual(cluster.lines, ["node3: firing CorosyncQuorumLost"]);
 });
 
 test("a stopped node and a silent quorum device are not reported before 10 minutes", async () => {
   using cluster = await startScriptedCluster({ nodes: 4, mode: "qdevice" });
-  await cluster.play(
-    "shutdown 4",
-    "kill qnetd",
-    "wait 300",
-    "restart 1",
-    "wait 295",
-  );
+  await cluster.play("shutdown 4", "kill qnetd", "wait 300", "restart 1", "wait 295");
   assert.equal(cluster.messages.length, 0);
   await cluster.play("wait 10");
   assert.equal(cluster.messages.length, 4);
@@ -103,40 +76,15 @@ test("a stopped node and a silent quorum device are not reported before 10 minut
 
 test("time in which a node was off itself does not count towards the 10 minutes after which it reports a missing peer", async () => {
   using cluster = await startScriptedCluster({ nodes: 3 });
-  await cluster.play(
-    "shutdown 3",
-    "wait 5",
-    "shutdown 1 2",
-    "wait 900",
-    "boot 1 2",
-    "wait 60",
-    "boot 3",
-    "wait 60",
-  );
+  await cluster.play("shutdown 3", "wait 5", "shutdown 1 2", "wait 900", "boot 1 2", "wait 60", "boot 3", "wait 60");
   assert.deepEqual(cluster.lines, []);
 });
 
 test("a dead node is reported once, through reboots of the others, and does not hide the next failure", async () => {
   using cluster = await startScriptedCluster({ nodes: 5 });
-  await cluster.play(
-    "off 5",
-    "wait 10",
-    "shutdown 1",
-    "wait 60",
-    "restart 3",
-    "boot 1",
-    "wait 700",
-  );
+  await cluster.play("off 5", "wait 10", "shutdown 1", "wait 60", "restart 3", "boot 1", "wait 700");
   assert.equal(cluster.messages.length, 2);
-  await cluster.play(
-    "crash 2 4",
-    "cut 4",
-    "wait 10",
-    "heal 4",
-    "wait 40",
-    "remove 5",
-    "wait 40",
-  );
+  await cluster.play("crash 2 4", "cut 4", "wait 10", "heal 4", "wait 40", "remove 5", "wait 40");
   assert.deepEqual(cluster.lines.slice(2), [
     "node1: firing CorosyncPeerVanished node4",
     "node1: resolved CorosyncPeerVanished node4",
@@ -148,16 +96,7 @@ test("a dead node is reported once, through reboots of the others, and does not 
 
 test("each reset of a host sends a firing message, and the alert resolves an hour after the last one", async () => {
   using cluster = await startScriptedCluster({ nodes: 1 });
-  await cluster.play(
-    "off",
-    "boot",
-    "wait 60",
-    "restart",
-    "wait 60",
-    "off",
-    "boot",
-    "wait 3640",
-  );
+  await cluster.play("off", "boot", "wait 60", "restart", "wait 60", "off", "boot", "wait 3640");
   assert.deepEqual(
     cluster.messages.map(({ status }) => status),
     ["firing", "firing", "resolved"],

@@ -17,11 +17,7 @@ const BACK = "shop: node1 is back";
 const target = notifyUrlFormat.parse("ntfy+http://phone/old") ?? assert.fail();
 
 function start(clock: Clock, send: HttpSender, config = target) {
-  const receiver = startNotifyReceiver(config, {
-    ...realDeps,
-    now: () => at(clock.nowMs()),
-    createClient: () => send,
-  });
+  const receiver = startNotifyReceiver(config, { ...realDeps, now: () => at(clock.nowMs()), createClient: () => send });
   async function stay(view: ClusterView, seconds: number): Promise<void> {
     for (let second = 0; second < seconds; second += 1) {
       receiver.update(view, []);
@@ -36,8 +32,7 @@ function slowFor(slowTitle: string, stored: string[]): HttpSender {
   return async ({ headers, onSent }) => {
     const title = headers?.["Title"] ?? "";
     onSent?.();
-    if (title === slowTitle)
-      await new Promise((resolve) => setTimeout(resolve, 300_000));
+    if (title === slowTitle) await new Promise((resolve) => setTimeout(resolve, 300_000));
     stored.push(title);
     return respond();
   };
@@ -91,14 +86,10 @@ for (const [failure, send, isKept] of [
 
 test("after url_file changes, peers are shown the receiver's new ID even before a message is delivered", async () => {
   using clock = startClock();
-  const renewed =
-    notifyUrlFormat.parse("ntfy+http://phone/new") ?? assert.fail();
+  const renewed = notifyUrlFormat.parse("ntfy+http://phone/new") ?? assert.fail();
   const reloading = { ...target, reload: () => Promise.resolve(renewed) };
   const { receiver } = start(clock, () => respond(), reloading);
   receiver.update(lost, []);
   await clock.runUntil(1);
-  assert.equal(
-    receiver.report().receiver,
-    start(clock, () => respond(), renewed).receiver.id(),
-  );
+  assert.equal(receiver.report().receiver, start(clock, () => respond(), renewed).receiver.id());
 });

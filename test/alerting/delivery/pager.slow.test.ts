@@ -161,10 +161,7 @@ test("a new page is sent while the previous resolved alert is in flight, and kee
   await node.pass(31 * SECOND);
   alertmanager.delayed = undefined;
   await node.setMembers(ALONE);
-  assert.match(
-    alertmanager.posts.at(-1)?.annotations["description"] ?? "",
-    /no quorum/,
-  );
+  assert.match(alertmanager.posts.at(-1)?.annotations["description"] ?? "", /no quorum/);
   assert.equal(delayed.length, 1);
   delayed[0]?.();
   await node.pass(SECOND);
@@ -245,10 +242,7 @@ test("a node that has paged for its quorum does not page again when its membersh
   await node.apply([nodelist(node.nowMs, ALL)]);
   await node.pass(2 * MINUTE);
   assert.equal(node.alertmanager.outcome(), "1 page, open");
-  assert.equal(
-    node.alertmanager.outcome("CorosyncMembershipStuck"),
-    "0 pages, ended",
-  );
+  assert.equal(node.alertmanager.outcome("CorosyncMembershipStuck"), "0 pages, ended");
 });
 
 test("an open alert that the first release saved in the journal is restored and resolved", async () => {
@@ -256,8 +250,7 @@ test("an open alert that the first release saved in the journal is restored and 
   await node.setMembers(ALONE);
   node.killExporter();
   node.rewriteJournal(({ alert: { alerts, missed }, ...saved }) => {
-    const { startsAtMs, life, acceptedLabels } =
-      alerts["CorosyncQuorumLost"] ?? assert.fail();
+    const { startsAtMs, life, acceptedLabels } = alerts["CorosyncQuorumLost"] ?? assert.fail();
     const loss = { startsAtMs, life, acceptedLabels };
     return { ...saved, alert: { loss, missed } };
   });
@@ -403,8 +396,7 @@ test("an alert that fires in Alertmanager but is missing from the journal is res
 
 test("the description of an alert is updated as nodes return, and lists only those that are still missing", async () => {
   using node = await Simulation.start();
-  const text = () =>
-    node.alertmanager.posts.at(-1)?.annotations["description"] ?? "";
+  const text = () => node.alertmanager.posts.at(-1)?.annotations["description"] ?? "";
   await node.setMembers(ALONE);
   assert.match(text(), /prod.*node2.*node3/);
   await node.setMembers([1, 3]);

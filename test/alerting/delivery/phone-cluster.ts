@@ -30,9 +30,7 @@ export const onlyPhone: ReceiversConfig = {
   alertmanagers: [],
   webhooks: [],
   heartbeats: [],
-  notifiers: [
-    notifyUrlFormat.parse("ntfy+http://phone/topic") ?? assert.fail(),
-  ],
+  notifiers: [notifyUrlFormat.parse("ntfy+http://phone/topic") ?? assert.fail()],
   externalLabels: {},
 };
 
@@ -53,18 +51,12 @@ export function startPhoneCluster(
       receivers: ["phone", "webhook", "heartbeat"].map((host) => ({
         name: host,
         answer({ headers = {}, body = "" }) {
-          deliveries.push({
-            minute: clock.nowMs() / 60_000,
-            host,
-            headers,
-            body,
-          });
+          deliveries.push({ minute: clock.nowMs() / 60_000, host, headers, body });
           return {};
         },
       })),
       depsOf: (nodeId, deps) => ({
-        askPeer: (peerId) =>
-          Promise.resolve(exporterOf(peerId)?.pager.reports() ?? []),
+        askPeer: (peerId) => Promise.resolve(exporterOf(peerId)?.pager.reports() ?? []),
         ...depsOf(nodeId, deps),
       }),
     };

@@ -3,18 +3,10 @@ import assert from "node:assert/strict";
 import { test } from "node:test";
 import { defaultClient } from "../../../src/config/client/http-client.ts";
 import type { ReceiversConfig } from "../../../src/config/receivers/receivers-file.ts";
-import {
-  mergeReceivers,
-  type EndpointConfig,
-} from "../../../src/config/receivers/endpoint-config.ts";
+import { mergeReceivers, type EndpointConfig } from "../../../src/config/receivers/endpoint-config.ts";
 import { webhookUrlFormat } from "../../../src/config/receivers/webhook-config.ts";
 import { respond } from "../../histories/receivers.ts";
-import {
-  type Faults,
-  onlyPhone,
-  type PhoneCluster,
-  startPhoneCluster,
-} from "./phone-cluster.ts";
+import { type Faults, onlyPhone, type PhoneCluster, startPhoneCluster } from "./phone-cluster.ts";
 
 const SECOND = 1 / 60;
 /** It leaves node1 without quorum. */
@@ -23,15 +15,8 @@ const repaired: Faults = { "stop exporter": [2] };
 
 /** A phone and a webhook for each token, all with the same two URLs. */
 function configOf(...tokens: readonly string[]): ReceiversConfig {
-  const entries = <Config extends EndpointConfig>(
-    config: Config = assert.fail(),
-  ) =>
-    mergeReceivers([
-      tokens.map((token) => ({
-        ...config,
-        client: { ...defaultClient, headers: { Token: [token] } },
-      })),
-    ]);
+  const entries = <Config extends EndpointConfig>(config: Config = assert.fail()) =>
+    mergeReceivers([tokens.map((token) => ({ ...config, client: { ...defaultClient, headers: { Token: [token] } } }))]);
   return {
     ...onlyPhone,
     notifiers: entries(onlyPhone.notifiers[0]),
@@ -41,28 +26,18 @@ function configOf(...tokens: readonly string[]): ReceiversConfig {
 
 /** The receivers refuse the token "wrong". */
 async function start(...tokens: readonly string[]): Promise<PhoneCluster> {
-  const cluster = startPhoneCluster(
-    2,
-    configOf(...tokens),
-    (_nodeId, deps) => ({
-      createClient: (source, network) => (request) => {
-        const [Token = ""] = source.client.headers["Token"] ?? [];
-        if (Token === "wrong") return respond({ status: 401 });
-        return deps.createClient(
-          source,
-          network,
-        )({ ...request, headers: { ...request.headers, Token } });
-      },
-    }),
-  );
+  const cluster = startPhoneCluster(2, configOf(...tokens), (_nodeId, deps) => ({
+    createClient: (source, network) => (request) => {
+      const [Token = ""] = source.client.headers["Token"] ?? [];
+      if (Token === "wrong") return respond({ status: 401 });
+      return deps.createClient(source, network)({ ...request, headers: { ...request.headers, Token } });
+    },
+  }));
   await cluster.pass(1, repaired);
   return cluster;
 }
 
-function received(
-  { deliveries }: PhoneCluster,
-  token: string,
-): readonly string[] {
+function received({ deliveries }: PhoneCluster, token: string): readonly string[] {
   return deliveries
     .filter(({ headers }) => headers["Token"] === token)
     .map(({ host, headers, body }) => {
@@ -81,10 +56,7 @@ test("if a reload inserts a receiver before another with the same URL, each gets
   cluster.pager(1).reconfigure(configOf("new", "old"));
   await cluster.pass(1, outage);
   await cluster.pass(5, repaired);
-  assert.deepEqual(
-    [received(cluster, "old"), received(cluster, "new")],
-    [WHOLE, WHOLE],
-  );
+  assert.deepEqual([received(cluster, "old"), received(cluster, "new")], [WHOLE, WHOLE]);
 });
 
 test("webhooks that share a URL restore their delivery state from the numbered IDs of version 0.4.0", async () => {
@@ -93,18 +65,10 @@ test("webhooks that share a URL restore their delivery state from the numbered I
   const saved = cluster.pager(1).saved();
   const numbered = (records: object) =>
     Object.fromEntries(
-      Object.entries(records).map(([id, record], index) => [
-        id.replace(/ \w+$/, index === 0 ? "" : " 2"),
-        record,
-      ]),
+      Object.entries(records).map(([id, record], index) => [id.replace(/ \w+$/, index === 0 ? "" : " 2"), record]),
     );
   await cluster.pass(5, repaired);
-  cluster
-    .pager(1)
-    .restore(
-      { ...saved, webhooks: numbered(saved.webhooks), messages: {} },
-      { isStale: false },
-    );
+  cluster.pager(1).restore({ ...saved, webhooks: numbered(saved.webhooks), messages: {} }, { isStale: false });
   assert.deepEqual(cluster.pager(1).saved().webhooks, saved.webhooks);
 });
 

@@ -1,15 +1,7 @@
 // What the tests of single receivers share.
 import { pino } from "pino";
-import {
-  type Alert,
-  type AlertName,
-  alertNames,
-  idleAlert,
-} from "../../../src/alerting/rules/alert.ts";
-import type {
-  AlertRoute,
-  AlertRoutes,
-} from "../../../src/alerting/rules/routes.ts";
+import { type Alert, type AlertName, alertNames, idleAlert } from "../../../src/alerting/rules/alert.ts";
+import type { AlertRoute, AlertRoutes } from "../../../src/alerting/rules/routes.ts";
 import { now } from "../../../src/runtime/clock.ts";
 import { createHttpClient } from "../../../src/net/client.ts";
 import { createNetwork } from "../../../src/net/network.ts";
@@ -43,12 +35,7 @@ export function firingAlert(name: AlertName, description = "first"): Alert {
     beganAt,
     openedAtMs: beganAt.realtimeMs,
     text: {
-      labels: {
-        alertname: name,
-        cluster_name: "prod",
-        node_name: 'a "quoted" näme \\',
-        severity: "critical",
-      },
+      labels: { alertname: name, cluster_name: "prod", node_name: 'a "quoted" näme \\', severity: "critical" },
       annotations: { summary: "A summary.", description },
     },
   };

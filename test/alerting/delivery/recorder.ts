@@ -1,10 +1,6 @@
 // A webhook and heartbeat receiver that records its requests.
 import { once } from "node:events";
-import {
-  createServer,
-  type IncomingHttpHeaders,
-  type RequestListener,
-} from "node:http";
+import { createServer, type IncomingHttpHeaders, type RequestListener } from "node:http";
 import type { AddressInfo } from "node:net";
 import { text } from "node:stream/consumers";
 import type { Notification } from "../../../lab/monitoring.ts";
@@ -52,10 +48,7 @@ export async function startRecorder(
     messages: () =>
       requests
         .filter(({ method }) => method === "POST")
-        .map(({ body, receivedMs }) => ({
-          ...(JSON.parse(body) as Notification),
-          receivedMs,
-        })),
+        .map(({ body, receivedMs }) => ({ ...(JSON.parse(body) as Notification), receivedMs })),
     stop,
     async start() {
       await once(server.listen(port, host), "listening");

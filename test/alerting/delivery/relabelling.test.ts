@@ -6,19 +6,10 @@ import { parse } from "yaml";
 import { startAlertmanager, startPrometheus } from "../../../lab/monitoring.ts";
 import { startNetwork } from "../../../lab/network.ts";
 import { until } from "../../../lab/until.ts";
-import {
-  type AlertmanagerApi,
-  createAlertmanagerApi,
-} from "../../../src/alerting/delivery/alertmanager-api.ts";
+import { type AlertmanagerApi, createAlertmanagerApi } from "../../../src/alerting/delivery/alertmanager-api.ts";
 import { createReceiverEndpoint } from "../../../src/alerting/delivery/endpoint.ts";
-import {
-  createPager,
-  type Pager,
-} from "../../../src/alerting/delivery/pager.ts";
-import type {
-  Labels,
-  Notification,
-} from "../../../src/alerting/rules/alert.ts";
+import { createPager, type Pager } from "../../../src/alerting/delivery/pager.ts";
+import type { Labels, Notification } from "../../../src/alerting/rules/alert.ts";
 import { readExporterConfig } from "../../../src/config/config.ts";
 import { alertmanagerFromUrl } from "../../../src/config/receivers/receivers-file.ts";
 import { relabel } from "../../../src/config/receivers/relabel.ts";
@@ -42,10 +33,7 @@ async function firing(cluster: string): Promise<readonly Labels[]> {
   return alerts.map(({ labels }) => labels);
 }
 
-async function connect(
-  t: TestContext,
-  rules: readonly string[],
-): Promise<AlertmanagerApi> {
+async function connect(t: TestContext, rules: readonly string[]): Promise<AlertmanagerApi> {
   const config = alertmanagerFromUrl(url) ?? assert.fail();
   const endpoint = createReceiverEndpoint("alertmanager", config, realDeps);
   const parsed = await readRules(t, rules);
@@ -54,12 +42,7 @@ async function connect(
 
 function page(cluster: string, node = "node1"): Notification {
   return {
-    labels: {
-      alertname: "CorosyncQuorumLost",
-      cluster_name: cluster,
-      node_name: node,
-      severity: "critical",
-    },
+    labels: { alertname: "CorosyncQuorumLost", cluster_name: cluster, node_name: node, severity: "critical" },
     annotations: { summary: "A summary.", description: "A description." },
     startsAtMs: Date.now(),
     endsAtMs: undefined,
@@ -98,10 +81,7 @@ const everyAction = [
   "action: labelkeep, regex: '[^u].*|un.*'",
 ];
 
-const texts = [
-  ...["", "ab", "abcd", "cab", "Straße", "İΣΑΣ", '😀 "a" \\'],
-  ...["drop this", "keep!", "A9", "other"],
-];
+const texts = [...["", "ab", "abcd", "cab", "Straße", "İΣΑΣ", '😀 "a" \\'], ...["drop this", "keep!", "A9", "other"]];
 
 test("the exporter's alert_relabel_configs produces the same labels as a real Prometheus, for every action", async (t) => {
   const alerts = texts.map((text, index) => ({
@@ -110,11 +90,7 @@ test("the exporter's alert_relabel_configs produces the same labels as a real Pr
     labels: { cluster_name: "both", severity: "critical", text },
   }));
   // Prometheus sends alerts in the order of their rules.
-  const last = {
-    alert: "A99",
-    expr: "vector(1)",
-    labels: { cluster_name: "last" },
-  };
+  const last = { alert: "A99", expr: "vector(1)", labels: { cluster_name: "last" } };
   await writeFile(
     network.hub.path("/run/rules.yml"),
     JSON.stringify({ groups: [{ name: "a", rules: [...alerts, last] }] }),
@@ -133,9 +109,7 @@ test("the exporter's alert_relabel_configs produces the same labels as a real Pr
   );
   const rules = await readRules(t, everyAction);
   const ours = alerts
-    .map(({ alert, labels }) =>
-      relabel({ ...labels, alertname: alert, replica: "a" }, rules),
-    )
+    .map(({ alert, labels }) => relabel({ ...labels, alertname: alert, replica: "a" }, rules))
     .filter((labels) => labels !== undefined);
   assert.equal(ours.length, texts.length - 4);
   const theirs = await until("Prometheus has sent its alerts", async () => {
@@ -150,19 +124,14 @@ test("a relabelled alert can be looked up and resolved in Alertmanager by its or
   const api = await connect(t, [severityTo("page")]);
   const alert = page("found");
   await api.post(alert);
-  assert.deepEqual(await firing("found"), [
-    { ...alert.labels, severity: "page" },
-  ]);
+  assert.deepEqual(await firing("found"), [{ ...alert.labels, severity: "page" }]);
   assert.equal(await api.hasAlert(alert.labels), true);
   await api.post(resolved(alert));
   assert.deepEqual(await firing("found"), []);
 });
 
 test("another node's alert is found in Alertmanager even if a relabel rule copies node_name to another label", async (t) => {
-  const rules = [
-    severityTo("page"),
-    "source_labels: [node_name], target_label: instance, replacement: '$1:10064'",
-  ];
+  const rules = [severityTo("page"), "source_labels: [node_name], target_label: instance, replacement: '$1:10064'"];
   const [first, second] = [await connect(t, rules), await connect(t, rules)];
   const { labels } = page("copied", "node2");
   assert.equal(await second.hasAlert(labels, "node_name"), false);
@@ -172,9 +141,7 @@ test("another node's alert is found in Alertmanager even if a relabel rule copie
 });
 
 test("an alert that relabelling drops is not sent, and test-alert says why", async (t) => {
-  const api = await connect(t, [
-    "action: keep, source_labels: [job], regex: a",
-  ]);
+  const api = await connect(t, ["action: keep, source_labels: [job], regex: a"]);
   const alert = page("dropped");
   assert.equal(api.drops(alert.labels), true);
   await assert.rejects(api.post(alert), /alert_relabel_configs drops it/);
@@ -186,18 +153,13 @@ for (const [cluster, newRule, nextSeverities] of [
   ["silenced", "action: drop", []],
 ] as const) {
   test(`an open alert keeps its labels until it resolves, if the rules become { ${newRule} }`, async (t) => {
-    const severities = async () =>
-      (await firing(cluster)).map(({ severity }) => severity);
+    const severities = async () => (await firing(cluster)).map(({ severity }) => severity);
     const alert = page(cluster);
     const before = await connect(t, [severityTo("page")]);
     await before.post(alert);
 
     const api = await connect(t, [newRule]);
-    api.restore(
-      JSON.parse(JSON.stringify(before.saved())) as ReturnType<
-        typeof api.saved
-      >,
-    );
+    api.restore(JSON.parse(JSON.stringify(before.saved())) as ReturnType<typeof api.saved>);
     await api.post(alert);
     assert.deepEqual(await severities(), ["page"]);
     await api.post(resolved(alert));
@@ -241,9 +203,7 @@ test("relabelling rules apply in Prometheus' order, and an open page keeps its l
     t.after(() => pager.close());
     pager.restore(saved, { isStale: false });
     pager.update(lost.changes, lost.state);
-    await until("the page is accepted", () =>
-      pager.alertmanagers().some(({ sent }) => sent > 0),
-    );
+    await until("the page is accepted", () => pager.alertmanagers().some(({ sent }) => sent > 0));
     await pager.close();
     return pager;
   }

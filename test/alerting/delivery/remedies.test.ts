@@ -3,10 +3,7 @@ import assert from "node:assert/strict";
 import type { RequestListener } from "node:http";
 import { test } from "node:test";
 import { createAlertmanagerApi } from "../../../src/alerting/delivery/alertmanager-api.ts";
-import {
-  createReceiverEndpoint,
-  type DeliveryOutcome,
-} from "../../../src/alerting/delivery/endpoint.ts";
+import { createReceiverEndpoint, type DeliveryOutcome } from "../../../src/alerting/delivery/endpoint.ts";
 import { createNotifyTransport } from "../../../src/alerting/delivery/notify-transport.ts";
 import { alertmanagerFromUrl } from "../../../src/config/receivers/receivers-file.ts";
 import { notifyUrlFormat } from "../../../src/config/receivers/notify-config.ts";
@@ -16,11 +13,7 @@ import { startRecorder } from "./recorder.ts";
 
 type Row = readonly [status: number, body: string | object, remedy: RegExp];
 
-const telegramError = (code: number, description: string) => ({
-  ok: false,
-  error_code: code,
-  description,
-});
+const telegramError = (code: number, description: string) => ({ ok: false, error_code: code, description });
 
 /** ntfy's answers are those of version 2.21; the others are from each service's documentation, source or bug tracker. */
 const answers: Readonly<Record<WebService, readonly Row[]>> = {
@@ -40,11 +33,7 @@ const answers: Readonly<Record<WebService, readonly Row[]>> = {
   ],
   gotify: [
     [401, { errorCode: 401, errorDescription: "" }, /token of an application/],
-    [
-      400,
-      { errorCode: 400, errorDescription: "appid is required" },
-      /token of an application/,
-    ],
+    [400, { errorCode: 400, errorDescription: "appid is required" }, /token of an application/],
   ],
   slack: [
     [404, "no_service", /unknown or was removed/],
@@ -66,29 +55,10 @@ const answers: Readonly<Record<WebService, readonly Row[]>> = {
     [401, telegramError(401, "Unauthorized"), /check the token/],
     [404, telegramError(404, "Not Found"), /check the token/],
     [400, telegramError(400, "Bad Request: chat not found"), /with -100/],
-    [
-      400,
-      { error_code: 400, parameters: { migrate_to_chat_id: -1001000000001 } },
-      /set chat_id=-1001000000001$/,
-    ],
-    [
-      400,
-      telegramError(400, "Bad Request: message thread not found"),
-      /check message_thread_id/,
-    ],
-    [
-      403,
-      telegramError(
-        403,
-        "Forbidden: bot can't initiate conversation with a user",
-      ),
-      /press Start/,
-    ],
-    [
-      403,
-      telegramError(403, "Forbidden: bot was kicked from the group chat"),
-      /not in this chat/,
-    ],
+    [400, { error_code: 400, parameters: { migrate_to_chat_id: -1001000000001 } }, /set chat_id=-1001000000001$/],
+    [400, telegramError(400, "Bad Request: message thread not found"), /check message_thread_id/],
+    [403, telegramError(403, "Forbidden: bot can't initiate conversation with a user"), /press Start/],
+    [403, telegramError(403, "Forbidden: bot was kicked from the group chat"), /not in this chat/],
   ],
 };
 
@@ -99,8 +69,7 @@ function answering([status, body]: Row): RequestListener {
 
 /** Fails if the outcome shows the secret. */
 async function send(origin: string): Promise<DeliveryOutcome> {
-  const target =
-    notifyUrlFormat.parse(`${origin}/bots3cret?chat_id=1`) ?? assert.fail();
+  const target = notifyUrlFormat.parse(`${origin}/bots3cret?chat_id=1`) ?? assert.fail();
   const message = { title: "shop", body: "text", priority: "urgent" } as const;
   const outcome = await createNotifyTransport(target, realDeps).send(message);
   assert.doesNotMatch(outcome.reason ?? "", /s3cret/);
@@ -135,9 +104,7 @@ test("an error response of Alertmanager is quoted, with advice on how to fix it"
 });
 
 test("a request without a response is reported with advice, and as unconfirmed only if it was sent", async () => {
-  using receiver = await startRecorder("127.0.0.1", ({ socket }) =>
-    socket.destroy(),
-  );
+  using receiver = await startRecorder("127.0.0.1", ({ socket }) => socket.destroy());
   const closed = await send(`ntfy+${receiver.url}`);
   assert.equal(closed.kind, "unconfirmed");
   assert.match(closed.reason, /see the receiver's log/);

@@ -4,18 +4,12 @@ import { test } from "node:test";
 import { setImmediate as settled } from "node:timers/promises";
 import { endpointUrlFormat } from "../../../src/config/receivers/webhook-config.ts";
 import { startHeartbeat } from "../../../src/alerting/delivery/heartbeat.ts";
-import {
-  emptyOutbox,
-  enqueueResolvedMessage,
-} from "../../../src/alerting/delivery/outbox.ts";
+import { emptyOutbox, enqueueResolvedMessage } from "../../../src/alerting/delivery/outbox.ts";
 import { currentQuorumState } from "../../../src/state/quorum/current.ts";
 import { at, healthy } from "../../state/quorum/events.ts";
 import { realDeps } from "./receivers.ts";
 import { respond } from "../../histories/receivers.ts";
-import {
-  type ScriptedCluster,
-  startScriptedCluster,
-} from "../../histories/scripted-cluster.ts";
+import { type ScriptedCluster, startScriptedCluster } from "../../histories/scripted-cluster.ts";
 
 const FIRING = "node1: firing CorosyncQuorumLost";
 
@@ -30,21 +24,13 @@ function secondsBetween(times: readonly number[]): readonly number[] {
   return times.slice(1).map((ms, index) => (ms - (times[index] ?? 0)) / 1_000);
 }
 
-for (const answer of [
-  "refuse",
-  { status: 503 },
-  { status: 429 },
-  { status: 408 },
-] as const) {
+for (const answer of ["refuse", { status: 503 }, { status: 429 }, { status: 408 }] as const) {
   test(`${JSON.stringify(answer)} is retried with backoff until the message is accepted`, async () => {
     using cluster = await startOne();
     if (answer === "refuse") await cluster.play("receiver down");
     else cluster.answerWith(answer);
     await cluster.play("cut 1", "wait 100");
-    assert.deepEqual(
-      secondsBetween(cluster.attempts),
-      [0.25, 0.5, 1, 2, 4, 8, 16, 30, 30],
-    );
+    assert.deepEqual(secondsBetween(cluster.attempts), [0.25, 0.5, 1, 2, 4, 8, 16, 30, 30]);
     await cluster.play("receiver up", "wait 300");
     assert.deepEqual(cluster.lines, [FIRING]);
   });
@@ -75,14 +61,7 @@ test("status 403 is reported and retried once a minute, so that the page is not 
   assert.match(status()?.error ?? "", /403 Forbidden/);
   await cluster.play("receiver up", "wait 60");
   assert.deepEqual(cluster.lines, [FIRING]);
-  assert.deepEqual(status(), {
-    kind: "webhook",
-    name: "http://webhook",
-    error: null,
-    pending: 0,
-    sent: 1,
-    failed: 2,
-  });
+  assert.deepEqual(status(), { kind: "webhook", name: "http://webhook", error: null, pending: 0, sent: 1, failed: 2 });
 });
 
 test("a page does not wait for a hanging request about another alert", async () => {
@@ -102,17 +81,8 @@ test("a page does not wait for the hanging resolved message of the previous one"
 
 test("a page that gets no answer is repeated every 10 minutes until the webhook is back", async () => {
   using cluster = await startOne();
-  await cluster.play(
-    "receiver hangs",
-    "cut 1",
-    "wait 9000",
-    "receiver up",
-    "wait 600",
-  );
-  assert.deepEqual(
-    new Set(secondsBetween(cluster.attempts).slice(3)),
-    new Set([600]),
-  );
+  await cluster.play("receiver hangs", "cut 1", "wait 9000", "receiver up", "wait 600");
+  assert.deepEqual(new Set(secondsBetween(cluster.attempts).slice(3)), new Set([600]));
   assert.deepEqual(cluster.lines, [FIRING]);
 });
 
@@ -137,15 +107,7 @@ test("SIGTERM does not drop a message that is about to be sent", async () => {
 test("resolved messages of earlier incidents do not resolve the alert that is firing when the receiver is back", async () => {
   using cluster = await startOne();
   const incident = ["cut 1", "wait 10", "heal 1", "wait 40"];
-  await cluster.play(
-    "receiver down",
-    ...incident,
-    ...incident,
-    "cut 1",
-    "wait 7",
-    "receiver up",
-    "wait 100",
-  );
+  await cluster.play("receiver down", ...incident, ...incident, "cut 1", "wait 7", "receiver up", "wait 100");
   assert.deepEqual(cluster.lines, [FIRING]);
 });
 
@@ -158,10 +120,7 @@ test("a webhook's outbox keeps only the latest 32 resolved messages", () => {
     startsAtMs: 0,
     endsAtMs: 1,
   }));
-  assert.deepEqual(
-    messages.reduce(enqueueResolvedMessage, emptyOutbox).resolved,
-    messages.slice(-32),
-  );
+  assert.deepEqual(messages.reduce(enqueueResolvedMessage, emptyOutbox).resolved, messages.slice(-32));
 });
 
 for (const step of ["wait 1", "restart 1"]) {
@@ -175,9 +134,7 @@ for (const step of ["wait 1", "restart 1"]) {
     assert.equal(cluster.heartbeats.length, 1);
     await cluster.play(step, "wait 60");
     assert.deepEqual(
-      cluster.messages.map(
-        ({ status, alerts }) => `${status} ${alerts[0]?.labels["severity"]}`,
-      ),
+      cluster.messages.map(({ status, alerts }) => `${status} ${alerts[0]?.labels["severity"]}`),
       ["firing critical", "resolved critical"],
     );
     const [{ startsAt, endsAt } = assert.fail()] = cluster.alertmanagerPosts;
@@ -205,17 +162,11 @@ test("no heartbeat is sent while the token is lost, although corosync still repo
   const quorate = currentQuorumState(healthy, at(1_000)) ?? assert.fail();
   const requests = (["circulating", "lost"] as const).map((state) => {
     const send = t.mock.fn(() => respond());
-    const heartbeat = startHeartbeat(
-      endpointUrlFormat.parse("http://receiver") ?? assert.fail(),
-      {
-        ...realDeps,
-        createClient: () => send,
-        quorum: () => ({
-          ...quorate,
-          token: { state, ageSeconds: 5, timeoutSeconds: 3 },
-        }),
-      },
-    );
+    const heartbeat = startHeartbeat(endpointUrlFormat.parse("http://receiver") ?? assert.fail(), {
+      ...realDeps,
+      createClient: () => send,
+      quorum: () => ({ ...quorate, token: { state, ageSeconds: 5, timeoutSeconds: 3 } }),
+    });
     heartbeat.update();
     void heartbeat.close();
     return send.mock;

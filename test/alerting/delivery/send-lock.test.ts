@@ -2,11 +2,7 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import fc from "fast-check";
-import {
-  createSendLock,
-  type SendLock,
-  staggeredSendDelayMs,
-} from "../../../src/alerting/delivery/send-lock.ts";
+import { createSendLock, type SendLock, staggeredSendDelayMs } from "../../../src/alerting/delivery/send-lock.ts";
 import { startClock } from "../../histories/clock.ts";
 import { lost } from "./views.ts";
 
@@ -39,21 +35,14 @@ async function pageTimes(delays: readonly Delay[]): Promise<readonly number[]> {
   for (const self of nodes.filter(({ nodeId }) => delays[nodeId] !== "dead")) {
     const view = { ...lost, self, nodes };
     const isDue = () => !knowOfPage.has(self.nodeId);
-    const sendLock = createSendLock({
-      ask: (to) => ask(self.nodeId, to),
-      isDue,
-      nowMs: clock.nowMs,
-    });
+    const sendLock = createSendLock({ ask: (to) => ask(self.nodeId, to), isDue, nowMs: clock.nowMs });
     exporters.set(self.nodeId, sendLock);
     const send = () => {
       if (isDue()) timesMs.push(clock.nowMs());
       knowOfPage.add(self.nodeId);
       return Promise.resolve();
     };
-    setTimeout(
-      () => void sendLock.take("outage", view, send),
-      staggeredSendDelayMs("outage", view),
-    );
+    setTimeout(() => void sendLock.take("outage", view, send), staggeredSendDelayMs("outage", view));
   }
   await clock.runUntil(60_000);
   return timesMs;

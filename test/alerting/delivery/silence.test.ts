@@ -3,45 +3,29 @@ import assert from "node:assert/strict";
 import { test } from "node:test";
 import { webhookUrlFormat } from "../../../src/config/receivers/webhook-config.ts";
 import { configFindings } from "../../../src/state/health/exporter-findings.ts";
-import {
-  onlyPhone,
-  type PhoneCluster,
-  startPhoneCluster,
-} from "./phone-cluster.ts";
+import { onlyPhone, type PhoneCluster, startPhoneCluster } from "./phone-cluster.ts";
 
 const EXPORTER_DOWN = "prod: the exporter of a node is down";
 const webhook = webhookUrlFormat.parse("http://webhook/") ?? assert.fail();
 const heartbeat = webhookUrlFormat.parse("http://heartbeat/") ?? assert.fail();
 const onlyWebhook = { ...onlyPhone, notifiers: [], webhooks: [webhook] };
-const firewalled = () => ({
-  askStatus: () => Promise.reject(new Error("no answer")),
-});
+const firewalled = () => ({ askStatus: () => Promise.reject(new Error("no answer")) });
 
 function webhookPages({ deliveries }: PhoneCluster): readonly string[] {
   return deliveries
     .filter(({ body }) => body.includes('"critical"'))
-    .map(
-      ({ body }) =>
-        /"status":"(\w+)".*?"node_name":"(\w+)"/
-          .exec(body)
-          ?.slice(1)
-          .join(" ") ?? "",
-    );
+    .map(({ body }) => /"status":"(\w+)".*?"node_name":"(\w+)"/.exec(body)?.slice(1).join(" ") ?? "");
 }
 
 for (const nodes of [2, 16]) {
   test(`with ${nodes} nodes, each queries one peer every 2 minutes, and a stopped exporter causes one quiet message after 15 minutes`, async () => {
     let questions = 0;
-    using cluster = startPhoneCluster(
-      nodes,
-      onlyPhone,
-      (_nodeId, { askStatus = assert.fail() }) => ({
-        askStatus(peerId) {
-          questions += 1;
-          return askStatus(peerId);
-        },
-      }),
-    );
+    using cluster = startPhoneCluster(nodes, onlyPhone, (_nodeId, { askStatus = assert.fail() }) => ({
+      askStatus(peerId) {
+        questions += 1;
+        return askStatus(peerId);
+      },
+    }));
     await cluster.pass(10);
     assert.equal(questions, 5 * nodes);
     await cluster.pass(40, { "stop exporter": [2] });
@@ -59,10 +43,7 @@ test("a dead exporter is reported although the node that watched it is off", asy
   using cluster = startPhoneCluster(5);
   await cluster.pass(20);
   await cluster.pass(30, { reboot: [2], "stop exporter": [3] });
-  assert.deepEqual(cluster.titles(), [
-    "prod: node2 has not come back",
-    EXPORTER_DOWN,
-  ]);
+  assert.deepEqual(cluster.titles(), ["prod: node2 has not come back", EXPORTER_DOWN]);
 });
 
 test("an exporter that stays down after all are restarted is reported", async () => {
@@ -90,13 +71,9 @@ test("exporters that could never reach each other do not report each other as do
 });
 
 test("the same invalid configuration on all nodes causes only one message", async () => {
-  using cluster = startPhoneCluster(3, onlyPhone, () => ({
-    setupFindings: () => configFindings(["A typo."]),
-  }));
+  using cluster = startPhoneCluster(3, onlyPhone, () => ({ setupFindings: () => configFindings(["A typo."]) }));
   await cluster.pass(60);
-  assert.deepEqual(cluster.titles(), [
-    "prod: the exporter's configuration is invalid",
-  ]);
+  assert.deepEqual(cluster.titles(), ["prod: the exporter's configuration is invalid"]);
 });
 
 test("a peer reports that a broken file has left a node without receivers", async () => {
@@ -112,16 +89,12 @@ test("a peer reports that a broken file has left a node without receivers", asyn
 
 test("if one node cannot reach the --notify.url, another node sends a warning about it", async () => {
   using cluster = startPhoneCluster(3, onlyPhone, (nodeId) =>
-    nodeId === 1
-      ? { createClient: () => () => Promise.reject(new Error("no route")) }
-      : {},
+    nodeId === 1 ? { createClient: () => () => Promise.reject(new Error("no route")) } : {},
   );
   await cluster.pass(1);
   await cluster.pass(1, { reset: [3] });
   await cluster.pass(30);
-  assert.deepEqual(cluster.titles().slice(2), [
-    "prod: notifications are failing",
-  ]);
+  assert.deepEqual(cluster.titles().slice(2), ["prod: notifications are failing"]);
   assert.match(cluster.deliveries.at(-1)?.body ?? "", /^On node1: .*no route/);
 });
 
@@ -141,13 +114,8 @@ for (const outage of ["refuses", "hangs", "answers 401"] as const) {
 }
 
 test("the heartbeat stops within 30 minutes if the only receiver rejects every request, and resumes when that works again", async () => {
-  using cluster = startPhoneCluster(1, {
-    ...onlyPhone,
-    heartbeats: [heartbeat],
-  });
-  const lastBeat = () =>
-    cluster.deliveries.findLast(({ host }) => host === "heartbeat")?.minute ??
-    0;
+  using cluster = startPhoneCluster(1, { ...onlyPhone, heartbeats: [heartbeat] });
+  const lastBeat = () => cluster.deliveries.findLast(({ host }) => host === "heartbeat")?.minute ?? 0;
   await cluster.pass(1, { "answers 401": [1] });
   await cluster.pager(1).test("info");
   await cluster.pass(59, { "answers 401": [1] });
@@ -165,24 +133,9 @@ test("a --notify.url that has hung for hours gets the urgent message within 10 m
 });
 
 for (const [title, stopped, depsOf, senders] of [
-  [
-    "only the two lowest IDs of a partition page a webhook",
-    [],
-    undefined,
-    [6, 7],
-  ],
-  [
-    "the next node pages a webhook if the exporters of the two lowest IDs are stopped",
-    [6, 7],
-    undefined,
-    [8],
-  ],
-  [
-    "the highest ID pages a webhook too if exporters cannot query each other",
-    [6, 7],
-    firewalled,
-    [9],
-  ],
+  ["only the two lowest IDs of a partition page a webhook", [], undefined, [6, 7]],
+  ["the next node pages a webhook if the exporters of the two lowest IDs are stopped", [6, 7], undefined, [8]],
+  ["the highest ID pages a webhook too if exporters cannot query each other", [6, 7], firewalled, [9]],
 ] as const) {
   test(title, async () => {
     using cluster = startPhoneCluster(9, onlyWebhook, depsOf);
@@ -191,22 +144,13 @@ for (const [title, stopped, depsOf, senders] of [
     await cluster.pass(3, { "stop exporter": stopped });
     assert.deepEqual(
       webhookPages(cluster),
-      ["firing", "resolved"].flatMap((status) =>
-        senders.map((nodeId) => `${status} node${nodeId}`),
-      ),
+      ["firing", "resolved"].flatMap((status) => senders.map((nodeId) => `${status} node${nodeId}`)),
     );
   });
 }
 
 for (const [fault, titles, pages] of [
-  [
-    "crash corosync",
-    [
-      "prod: all 3 nodes have no working corosync",
-      "prod: all 3 nodes are back",
-    ],
-    6,
-  ],
+  ["crash corosync", ["prod: all 3 nodes have no working corosync", "prod: all 3 nodes are back"], 6],
   ["stop corosync", [], 0],
 ] as const) {
   test(`"${fault}" on all nodes, eight times for 30 s, is ${pages > 0 ? "one" : "no"} incident`, async () => {
@@ -215,9 +159,7 @@ for (const [fault, titles, pages] of [
       await cluster.pass(1);
       await cluster.pass(0.5, { [fault]: [1, 2, 3] });
     }
-    assert.ok(
-      cluster.deliveries.every(({ body }) => body.includes("3 times in a row")),
-    );
+    assert.ok(cluster.deliveries.every(({ body }) => body.includes("3 times in a row")));
     await cluster.pass(5);
     assert.deepEqual(cluster.titles(), titles);
     assert.equal(webhookPages(cluster).length, pages);

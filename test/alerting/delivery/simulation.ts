@@ -5,37 +5,15 @@ import { setImmediate as settled } from "node:timers/promises";
 import { alertmanagerFromUrl } from "../../../src/config/receivers/receivers-file.ts";
 import type { HttpResponse, HttpSender } from "../../../src/net/client.ts";
 import type { SavedPager } from "../../../src/alerting/delivery/saved.ts";
-import {
-  createPager,
-  type Pager,
-} from "../../../src/alerting/delivery/pager.ts";
-import {
-  toJournalEvent,
-  type KnownEvent,
-} from "../../../src/state/quorum/change.ts";
+import { createPager, type Pager } from "../../../src/alerting/delivery/pager.ts";
+import { toJournalEvent, type KnownEvent } from "../../../src/state/quorum/change.ts";
 import type { CorosyncEvent } from "../../../src/state/quorum/corosync-event.ts";
-import {
-  SAVE_INTERVAL_MS,
-  toSavedState,
-  type SavedState,
-} from "../../../src/state/quorum/state.ts";
+import { SAVE_INTERVAL_MS, toSavedState, type SavedState } from "../../../src/state/quorum/state.ts";
 import { createNetwork } from "../../../src/net/network.ts";
 import { createStore, type Store } from "../../../src/state/store.ts";
-import {
-  explainMissingNodes,
-  explainReset,
-} from "../../../src/why/own-journal.ts";
+import { explainMissingNodes, explainReset } from "../../../src/why/own-journal.ts";
 import { type Posted, respond } from "../../histories/receivers.ts";
-import {
-  at,
-  cmap,
-  config,
-  connected,
-  disconnected,
-  started,
-  membership,
-  poll,
-} from "../../state/quorum/events.ts";
+import { at, cmap, config, connected, disconnected, started, membership, poll } from "../../state/quorum/events.ts";
 
 /** Knows the alerts of the node, and whom it notified. */
 export class Alertmanager {
@@ -101,16 +79,13 @@ export class Alertmanager {
       const isOfNode = filter.some((each) => each.startsWith("node_name="));
       const found = alertNames.some(
         (name) =>
-          filter.includes(`alertname="${name}"`) &&
-          (this.isFiring(name) || (!isOfNode && this.areOthersFiring)),
+          filter.includes(`alertname="${name}"`) && (this.isFiring(name) || (!isOfNode && this.areOthersFiring)),
       );
       return respond({ text: found ? "[{}]" : "[]" });
     }
     const { delayed } = this;
     if (delayed === undefined) return this.#accept(body);
-    return new Promise((resolve) =>
-      delayed.push(() => resolve(this.#accept(body))),
-    );
+    return new Promise((resolve) => delayed.push(() => resolve(this.#accept(body))));
   };
 
   #accept(body: string): Promise<HttpResponse> {
@@ -129,11 +104,7 @@ export class Alertmanager {
   }
 }
 
-const alertNames = [
-  "CorosyncQuorumLost",
-  "CorosyncMembershipStuck",
-  "CorosyncNodeReset",
-];
+const alertNames = ["CorosyncQuorumLost", "CorosyncMembershipStuck", "CorosyncNodeReset"];
 
 function isCalled({ labels }: Posted, alertname: string): boolean {
   return labels["alertname"] === alertname;
@@ -179,16 +150,9 @@ export class Simulation implements Disposable {
     return node;
   }
 
-  private constructor({
-    alertmanagers = 1,
-    clusterName = "prod",
-    externalLabels = {},
-  }: SimulationOptions) {
+  private constructor({ alertmanagers = 1, clusterName = "prod", externalLabels = {} }: SimulationOptions) {
     mock.timers.enable({ apis: ["setTimeout"] });
-    this.alertmanagers = Array.from(
-      { length: alertmanagers },
-      () => new Alertmanager(this),
-    );
+    this.alertmanagers = Array.from({ length: alertmanagers }, () => new Alertmanager(this));
     this.#externalLabels = externalLabels;
     this.#clusterName = clusterName;
   }
@@ -220,14 +184,8 @@ export class Simulation implements Disposable {
   }
 
   async startExporter(): Promise<void> {
-    const answers = new Map(
-      this.alertmanagers.map(({ answer }, index) => [
-        `http://am${index}`,
-        answer,
-      ]),
-    );
-    const log = (...line: readonly unknown[]) =>
-      void this.log.push(JSON.stringify(line));
+    const answers = new Map(this.alertmanagers.map(({ answer }, index) => [`http://am${index}`, answer]));
+    const log = (...line: readonly unknown[]) => void this.log.push(JSON.stringify(line));
     let history: readonly KnownEvent[] = [];
     const pager = createPager(
       {
@@ -235,23 +193,19 @@ export class Simulation implements Disposable {
         webhooks: [],
         heartbeats: [],
         notifiers: [],
-        alertmanagers: [...answers.keys()].flatMap(
-          (url) => alertmanagerFromUrl(url) ?? [],
-        ),
+        alertmanagers: [...answers.keys()].flatMap((url) => alertmanagerFromUrl(url) ?? []),
       },
       {
         log: { debug: log, info: log, warn: log, error: log },
         now: () => at(this.nowMs),
         onChange: () => this.#write(),
         explainer: {
-          whyMissing: (nodeIds, state) =>
-            explainMissingNodes(nodeIds, state, history),
+          whyMissing: (nodeIds, state) => explainMissingNodes(nodeIds, state, history),
           whyReset: (state) => explainReset(state, history),
         },
         generatorUrl: () => "http://node1:10064/",
         network: createNetwork(),
-        createClient: () => (request) =>
-          (answers.get(new URL(request.url).origin) ?? assert.fail())(request),
+        createClient: () => (request) => (answers.get(new URL(request.url).origin) ?? assert.fail())(request),
       },
     );
     const store = createStore(started(this.nowMs, `boot${this.#boots}`));
@@ -261,9 +215,7 @@ export class Simulation implements Disposable {
       pager.update(changes, state);
       if (changes.length > 0) this.#write();
     });
-    const saved = JSON.parse(
-      this.#journal.at(-1)?.text ?? "{}",
-    ) as Partial<Saved>;
+    const saved = JSON.parse(this.#journal.at(-1)?.text ?? "{}") as Partial<Saved>;
     pager.restore(saved.alert, { isStale: false });
     store.restore(saved.state);
     await this.apply(this.#connect());
@@ -323,9 +275,7 @@ export class Simulation implements Disposable {
       mock.timers.tick(1_000);
       await settled();
       const isUp = this.#life !== undefined;
-      await this.apply([
-        isUp ? poll(this.nowMs, this.#members) : disconnected(this.nowMs),
-      ]);
+      await this.apply([isUp ? poll(this.nowMs, this.#members) : disconnected(this.nowMs)]);
       if (this.nowMs % SAVE_INTERVAL_MS === 0) this.#write();
     }
   }
@@ -346,20 +296,14 @@ export class Simulation implements Disposable {
     return [
       connected(this.nowMs, `boot/${this.#life}`),
       ...membership(this.nowMs, this.#members),
-      {
-        ...cmap(this.nowMs),
-        config: config([1, 2, 3], this.#clusterName),
-      },
+      { ...cmap(this.nowMs), config: config([1, 2, 3], this.#clusterName) },
     ];
   }
 
   #write(isStopping = false): void {
     if (this.#exporter === undefined) return;
     const { store, pager } = this.#exporter;
-    const saved = {
-      state: toSavedState(store.state(), at(this.nowMs), isStopping),
-      alert: pager.saved(),
-    };
+    const saved = { state: toSavedState(store.state(), at(this.nowMs), isStopping), alert: pager.saved() };
     const text = JSON.stringify(saved);
     this.#journal = [...this.#journal.slice(-10), { ms: this.nowMs, text }];
   }

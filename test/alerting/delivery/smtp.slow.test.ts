@@ -5,11 +5,7 @@ import { type AddressInfo, connect, createServer, type Socket } from "node:net";
 import { hostname } from "node:os";
 import { test, type TestContext } from "node:test";
 import { createAuthority } from "../../../lab/certificates.ts";
-import {
-  type MailServer,
-  type ReceivedMail,
-  startMailServer,
-} from "../../../lab/smtp.ts";
+import { type MailServer, type ReceivedMail, startMailServer } from "../../../lab/smtp.ts";
 import { until } from "../../../lab/until.ts";
 import { readExporterConfig } from "../../../src/config/config.ts";
 import type { NotifyMessage } from "../../../src/alerting/messages/message.ts";
@@ -30,34 +26,16 @@ import { lost } from "./views.ts";
 const LOGIN = "ops@example.org:s3cret";
 const LOGIN_IN_URL = "ops%40example.org:s3cret";
 
-const message: NotifyMessage = {
-  title: "shop",
-  body: "text",
-  priority: "urgent",
-};
+const message: NotifyMessage = { title: "shop", body: "text", priority: "urgent" };
 const authority = await createAuthority();
 const certificate = await authority.issue("localhost", ["DNS:localhost"]);
 const trusting = { tls_config: { ca_file: "ca.pem" } };
 
 /** @param entry of `notify` in the file with receivers */
-async function send(
-  t: TestContext,
-  entry: object,
-  sent = message,
-  options: SendOptions = {},
-): Promise<SendOutcome> {
-  const folder = folderOf(t, {
-    "ca.pem": authority.ca,
-    yml: JSON.stringify({ notify: [entry] }),
-  });
-  const { notifiers } = await readExporterConfig(
-    [`--alertmanager.config.file=${folder}/yml`],
-    {},
-  );
-  return createNotifyTransport(notifiers[0] ?? assert.fail(), realDeps).send(
-    sent,
-    options,
-  );
+async function send(t: TestContext, entry: object, sent = message, options: SendOptions = {}): Promise<SendOutcome> {
+  const folder = folderOf(t, { "ca.pem": authority.ca, yml: JSON.stringify({ notify: [entry] }) });
+  const { notifiers } = await readExporterConfig([`--alertmanager.config.file=${folder}/yml`], {});
+  return createNotifyTransport(notifiers[0] ?? assert.fail(), realDeps).send(sent, options);
 }
 
 function firstMail({ mails }: MailServer): Promise<ReceivedMail> {
@@ -65,9 +43,7 @@ function firstMail({ mails }: MailServer): Promise<ReceivedMail> {
 }
 
 test("mail for root arrives although the node's own server has a self-signed certificate", async (t) => {
-  await using server = await startMailServer({
-    tls: { ...certificate, mode: "starttls" },
-  });
+  await using server = await startMailServer({ tls: { ...certificate, mode: "starttls" } });
   const url = `smtp://localhost:${server.port}?to=root`;
   assert.equal((await send(t, { url })).kind, "accepted");
   const { to, headers } = await firstMail(server);
@@ -93,10 +69,7 @@ for (const [scheme, mode] of [
   ["smtps", "implicit"],
 ] as const) {
   test(`${scheme}:// logs in over TLS, and only to a server that it trusts`, async (t) => {
-    await using server = await startMailServer({
-      tls: { ...certificate, mode },
-      login: LOGIN,
-    });
+    await using server = await startMailServer({ tls: { ...certificate, mode }, login: LOGIN });
     const url = `${scheme}://${LOGIN_IN_URL}@localhost:${server.port}?to=a@example.org`;
     const untrusted = await send(t, { url });
     assert.equal(untrusted.kind, "failed");
@@ -132,8 +105,7 @@ test("a refused recipient is an error, and the others get the mail once", async 
   await using server = await startMailServer({
     replies: { "gone@localhost": "550 Unknown", "busy@localhost": "451 Later" },
   });
-  const sendTo = (to: string) =>
-    send(t, { url: `smtp://localhost:${server.port}?to=${to}` });
+  const sendTo = (to: string) => send(t, { url: `smtp://localhost:${server.port}?to=${to}` });
   assert.equal((await sendTo("gone")).kind, "rejected");
   assert.equal((await sendTo("busy")).kind, "failed");
   const { kind, reason = "" } = await sendTo("gone,root");
@@ -147,9 +119,7 @@ test("a deferred mail is sent again only to the deferred recipient", async (t) =
   await using busy = await startMailServer({
     replies: { "busy@localhost": "450 Later", "gone@localhost": "550 Unknown" },
   });
-  const { kind, deferred } = await send(t, {
-    url: `smtp://localhost:${busy.port}?to=${to}`,
-  });
+  const { kind, deferred } = await send(t, { url: `smtp://localhost:${busy.port}?to=${to}` });
   assert.deepEqual([kind, deferred], ["accepted", ["busy@localhost"]]);
   assert.deepEqual((await firstMail(busy)).to, ["root@localhost"]);
 
@@ -163,13 +133,10 @@ test("a deferred mail is sent again only to the deferred recipient", async (t) =
 });
 
 test("a recipient that greylisting has deferred is tried again after a minute", async (t) => {
-  await using busy = await startMailServer({
-    replies: { "busy@localhost": "450 Later" },
-  });
+  await using busy = await startMailServer({ replies: { "busy@localhost": "450 Later" } });
   await using later = await startMailServer();
   const targetOf = ({ port }: MailServer) =>
-    notifyUrlFormat.parse(`smtp://localhost:${port}?to=root,busy`) ??
-    assert.fail();
+    notifyUrlFormat.parse(`smtp://localhost:${port}?to=root,busy`) ?? assert.fail();
   let server = busy;
   let nowMs = 0;
   const receiver = startNotifyReceiver(
@@ -207,34 +174,17 @@ test("each SMTP error reply of Postfix or Exim is reported with matching advice"
   const rows = [
     ["554 5.7.1 <a@localhost>: Relay access denied", /does not relay/],
     ["550 relay not permitted", /does not relay/],
-    [
-      "504 5.5.2 <a@node1>: Sender address rejected: need fully-qualified address",
-      /set "from"/,
-    ],
-    [
-      "450 4.1.8 <a@node1>: Sender address rejected: Domain not found",
-      /set "from"/,
-    ],
+    ["504 5.5.2 <a@node1>: Sender address rejected: need fully-qualified address", /set "from"/],
+    ["450 4.1.8 <a@node1>: Sender address rejected: Domain not found", /set "from"/],
     ["450 4.2.0 <a@node1>: Sender address rejected: Greylisted", /greylisting/],
-    [
-      "550 5.1.1 <a@localhost>: Recipient address rejected: User unknown",
-      /check "to"/,
-    ],
-    [
-      "554 5.7.1 <node1>: Client host rejected: Access denied",
-      /refuses this host:/,
-    ],
-    [
-      "504 5.5.2 <node1>: Helo command rejected: need fully-qualified hostname",
-      /refuses this host's name/,
-    ],
+    ["550 5.1.1 <a@localhost>: Recipient address rejected: User unknown", /check "to"/],
+    ["554 5.7.1 <node1>: Client host rejected: Access denied", /refuses this host:/],
+    ["504 5.5.2 <node1>: Helo command rejected: need fully-qualified hostname", /refuses this host's name/],
     ["550 5.7.1 192.0.2.1 is on a block list", /refuses this host:/],
     ["530 5.7.0 Authentication required", /add USER:PASSWORD@/],
   ] as const;
   await using server = await startMailServer({
-    replies: Object.fromEntries(
-      rows.map(([reply], index) => [`to${index}@localhost`, reply]),
-    ),
+    replies: Object.fromEntries(rows.map(([reply], index) => [`to${index}@localhost`, reply])),
   });
   for (const [index, [, remedy]] of rows.entries()) {
     const url = `smtp://localhost:${server.port}?to=to${index}`;
@@ -248,10 +198,7 @@ test("smtps:// on a port without TLS says which scheme to use", async (t) => {
   assert.match((await send(t, { url })).reason ?? "", /so use smtp:\/\//);
 });
 
-async function listen(
-  t: TestContext,
-  serve: (socket: Socket) => void,
-): Promise<number> {
+async function listen(t: TestContext, serve: (socket: Socket) => void): Promise<number> {
   const server = createServer(serve).listen(0, "127.0.0.1");
   t.after(() => server.close());
   await once(server, "listening");
@@ -281,9 +228,7 @@ test("sending to a mail server that never greets times out, and closes the conne
   const target = notifyUrlFormat.parse(`smtp://127.0.0.1:${port}?to=root`);
   assert.equal(target?.service, "mail");
   await assert.rejects(
-    sendMail(target, formatMail(message), realDeps.network, {
-      timeoutMs: 2_000,
-    }),
+    sendMail(target, formatMail(message), realDeps.network, { timeoutMs: 2_000 }),
     /no answer within 2 s: port 465 needs smtps:\/\//,
   );
   await (closed ?? assert.fail());
@@ -294,8 +239,7 @@ test("the client greets with the host's name, and ends with QUIT", async (t) => 
   let said = "";
   const relay = createServer((client) => {
     const upstream = connect(server.port, "127.0.0.1");
-    for (const socket of [client, upstream])
-      socket.on("error", () => undefined);
+    for (const socket of [client, upstream]) socket.on("error", () => undefined);
     client.on("data", (chunk) => (said += String(chunk)));
     client.pipe(upstream).pipe(client);
   });

@@ -7,18 +7,11 @@ import { startAlertmanager } from "../../../lab/monitoring.ts";
 import { startNetwork } from "../../../lab/network.ts";
 import { until } from "../../../lab/until.ts";
 import { alertmanagerFromUrl } from "../../../src/config/receivers/receivers-file.ts";
-import {
-  type Config,
-  readExporterConfig,
-  loggableSettings,
-} from "../../../src/config/config.ts";
+import { type Config, readExporterConfig, loggableSettings } from "../../../src/config/config.ts";
 import { webhookUrlFormat } from "../../../src/config/receivers/webhook-config.ts";
 import { createAlertmanagerApi } from "../../../src/alerting/delivery/alertmanager-api.ts";
 import { createReceiverEndpoint } from "../../../src/alerting/delivery/endpoint.ts";
-import {
-  startWebhook,
-  type Webhook,
-} from "../../../src/alerting/delivery/webhook.ts";
+import { startWebhook, type Webhook } from "../../../src/alerting/delivery/webhook.ts";
 import { folderOf } from "../../service/http/serve.ts";
 import { firingAlert, realDeps, resolved, toAll } from "./receivers.ts";
 import { type Received, startRecorder } from "./recorder.ts";
@@ -28,9 +21,7 @@ function comparable({ method, headers, body }: Received): unknown {
   const message: unknown = JSON.parse(body, (key, value: unknown) => {
     // Alertmanager 0.33 sends it and 0.28 does not, so no receiver can rely on it.
     if (key === "notification_reason") return undefined;
-    return key.endsWith("At")
-      ? String(value).replace(/(\.\d*[1-9])0+Z|\.0+Z/, "$1Z")
-      : value;
+    return key.endsWith("At") ? String(value).replace(/(\.\d*[1-9])0+Z|\.0+Z/, "$1Z") : value;
   });
   return { method, type: headers["content-type"], message };
 }
@@ -42,31 +33,16 @@ test("a firing and a resolved message equal those of a real Alertmanager in ever
   using ours = await startRecorder();
   const receiver = "votequorum-exporter";
   const routes = JSON.stringify({
-    route: {
-      receiver,
-      group_by: ["..."],
-      group_wait: "0s",
-      group_interval: "1s",
-    },
+    route: { receiver, group_by: ["..."], group_wait: "0s", group_interval: "1s" },
     receivers: [{ name: receiver, webhook_configs: [{ url: theirs.url }] }],
   });
-  const flags = [
-    "--cluster.listen-address=",
-    `--web.external-url=${realDeps.generatorUrl()}`,
-  ];
+  const flags = ["--cluster.listen-address=", `--web.external-url=${realDeps.generatorUrl()}`];
   const { url } = await startAlertmanager(network, routes, 9093, flags);
   const api = createAlertmanagerApi(
-    createReceiverEndpoint(
-      "alertmanager",
-      alertmanagerFromUrl(url) ?? assert.fail(),
-      realDeps,
-    ),
+    createReceiverEndpoint("alertmanager", alertmanagerFromUrl(url) ?? assert.fail(), realDeps),
     realDeps,
   );
-  const webhook = startWebhook(
-    webhookUrlFormat.parse(ours.url) ?? assert.fail(),
-    realDeps,
-  );
+  const webhook = startWebhook(webhookUrlFormat.parse(ours.url) ?? assert.fail(), realDeps);
   t.after(webhook.close);
 
   const alert = firingAlert("CorosyncQuorumLost");
@@ -78,18 +54,12 @@ test("a firing and a resolved message equal those of a real Alertmanager in ever
   };
   webhook.update([alert], toAll(), []);
   await api.post({ ...posted, endsAtMs: undefined });
-  await until(
-    "both fire",
-    () => webhook.status().pending === 0 && theirs.requests[0],
-  );
+  await until("both fire", () => webhook.status().pending === 0 && theirs.requests[0]);
   const endsAtMs = Date.now();
   webhook.update([], toAll(), [resolved(alert, endsAtMs)]);
   await api.post({ ...posted, endsAtMs });
   await until("both resolve", () => ours.requests[1] && theirs.requests[1]);
-  assert.deepEqual(
-    ours.requests.map(comparable),
-    theirs.requests.map(comparable),
-  );
+  assert.deepEqual(ours.requests.map(comparable), theirs.requests.map(comparable));
 });
 
 test("a webhook URL with an unescaped slash in its login is refused with the advice to write %2F", () => {
@@ -101,24 +71,13 @@ test("a webhook URL with an unescaped slash in its login is refused with the adv
   assert.equal(nameOf("http://ntfy/topic?email=a@example.org"), "http://ntfy");
 });
 
-function configOf(
-  folder: string,
-  yaml: string,
-  ...flags: readonly string[]
-): Promise<Config> {
+function configOf(folder: string, yaml: string, ...flags: readonly string[]): Promise<Config> {
   const path = join(folder, "receivers.yml");
   writeFileSync(path, yaml);
-  return readExporterConfig(
-    [`--alertmanager.config.file=${path}`, ...flags],
-    {},
-  );
+  return readExporterConfig([`--alertmanager.config.file=${path}`, ...flags], {});
 }
 
-async function webhookOf(
-  t: TestContext,
-  folder: string,
-  settings: string,
-): Promise<Webhook> {
+async function webhookOf(t: TestContext, folder: string, settings: string): Promise<Webhook> {
   const { webhooks } = await configOf(folder, `webhooks: [{ ${settings} }]`);
   const webhook = startWebhook(webhooks[0] ?? assert.fail(), realDeps);
   t.after(webhook.close);
@@ -126,22 +85,13 @@ async function webhookOf(
 }
 
 test("a page is not lost if url_file and the token were renewed since the start", async (t) => {
-  using receiver = await startRecorder(
-    "127.0.0.1",
-    ({ url, headers }, response) => {
-      const isRight =
-        url === "/new?a=b" && headers.authorization === "Bearer new";
-      response
-        .writeHead(isRight ? 200 : 401, { "content-type": "text/html" })
-        .end("ok");
-    },
-  );
+  using receiver = await startRecorder("127.0.0.1", ({ url, headers }, response) => {
+    const isRight = url === "/new?a=b" && headers.authorization === "Bearer new";
+    response.writeHead(isRight ? 200 : 401, { "content-type": "text/html" }).end("ok");
+  });
   const folder = folderOf(t);
   const renew = (secret: string) => {
-    writeFileSync(
-      join(folder, "url"),
-      `\ufeff${receiver.url}/${secret}?a=b\r\n`,
-    );
+    writeFileSync(join(folder, "url"), `\ufeff${receiver.url}/${secret}?a=b\r\n`);
     writeFileSync(join(folder, "token"), secret);
   };
   renew("old");
@@ -207,23 +157,15 @@ test("a page that was never sent gets no resolved message if other nodes report 
 });
 
 test("a page counts as delivered at status 200, even if the response body never arrives", async (t) => {
-  using receiver = await startRecorder("127.0.0.1", (_request, response) =>
-    response.flushHeaders(),
-  );
+  using receiver = await startRecorder("127.0.0.1", (_request, response) => response.flushHeaders());
   const webhook = await webhookOf(t, folderOf(t), `url: "${receiver.url}"`);
   webhook.update([firingAlert("CorosyncQuorumLost")], toAll(), []);
-  await until(
-    "a result",
-    () => webhook.status().sent + webhook.status().failed > 0,
-  );
+  await until("a result", () => webhook.status().sent + webhook.status().failed > 0);
   assert.equal(webhook.status().failed, 0);
 });
 
 test("webhook URLs that differ only in their path get different IDs, and so separate delivery state", async (t) => {
-  const idOf = async (topic: string) =>
-    (
-      await webhookOf(t, folderOf(t), `url: "https://push.example/${topic}"`)
-    ).id();
+  const idOf = async (topic: string) => (await webhookOf(t, folderOf(t), `url: "https://push.example/${topic}"`)).id();
   assert.equal(await idOf("first"), await idOf("first"));
   assert.notEqual(await idOf("first"), await idOf("second"));
 });
@@ -236,52 +178,22 @@ test("receivers are named by their host, and a URL in both flag and file is one 
     `--webhook.url=${url}`,
   );
   const settings = loggableSettings(config);
-  assert.deepEqual(settings["webhooks"], [
-    "https://push.example",
-    "https://push.example (2)",
-  ]);
+  assert.deepEqual(settings["webhooks"], ["https://push.example", "https://push.example (2)"]);
   assert.deepEqual(settings["heartbeats"], ["https://push.example"]);
   assert.doesNotMatch(JSON.stringify(settings), /s3cret/);
 });
 
 test("the error for an invalid receiver URL names the flag or line, and does not quote the URL", async (t) => {
   const cases = [
-    {
-      flag: "--webhook.url=push.example/s3cret",
-      message: /^--webhook.url.*https:/,
-    },
-    {
-      flag: "--webhook.url=http://a/s3cret,http://b/s3cret",
-      message: /one URL/,
-    },
-    {
-      flag: "--heartbeat.url=http://a:99999/s3cret",
-      message: /^--heartbeat.url/,
-    },
-    {
-      yaml: "webhooks:\n- url: ftp://a/s3cret",
-      message: /:2: url: expected one URL/,
-    },
-    {
-      yaml: "webhooks:\n- http://a/s3cret",
-      message: /:2: webhooks: expected a map with url/,
-    },
-    {
-      yaml: "webhooks:\n- url_file: http://a/s3cret",
-      message: /:2: url_file: /,
-    },
-    {
-      yaml: "webhooks:\n- url_file: receivers.yml # s3cret",
-      message: /a file with one URL/,
-    },
-    {
-      yaml: "heartbeats:\n- url: http://a/s3cret\n  url_file: x",
-      message: /:3: .*either url or url_file/,
-    },
-    {
-      yaml: "heartbeats:\n- timeout: 1s",
-      message: /:2: .*either url or url_file/,
-    },
+    { flag: "--webhook.url=push.example/s3cret", message: /^--webhook.url.*https:/ },
+    { flag: "--webhook.url=http://a/s3cret,http://b/s3cret", message: /one URL/ },
+    { flag: "--heartbeat.url=http://a:99999/s3cret", message: /^--heartbeat.url/ },
+    { yaml: "webhooks:\n- url: ftp://a/s3cret", message: /:2: url: expected one URL/ },
+    { yaml: "webhooks:\n- http://a/s3cret", message: /:2: webhooks: expected a map with url/ },
+    { yaml: "webhooks:\n- url_file: http://a/s3cret", message: /:2: url_file: / },
+    { yaml: "webhooks:\n- url_file: receivers.yml # s3cret", message: /a file with one URL/ },
+    { yaml: "heartbeats:\n- url: http://a/s3cret\n  url_file: x", message: /:3: .*either url or url_file/ },
+    { yaml: "heartbeats:\n- timeout: 1s", message: /:2: .*either url or url_file/ },
   ];
   for (const { yaml = "", flag = "--config.check", message } of cases) {
     const reading = configOf(folderOf(t), yaml, flag);

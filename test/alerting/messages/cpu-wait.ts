@@ -9,14 +9,11 @@ interface CpuWait extends Disposable {
 const SAMPLE_MS = 200;
 
 /** @param processes each may end and start again */
-export function watchCpuWait(
-  processes: readonly { readonly pid: number | undefined }[],
-): CpuWait {
+export function watchCpuWait(processes: readonly { readonly pid: number | undefined }[]): CpuWait {
   const waitedMs = new Map<number, number>();
   const samples: { readonly ms: number; readonly totalMs: number }[] = [];
   const timer = setInterval(() => {
-    for (const { pid } of processes)
-      if (pid !== undefined) waitedMs.set(pid, runQueueMs(pid));
+    for (const { pid } of processes) if (pid !== undefined) waitedMs.set(pid, runQueueMs(pid));
     const totalMs = [...waitedMs.values()].reduce((a, b) => a + b, 0);
     samples.push({ ms: Date.now(), totalMs });
   }, SAMPLE_MS);

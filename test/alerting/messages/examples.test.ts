@@ -15,115 +15,72 @@ interface Example {
 
 const examples: Readonly<Record<string, Example>> = {
   "an incident is not called over while a node is still missing": {
-    history: historyOf(
-      3,
-      ["reset", [2, 3], 80, 200],
-      ["reset", [1], 110, 1_000],
-    ),
+    history: historyOf(3, ["reset", [2, 3], 80, 200], ["reset", [1], 110, 1_000]),
     says: /Still missing: node1\.\nRun/,
   },
-  "a freeze of corosync on all nodes is reported as no working corosync, not as stuck membership":
-    {
-      history: historyOf(3, ["freeze corosync", [1, 2, 3], 60, 480]),
-      says: /^node1, node2 and node3 had no working corosync for 7 min\.$/m,
-    },
-  "the reported duration of a second hang counts from its start, not from its page":
-    {
-      history: historyOf(
-        3,
-        ["freeze corosync", [1, 2, 3], 60, 660],
-        ["freeze corosync", [1, 2, 3], 690, 1_290],
-      ),
-      says: /2 times \(20 min in all\)/,
-    },
-  "a node that is cut off and then stopped is reported as having had no quorum":
-    {
-      history: historyOf(
-        3,
-        ["cut", [3], 60, 400],
-        ["stop corosync", [3], 200, 500],
-      ),
-      route: "nowhere",
-      says: /^node3 had no quorum\.$/m,
-    },
-  "a node's absence is reported without a duration if no exporter saw it begin":
-    {
-      history: historyOf(
-        3,
-        ["stop exporter", [1, 2], 30, 400],
-        ["reboot", [3], 60, 1_300],
-      ),
-      says: /^node3 was away\.$/m,
-    },
-  "a corosync that resumes after a freeze does not shorten the reported absence of a node that failed meanwhile":
-    {
-      history: historyOf(
-        3,
-        ["stop exporter", [1, 2, 3], 45, 69],
-        ["freeze corosync", [1], 57, 151],
-        ["reset", [2], 87, 987],
-      ),
-      route: "management network",
-      says: /node2 was .*reset/,
-    },
-  "a message does not say how a node left if the sender's corosync was stopped at that time":
-    {
-      history: {
-        ...historyOf(
-          2,
-          ["unplug", [1], 140, 248],
-          ["stop corosync", [1], 268, 1_504],
-          ["cut", [1, 2], 828, 2_000],
-        ),
-        mode: "qdevice lms",
-      },
-      route: "nowhere",
-      says: /node2 is down or cut off\nThe cluster has quorum/,
-    },
-  "setting the clock ahead while the exporters are down does not lengthen a node's reported absence":
-    {
-      history: historyOf(
-        3,
-        ["reboot", [3], 60, 1_300],
-        ["stop exporter", [1, 2], 300, 400],
-        ["clock ahead", [1, 2], 350, 1_200],
-      ),
-      says: /for at least 10 min/,
-    },
-  "a node's reported absence ends at its return, even if another node is cut off and does not see that":
-    {
-      history: historyOf(5, ["reset", [5], 60, 300], ["cut", [1], 200, 400]),
-      says: /node5 was away for 4 min/,
-    },
-  "a node that joins a sync with all votes reports stuck membership, and no loss of quorum":
-    {
-      history: historyOf(
-        3,
-        ["reboot", [1], 60, 150],
-        ["hang in sync", [1], 70, 220],
-      ),
-      says: /membership is stuck/,
-    },
-  "nodes that are cut off during a long sync are not called stopped": {
+  "a freeze of corosync on all nodes is reported as no working corosync, not as stuck membership": {
+    history: historyOf(3, ["freeze corosync", [1, 2, 3], 60, 480]),
+    says: /^node1, node2 and node3 had no working corosync for 7 min\.$/m,
+  },
+  "the reported duration of a second hang counts from its start, not from its page": {
+    history: historyOf(3, ["freeze corosync", [1, 2, 3], 60, 660], ["freeze corosync", [1, 2, 3], 690, 1_290]),
+    says: /2 times \(20 min in all\)/,
+  },
+  "a node that is cut off and then stopped is reported as having had no quorum": {
+    history: historyOf(3, ["cut", [3], 60, 400], ["stop corosync", [3], 200, 500]),
+    route: "nowhere",
+    says: /^node3 had no quorum\.$/m,
+  },
+  "a node's absence is reported without a duration if no exporter saw it begin": {
+    history: historyOf(3, ["stop exporter", [1, 2], 30, 400], ["reboot", [3], 60, 1_300]),
+    says: /^node3 was away\.$/m,
+  },
+  "a corosync that resumes after a freeze does not shorten the reported absence of a node that failed meanwhile": {
     history: historyOf(
       3,
-      ["hang in sync", [1], 60, 300],
-      ["cut", [1], 120, 400],
+      ["stop exporter", [1, 2, 3], 45, 69],
+      ["freeze corosync", [1], 57, 151],
+      ["reset", [2], 87, 987],
     ),
+    route: "management network",
+    says: /node2 was .*reset/,
+  },
+  "a message does not say how a node left if the sender's corosync was stopped at that time": {
+    history: {
+      ...historyOf(2, ["unplug", [1], 140, 248], ["stop corosync", [1], 268, 1_504], ["cut", [1, 2], 828, 2_000]),
+      mode: "qdevice lms",
+    },
+    route: "nowhere",
+    says: /node2 is down or cut off\nThe cluster has quorum/,
+  },
+  "setting the clock ahead while the exporters are down does not lengthen a node's reported absence": {
+    history: historyOf(
+      3,
+      ["reboot", [3], 60, 1_300],
+      ["stop exporter", [1, 2], 300, 400],
+      ["clock ahead", [1, 2], 350, 1_200],
+    ),
+    says: /for at least 10 min/,
+  },
+  "a node's reported absence ends at its return, even if another node is cut off and does not see that": {
+    history: historyOf(5, ["reset", [5], 60, 300], ["cut", [1], 200, 400]),
+    says: /node5 was away for 4 min/,
+  },
+  "a node that joins a sync with all votes reports stuck membership, and no loss of quorum": {
+    history: historyOf(3, ["reboot", [1], 60, 150], ["hang in sync", [1], 70, 220]),
+    says: /membership is stuck/,
+  },
+  "nodes that are cut off during a long sync are not called stopped": {
+    history: historyOf(3, ["hang in sync", [1], 60, 300], ["cut", [1], 120, 400]),
     says: /It cannot reach node2 and node3/,
   },
   "with two_node, no all-clear is sent until the split has ended": {
-    history: {
-      ...historyOf(2, ["reset", [1, 2], 60, 90], ["cut", [1], 130, 600]),
-      mode: "two_node",
-    },
+    history: { ...historyOf(2, ["reset", [1, 2], 60, 90], ["cut", [1], 130, 600]), mode: "two_node" },
     says: /both nodes are back/,
   },
 };
 
-for (const [title, { history, route = "ring", says }] of Object.entries(
-  examples,
-)) {
+for (const [title, { history, route = "ring", says }] of Object.entries(examples)) {
   test(title, async () => {
     const played = await playMessages(history, route);
     assert.deepEqual(judgeMessages(played), []);

@@ -1,16 +1,9 @@
 // How often and for how long something has really failed, to compare with the figures in a message.
-import {
-  factsOf,
-  modelOf,
-  nodeIdsOf,
-  type Period,
-  periods,
-} from "../../histories/periods.ts";
+import { factsOf, modelOf, nodeIdsOf, type Period, periods } from "../../histories/periods.ts";
 import type { Moment, Recording } from "../../histories/recording.ts";
 import type { Span, Subject } from "./reading.ts";
 
-export type Failure =
-  "away" | "no quorum" | "no working corosync" | "stuck" | "not vote" | "reset";
+export type Failure = "away" | "no quorum" | "no working corosync" | "stuck" | "not vote" | "reset";
 
 /** An outage can be dated from the loss of the token, or from corosync's decision. */
 const DECISION_MS = 8_000;
@@ -29,48 +22,25 @@ export interface Claim {
 }
 
 /** Nodes see the same failure differently, so it is enough that the claim holds for one witness. */
-export function hasOccurred(
-  recording: Recording,
-  claim: Claim,
-  window: Period,
-): boolean {
+export function hasOccurred(recording: Recording, claim: Claim, window: Period): boolean {
   const { subject, failure, count, span } = claim;
   const when = (isSo: (moment: Moment) => boolean, gapMs = 0) =>
     periods(recording, isSo, gapMs)
-      .filter(
-        ({ fromMs, untilMs }) =>
-          untilMs > window.fromMs && fromMs < window.untilMs,
-      )
-      .map(({ fromMs, untilMs }) => ({
-        fromMs,
-        untilMs: Math.min(untilMs, window.untilMs),
-      }));
+      .filter(({ fromMs, untilMs }) => untilMs > window.fromMs && fromMs < window.untilMs)
+      .map(({ fromMs, untilMs }) => ({ fromMs, untilMs: Math.min(untilMs, window.untilMs) }));
 
   return nodeIdsOf(recording).some((witness) => {
     const nodeId = typeof subject === "number" ? subject : witness;
     const fails = (moment: Moment) => holds(failure, moment, nodeId, witness);
     const isAmbiguous = (moment: Moment) => isQuorumUndecided(moment, nodeId);
     const slackMs = failure === "stuck" ? SETTLES_MS + POLL_MS : DECISION_MS;
-    const lists =
-      failure === "stuck"
-        ? [when(fails), when(fails, SETTLES_MS)]
-        : [when(fails)];
+    const lists = failure === "stuck" ? [when(fails), when(fails, SETTLES_MS)] : [when(fails)];
     if (lists.some((list) => addUpTo(list, count, span, slackMs))) return true;
     // Where it is open whether a node was stuck or without quorum, there are only upper limits.
     const ambiguous = when(isAmbiguous);
-    const possible = when(
-      (moment) => fails(moment) || isAmbiguous(moment),
-      SETTLES_MS,
-    );
-    const totalMs = possible.reduce(
-      (sum, each) => sum + each.untilMs - each.fromMs + 2 * SETTLES_MS,
-      0,
-    );
-    return (
-      ambiguous.length > 0 &&
-      count <= when(fails).length + ambiguous.length &&
-      span.minMs <= totalMs
-    );
+    const possible = when((moment) => fails(moment) || isAmbiguous(moment), SETTLES_MS);
+    const totalMs = possible.reduce((sum, each) => sum + each.untilMs - each.fromMs + 2 * SETTLES_MS, 0);
+    return ambiguous.length > 0 && count <= when(fails).length + ambiguous.length && span.minMs <= totalMs;
   });
 }
 
@@ -79,22 +49,13 @@ function isQuorumUndecided(moment: Moment, nodeId: number): boolean {
   return isQuorate !== hasEnoughVotes;
 }
 
-function holds(
-  failure: Failure,
-  moment: Moment,
-  nodeId: number,
-  witness: number,
-): boolean {
+function holds(failure: Failure, moment: Moment, nodeId: number, witness: number): boolean {
   const { corosync } = factsOf(moment, nodeId);
   const { isQuorate, hasQdeviceVote, host } = modelOf(moment, nodeId);
   switch (failure) {
     case "away":
       // In a split with two_node, each side has quorum and misses the other.
-      return (
-        !isQuorate ||
-        (modelOf(moment, witness).isQuorate &&
-          !factsOf(moment, witness).members.includes(nodeId))
-      );
+      return !isQuorate || (modelOf(moment, witness).isQuorate && !factsOf(moment, witness).members.includes(nodeId));
     case "no quorum":
       return !isQuorate;
     case "no working corosync":
@@ -109,25 +70,14 @@ function holds(
 }
 
 /** Whether `count` of the periods add up to the span. A short or planned one need not be among them. */
-function addUpTo(
-  all: readonly Period[],
-  count: number,
-  { minMs, maxMs }: Span,
-  slackEachMs: number,
-): boolean {
+function addUpTo(all: readonly Period[], count: number, { minMs, maxMs }: Span, slackEachMs: number): boolean {
   const seconds = (ms: number) => Math.round(ms / 1_000);
   /** The sums that each number of periods can have. */
   let sums = [new Set([0])];
   for (const { fromMs, untilMs } of all) {
-    const longer = sums.map((each) =>
-      [...each].map((sum) => sum + seconds(untilMs - fromMs)),
-    );
-    sums = [[], ...longer]
-      .map((each, index) => new Set([...each, ...(sums[index] ?? [])]))
-      .slice(0, count + 1);
+    const longer = sums.map((each) => [...each].map((sum) => sum + seconds(untilMs - fromMs)));
+    sums = [[], ...longer].map((each, index) => new Set([...each, ...(sums[index] ?? [])])).slice(0, count + 1);
   }
   const slackMs = count * slackEachMs;
-  return [...(sums[count] ?? [])].some(
-    (sum) => sum >= seconds(minMs - slackMs) && sum <= seconds(maxMs + slackMs),
-  );
+  return [...(sums[count] ?? [])].some((sum) => sum >= seconds(minMs - slackMs) && sum <= seconds(maxMs + slackMs));
 }

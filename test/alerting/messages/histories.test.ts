@@ -13,13 +13,8 @@ for (const route of routes) {
       const violations = judgeMessages(played);
       if (violations.length === 0) return;
       const messages = played.messages.map(
-        ({ ms, sender, title, body }) =>
-          `${ms / 1_000} s from node${sender}: ${title} ${JSON.stringify(body)}`,
+        ({ ms, sender, title, body }) => `${ms / 1_000} s from node${sender}: ${title} ${JSON.stringify(body)}`,
       );
-      assert.fail(
-        [...violations, ...messages, describeRecording(played.recording)].join(
-          "\n",
-        ),
-      );
+      assert.fail([...violations, ...messages, describeRecording(played.recording)].join("\n"));
     }, 15));
 }

@@ -12,29 +12,12 @@ type Forge = (message: Received) => readonly Received[];
 const cut = historyOf(3, ["cut", [3], 100, 200]);
 const longCut = historyOf(3, ["cut", [3], 100, 500]);
 const split = historyOf(9, ["split", [6, 7, 8, 9], 100, 200]);
-const flaps = historyOf(
-  3,
-  ["cut", [3], 100, 130],
-  ["cut", [3], 160, 190],
-  ["cut", [3], 220, 250],
-);
+const flaps = historyOf(3, ["cut", [3], 100, 130], ["cut", [3], 160, 190], ["cut", [3], 220, 250]);
 const deadForAnHour = historyOf(5, ["reset", [3], 100, 3_700]);
 const stoppedForLong = historyOf(3, ["reboot", [3], 100, 1_000]);
-const shutdown = historyOf(
-  3,
-  ["reboot", [1], 30, 400],
-  ["reboot", [2], 60, 400],
-  ["reboot", [3], 90, 400],
-);
-const besideDeadNode = historyOf(
-  5,
-  ["reset", [5], 30, 900],
-  ["cut", [3], 100, 200],
-);
-const deadDevice: History = {
-  ...historyOf(2, ["stop qnetd", [1], 100, 1_000]),
-  mode: "qdevice ffsplit",
-};
+const shutdown = historyOf(3, ["reboot", [1], 30, 400], ["reboot", [2], 60, 400], ["reboot", [3], 90, 400]);
+const besideDeadNode = historyOf(5, ["reset", [5], 30, 900], ["cut", [3], 100, 200]);
+const deadDevice: History = { ...historyOf(2, ["stop qnetd", [1], 100, 1_000]), mode: "qdevice ffsplit" };
 const hangThenOutage = historyOf(
   3,
   ["hangs", [1], 100, 135],
@@ -46,8 +29,7 @@ const played = new Map<History, Played>();
 
 /** What the judge says about the forged messages. It must accept the real ones. */
 async function objections(history: History, forge: Forge): Promise<string> {
-  const real =
-    played.get(history) ?? (await playMessages(history, "management network"));
+  const real = played.get(history) ?? (await playMessages(history, "management network"));
   played.set(history, real);
   assert.deepEqual(judgeMessages(real), []);
   const messages = real.messages.flatMap(forge);
@@ -57,11 +39,7 @@ async function objections(history: History, forge: Forge): Promise<string> {
 
 function replace(right: RegExp | string, wrong: string): Forge {
   return ({ title, body, ...rest }) => [
-    {
-      ...rest,
-      title: title.replace(right, wrong),
-      body: body.replace(right, wrong),
-    },
+    { ...rest, title: title.replace(right, wrong), body: body.replace(right, wrong) },
   ];
 }
 
@@ -76,83 +54,46 @@ test("the judge rejects bodies that are nonsense or empty", async () => {
   }
 });
 
-const falsehoods: readonly [History, right: RegExp | string, wrong: string][] =
-  [
-    [cut, "node3 has lost", "node2 has lost"],
-    [cut, "reach node1 and node2", "reach node1"],
-    [cut, "1 of 3 votes", "2 of 3 votes"],
-    [cut, "1 of 3 votes", "1 of 4 votes"],
-    [cut, "all 3 nodes", "all 4 nodes"],
-    [cut, "node3 was away", "node2 was away"],
-    [cut, "was away", "had no working corosync"],
-    [cut, /for \d+ s/, "for 80 s"],
-    [cut, /for \d+ s/, "for 110 s"],
-    [cut, / s\.$/, " s and was reset."],
-    [split, "2 more nodes", "3 more nodes"],
-    [split, "node8 and node9.", "node8 and node1."],
-    [flaps, "3 times", "4 times"],
-    [
-      deadForAnHour,
-      "4 of 5 votes.",
-      "4 of 5 votes. The next failure stops it.",
-    ],
-    [deadForAnHour, "Missing: node3", "Missing: node3, node4"],
-    [
-      deadForAnHour,
-      "It left without a clean stop",
-      "node3 was stopped cleanly",
-    ],
-    [deadForAnHour, "60 min", "58 min"],
-    [stoppedForLong, "at least 10 min", "at least 12 min"],
-    [stoppedForLong, /This has lasted.*? min/, "It left without a clean stop"],
-    [
-      besideDeadNode,
-      "Still missing: node5.",
-      "Still missing: node5. This is already over.",
-    ],
-    [deadDevice, "for 15 min", "for 5 min"],
-  ];
+const falsehoods: readonly [History, right: RegExp | string, wrong: string][] = [
+  [cut, "node3 has lost", "node2 has lost"],
+  [cut, "reach node1 and node2", "reach node1"],
+  [cut, "1 of 3 votes", "2 of 3 votes"],
+  [cut, "1 of 3 votes", "1 of 4 votes"],
+  [cut, "all 3 nodes", "all 4 nodes"],
+  [cut, "node3 was away", "node2 was away"],
+  [cut, "was away", "had no working corosync"],
+  [cut, /for \d+ s/, "for 80 s"],
+  [cut, /for \d+ s/, "for 110 s"],
+  [cut, / s\.$/, " s and was reset."],
+  [split, "2 more nodes", "3 more nodes"],
+  [split, "node8 and node9.", "node8 and node1."],
+  [flaps, "3 times", "4 times"],
+  [deadForAnHour, "4 of 5 votes.", "4 of 5 votes. The next failure stops it."],
+  [deadForAnHour, "Missing: node3", "Missing: node3, node4"],
+  [deadForAnHour, "It left without a clean stop", "node3 was stopped cleanly"],
+  [deadForAnHour, "60 min", "58 min"],
+  [stoppedForLong, "at least 10 min", "at least 12 min"],
+  [stoppedForLong, /This has lasted.*? min/, "It left without a clean stop"],
+  [besideDeadNode, "Still missing: node5.", "Still missing: node5. This is already over."],
+  [deadDevice, "for 15 min", "for 5 min"],
+];
 
 for (const [history, right, wrong] of falsehoods) {
   test(`the judge rejects "${wrong}" instead of "${String(right)}"`, async () => {
-    assert.match(
-      await objections(history, replace(right, wrong)),
-      /a message is true/,
-    );
+    assert.match(await objections(history, replace(right, wrong)), /a message is true/);
   });
 }
 
 const omissions: Readonly<Record<string, readonly [History, Forge]>> = {
-  "a node vanishes": [
-    deadForAnHour,
-    drop(({ priority }) => priority !== URGENT),
-  ],
-  "a node that vanished stays away": [
-    longCut,
-    drop(({ priority }) => priority === HIGH),
-  ],
-  "a node is away for 10 minutes": [
-    stoppedForLong,
-    drop(({ priority }) => priority !== URGENT),
-  ],
-  "the quorum device is away for 10 minutes": [
-    deadDevice,
-    drop(({ title }) => title.includes("device")),
-  ],
-  "the all-clear names and counts the losses": [
-    flaps,
-    replace("3 times", "2 times"),
-  ],
-  "the all-clear says that the node was reset": [
-    deadForAnHour,
-    replace(" and was reset", ""),
-  ],
+  "a node vanishes": [deadForAnHour, drop(({ priority }) => priority !== URGENT)],
+  "a node that vanished stays away": [longCut, drop(({ priority }) => priority === HIGH)],
+  "a node is away for 10 minutes": [stoppedForLong, drop(({ priority }) => priority !== URGENT)],
+  "the quorum device is away for 10 minutes": [deadDevice, drop(({ title }) => title.includes("device"))],
+  "the all-clear names and counts the losses": [flaps, replace("3 times", "2 times")],
+  "the all-clear says that the node was reset": [deadForAnHour, replace(" and was reset", "")],
   "a page says that the node was stopped": [
     shutdown,
-    replace(
-      /It has.*cleanly/,
-      "It cannot reach node1 and node2, has 1 of 3 votes, and may be fenced",
-    ),
+    replace(/It has.*cleanly/, "It cannot reach node1 and node2, has 1 of 3 votes, and may be fenced"),
   ],
   "a member's exporter is dead": [
     historyOf(3, ["stop exporter", [2], 600, 3_000]),
@@ -167,11 +108,7 @@ for (const [row, [history, forge]] of Object.entries(omissions)) {
 }
 
 test("the judge objects if a phone that was unreachable throughout an incident gets no report afterwards", async () => {
-  const history = historyOf(
-    3,
-    ["refuses", [1], 50, 500],
-    ["cut", [3], 100, 200],
-  );
+  const history = historyOf(3, ["refuses", [1], 50, 500], ["cut", [3], 100, 200]);
   assert.match(await objections(history, drop(isAllClear)), /is owed/);
 });
 
@@ -185,17 +122,11 @@ test("the judge still demands the pages of a later outage after a phone has hung
 
 for (const [situation, history] of Object.entries({
   "a loss that lasts 5 s": historyOf(3, ["cut", [3], 100, 111]),
-  "a loss just after the phone refused connections": historyOf(
-    3,
-    ["refuses", [1], 50, 105],
-    ["cut", [3], 100, 200],
-  ),
+  "a loss just after the phone refused connections": historyOf(3, ["refuses", [1], 50, 105], ["cut", [3], 100, 200]),
   "a loss beside a node that is dead": besideDeadNode,
 })) {
   test(`the judge objects if the page for ${situation} takes more than 2 s`, async () => {
-    const found = await objections(history, (each) => [
-      { ...each, ms: each.ms + 2_000 },
-    ]);
+    const found = await objections(history, (each) => [{ ...each, ms: each.ms + 2_000 }]);
     assert.match(found, /urgent means now: .* node3 at 106.6 s/);
   });
 }

@@ -1,21 +1,8 @@
 // Reads the messages as a person would, and applies the rules that hold in every history.
-import {
-  isMistakenForReset,
-  isPageRepeatedSlowly,
-} from "../../histories/exceptions.ts";
+import { isMistakenForReset, isPageRepeatedSlowly } from "../../histories/exceptions.ts";
 import { judge, TOLD_WITHIN_MS } from "../../histories/judge.ts";
-import {
-  during,
-  factsOf,
-  nodeIdsOf,
-  periods,
-} from "../../histories/periods.ts";
-import type {
-  Moment,
-  Recording,
-  Told,
-  Word,
-} from "../../histories/recording.ts";
+import { during, factsOf, nodeIdsOf, periods } from "../../histories/periods.ts";
+import type { Moment, Recording, Told, Word } from "../../histories/recording.ts";
 import { absenceOf, lossOf, missingMessages, QDEVICE } from "./owed.ts";
 import { isAllClear, QUIET, URGENT } from "./reading.ts";
 import { PHONE, type Played, type Received } from "./simulation.ts";
@@ -34,14 +21,10 @@ export function judgeMessages(played: Played): readonly string[] {
   const nodeIds = nodeIdsOf(recording);
   // Whether it names the right nodes is a matter of statements.ts.
   const isFalseReset = ({ text, ms }: Word) =>
-    text.includes(" reset and ") &&
-    nodeIds.some((nodeId) => isMistakenForReset(recording, nodeId, ms));
+    text.includes(" reset and ") && nodeIds.some((nodeId) => isMistakenForReset(recording, nodeId, ms));
   const words = messages
     .flatMap((message) => wordsOf(message, nodeIds))
-    .filter(
-      (word, index, all) =>
-        !isFalseReset(word) || all.slice(0, index).some(({ isOpen }) => isOpen),
-    );
+    .filter((word, index, all) => !isFalseReset(word) || all.slice(0, index).some(({ isOpen }) => isOpen));
   const lost = played.lost.flatMap((message) => wordsOf(message, nodeIds));
   const phone: Told = { name: PHONE, kind: "phone", words, lost };
   return [
@@ -57,11 +40,7 @@ export function judgeMessages(played: Played): readonly string[] {
 }
 
 /** A message that says nothing new, although its sender knows or can find out that the first was delivered. */
-function repeatedNews({
-  route,
-  recording,
-  messages,
-}: Played): readonly string[] {
+function repeatedNews({ route, recording, messages }: Played): readonly string[] {
   function isKnown(first: Received, { sender, ms }: Received): boolean {
     const process = (moment: Moment) => factsOf(moment, first.sender).exporter;
     const moments = during(recording, first.ms, ms);
@@ -87,19 +66,14 @@ function repeatedNews({
     if (isAllClear(second)) {
       return (
         !isSupplement(recording, first, second) &&
-        moments.every(
-          ({ nodes, hasFailure }) =>
-            !hasFailure && nodes.every(({ corosync }) => corosync === "works"),
-        )
+        moments.every(({ nodes, hasFailure }) => !hasFailure && nodes.every(({ corosync }) => corosync === "works"))
       );
     }
     const named = second.title.match(/(?<=node)\d+/g)?.map(Number) ?? [];
     return (
       second.sender === first.sender &&
       named.length > 0 &&
-      moments.every((moment) =>
-        named.every((id) => factsOf(moment, id).corosync === "stopped"),
-      )
+      moments.every((moment) => named.every((id) => factsOf(moment, id).corosync === "stopped"))
     );
   }
 
@@ -107,41 +81,25 @@ function repeatedNews({
     .filter((second, index) =>
       messages
         .slice(0, index)
-        .some(
-          (first) =>
-            first.title === second.title &&
-            saysNothingNew(first, second) &&
-            isKnown(first, second),
-        ),
+        .some((first) => first.title === second.title && saysNothingNew(first, second) && isKnown(first, second)),
     )
     .map(({ title, ms }) => `no flood: "${title}" again at ${ms / 1_000} s`);
 }
 
 /** An exporter that was down at the all-clear sends another if it knows of a failure that the first did not mention. */
-function isSupplement(
-  recording: Recording,
-  first: Received,
-  second: Received,
-): boolean {
+function isSupplement(recording: Recording, first: Received, second: Received): boolean {
   const failedIn = ({ body }: Received): readonly string[] =>
     body
       .split("\n")
       .filter((line) => !NO_HISTORY.test(line))
       .flatMap((line) => line.match(/node\d+|membership|quorum device/g) ?? []);
   const wasDown = during(recording, first.ms - TURN_MS, first.ms).some(
-    (moment) =>
-      factsOf(moment, second.sender).exporter === undefined ||
-      !factsOf(moment, second.sender).hasReceivers,
+    (moment) => factsOf(moment, second.sender).exporter === undefined || !factsOf(moment, second.sender).hasReceivers,
   );
-  return (
-    wasDown && failedIn(second).some((name) => !failedIn(first).includes(name))
-  );
+  return wasDown && failedIn(second).some((name) => !failedIn(first).includes(name));
 }
 
-function wordsOf(
-  message: Received,
-  nodeIds: readonly number[],
-): readonly Word[] {
+function wordsOf(message: Received, nodeIds: readonly number[]): readonly Word[] {
   const { ms, sender, title, body, priority } = message;
   if (priority === QUIET) return [];
   const isOpen = !isAllClear(message);
@@ -149,49 +107,34 @@ function wordsOf(
   const word = { ms, sender, isOpen, isCritical, text: title, peers: [] };
   const isAboutAll = /all \d+ nodes|both nodes|no node has/.test(title);
   const lines = body.split("\n");
-  const text = [
-    title,
-    ...lines.filter((line) =>
-      isOpen ? line.startsWith("Affected") : !NO_HISTORY.test(line),
-    ),
-  ].join("\n");
+  const text = [title, ...lines.filter((line) => (isOpen ? line.startsWith("Affected") : !NO_HISTORY.test(line)))].join(
+    "\n",
+  );
   const isAllOver = !isOpen && !/^(Still missing|Not over)/m.test(body);
   const ofNodes = nodeIds
-    .filter(
-      (nodeId) => isAboutAll || isAllOver || text.includes(`node${nodeId}`),
-    )
+    .filter((nodeId) => isAboutAll || isAllOver || text.includes(`node${nodeId}`))
     .flatMap((nodeId) =>
-      [
-        ...(isCritical || !isOpen ? [lossOf(nodeId)] : []),
-        ...(isCritical ? [] : [absenceOf(nodeId)]),
-      ].map((id) => ({ ...word, id, peers: [nodeId] })),
+      [...(isCritical || !isOpen ? [lossOf(nodeId)] : []), ...(isCritical ? [] : [absenceOf(nodeId)])].map((id) => ({
+        ...word,
+        id,
+        peers: [nodeId],
+      })),
     );
   return [
     ...ofNodes,
-    ...(isAllOver || text.includes("membership")
-      ? [{ ...word, id: STUCK }]
-      : []),
+    ...(isAllOver || text.includes("membership") ? [{ ...word, id: STUCK }] : []),
     ...(text.includes("quorum device") ? [{ ...word, id: QDEVICE }] : []),
   ];
 }
 
-function untold(
-  recording: Recording,
-  phone: Told,
-  nodeId: number,
-): readonly string[] {
+function untold(recording: Recording, phone: Told, nodeId: number): readonly string[] {
   const { words } = phone;
   const isOpenAt = (ms: number, id: string) =>
     words.findLast((word) => word.id === id && word.ms <= ms)?.isOpen === true;
   const worksAt = (ms: number) =>
-    during(recording, ms, ms).some(({ nodes }) =>
-      nodes.some(({ corosync }) => corosync === "works"),
-    );
+    during(recording, ms, ms).some(({ nodes }) => nodes.some(({ corosync }) => corosync === "works"));
   const owed = periods(recording, (moment) => {
-    const { corosync, exporter, hasReceivers, isUnplugged } = factsOf(
-      moment,
-      nodeId,
-    );
+    const { corosync, exporter, hasReceivers, isUnplugged } = factsOf(moment, nodeId);
     return (
       !["works", "stopped"].includes(corosync) &&
       exporter !== undefined &&
@@ -202,11 +145,9 @@ function untold(
   });
   return owed
     .flatMap(({ fromMs, untilMs }) =>
-      [
-        fromMs + TOLD_WITHIN_MS,
-        ...words.map(({ ms }) => ms),
-        untilMs - 1,
-      ].filter((ms) => ms >= fromMs + TOLD_WITHIN_MS && ms < untilMs),
+      [fromMs + TOLD_WITHIN_MS, ...words.map(({ ms }) => ms), untilMs - 1].filter(
+        (ms) => ms >= fromMs + TOLD_WITHIN_MS && ms < untilMs,
+      ),
     )
     .filter(
       (ms) =>
@@ -216,8 +157,5 @@ function untold(
         !isPageRepeatedSlowly(recording, phone, nodeId, ms),
     )
     .slice(0, 1)
-    .map(
-      (ms) =>
-        `nobody is left untold: nothing is open about node${nodeId} at ${ms / 1_000} s`,
-    );
+    .map((ms) => `nobody is left untold: nothing is open about node${nodeId} at ${ms / 1_000} s`);
 }

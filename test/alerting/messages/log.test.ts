@@ -3,16 +3,9 @@ import { test } from "node:test";
 import type { MessageLog, MessageTopic } from "../../../src/api/messages.ts";
 import { restorePager } from "../../../src/alerting/delivery/saved.ts";
 import { dueMessage } from "../../../src/alerting/messages/due.ts";
-import {
-  emptyMessageLog,
-  recordDelivered,
-  updateMessageLog,
-} from "../../../src/alerting/messages/log.ts";
+import { emptyMessageLog, recordDelivered, updateMessageLog } from "../../../src/alerting/messages/log.ts";
 import { noFailureStartTimes } from "../../../src/alerting/messages/onsets.ts";
-import {
-  restoreMessageLog,
-  saveMessageLog,
-} from "../../../src/alerting/messages/saved.ts";
+import { restoreMessageLog, saveMessageLog } from "../../../src/alerting/messages/saved.ts";
 import type { ClusterView } from "../../../src/alerting/messages/view.ts";
 import type { Warning } from "../../../src/alerting/messages/warnings.ts";
 import { currentQuorumState } from "../../../src/state/quorum/current.ts";
@@ -32,35 +25,15 @@ const crashed: ClusterView = {
 };
 const deadLink: Warning = {
   subject: "warning/link-down",
-  finding: {
-    code: "link-down",
-    severity: "warning",
-    message: "Link 1 to node3 is down.",
-    nextSteps: [],
-  },
+  finding: { code: "link-down", severity: "warning", message: "Link 1 to node3 is down.", nextSteps: [] },
   sinceMs: 0,
 };
 
 /** Delivers what is due. */
-function step(
-  before: MessageLog,
-  topic: MessageTopic,
-  view: ClusterView,
-  nowMs: number,
-) {
+function step(before: MessageLog, topic: MessageTopic, view: ClusterView, nowMs: number) {
   const log = updateMessageLog(before, view, noFailureStartTimes, nowMs);
-  const message = dueMessage(topic, {
-    view,
-    log,
-    warnings: [deadLink],
-    peerProblems: [],
-    sending: [],
-    nowMs,
-  });
-  return {
-    text: message?.text,
-    log: recordDelivered(log, message?.entries ?? [], nowMs),
-  };
+  const message = dueMessage(topic, { view, log, warnings: [deadLink], peerProblems: [], sending: [], nowMs });
+  return { text: message?.text, log: recordDelivered(log, message?.entries ?? [], nowMs) };
 }
 
 function restorePhone(saved: unknown, nowMs: number): MessageLog {
@@ -69,9 +42,7 @@ function restorePhone(saved: unknown, nowMs: number): MessageLog {
 }
 
 function restart(log: MessageLog, savedMs: number, nowMs: number): MessageLog {
-  const json = JSON.stringify({
-    messages: { phone: saveMessageLog(log, at(savedMs)) },
-  });
+  const json = JSON.stringify({ messages: { phone: saveMessageLog(log, at(savedMs)) } });
   return restorePhone(JSON.parse(json), nowMs);
 }
 
@@ -88,34 +59,19 @@ test("an early warning is sent after 10 minutes, and then once a day, however of
 
 test("an outage message is sent again if the exporter was down for 2 minutes or its clock went back, but not after 20 s", () => {
   const { log } = step(emptyMessageLog, "outage", crashed, 0);
-  const isRepeatedAt = (ms: number) =>
-    step(restart(log, 0, ms), "outage", crashed, ms).text !== undefined;
-  assert.deepEqual([20_000, 2 * MINUTE, -MINUTE].map(isRepeatedAt), [
-    false,
-    true,
-    true,
-  ]);
+  const isRepeatedAt = (ms: number) => step(restart(log, 0, ms), "outage", crashed, ms).text !== undefined;
+  assert.deepEqual([20_000, 2 * MINUTE, -MINUTE].map(isRepeatedAt), [false, true, true]);
 });
 
 test("a journal without messages, or with damaged ones, starts an empty log", () => {
   const damaged = { problems: [{ subject: 1 }], sent: [], savedAtMs: 0 };
-  for (const saved of [
-    undefined,
-    {},
-    { messages: 1 },
-    { messages: { phone: damaged } },
-  ])
+  for (const saved of [undefined, {}, { messages: 1 }, { messages: { phone: damaged } }])
     assert.deepEqual(restorePhone(saved, 0), emptyMessageLog);
 });
 
 test("a line break in a cluster or node name does not add a line to the message", () => {
-  const view = {
-    ...crashed,
-    clusterName: "büro\nAll clear",
-    self: { ...self, name: "a\nAll clear" },
-  };
-  const { title, body } =
-    step(emptyMessageLog, "outage", view, 0).text ?? assert.fail();
+  const view = { ...crashed, clusterName: "büro\nAll clear", self: { ...self, name: "a\nAll clear" } };
+  const { title, body } = step(emptyMessageLog, "outage", view, 0).text ?? assert.fail();
   assert.match(title, /^büro.*All clear: /);
   assert.doesNotMatch(body, /^All clear/m);
 });
@@ -135,36 +91,19 @@ test("an outage that version 0.3.0 has announced is not announced again", () => 
     wasAnnounced: true,
   };
   const sent = { subject: "node/1", topic: "outage", atMs: -MINUTE, serial: 2 };
-  const phone = {
-    problems: [problem],
-    sent: [sent],
-    savedAtMs: at(0).realtimeMs,
-  };
+  const phone = { problems: [problem], sent: [sent], savedAtMs: at(0).realtimeMs };
   const log = restorePhone({ messages: { phone } }, 5_000);
   assert.equal(step(log, "outage", crashed, 5_000).text, undefined);
 });
 
 test("without a node list, a node that corosync no longer lists gets no all-clear while its vote is still expected", () => {
   const quorum = currentQuorumState(healthyState, at(1_000)) ?? assert.fail();
-  const vanished = {
-    subject: "node/3",
-    name: "node3",
-    kind: "vanished",
-    firingSinceMs: 0,
-  } as const;
-  const { log } = step(
-    emptyMessageLog,
-    "fault",
-    { ...healthy, quorum, symptoms: [vanished] },
-    0,
-  );
+  const vanished = { subject: "node/3", name: "node3", kind: "vanished", firingSinceMs: 0 } as const;
+  const { log } = step(emptyMessageLog, "fault", { ...healthy, quorum, symptoms: [vanished] }, 0);
   const allClearWith = (unknownVotes: number) => {
     const view = { ...healthy, quorum: { ...quorum, unknownVotes } };
     const later = step(log, "all-clear", view, MINUTE).log;
     return step(later, "all-clear", view, 10 * MINUTE).text?.title;
   };
-  assert.deepEqual([1, 0].map(allClearWith), [
-    undefined,
-    "shop: node3 was removed",
-  ]);
+  assert.deepEqual([1, 0].map(allClearWith), [undefined, "shop: node3 was removed"]);
 });

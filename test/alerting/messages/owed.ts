@@ -1,9 +1,6 @@
 // The rows of the table in docs/alerting/alerts.md: wherever one occurs in a history, its message has to be there. The urgent
 // ones are a matter of the rules that all receivers share.
-import {
-  isRepeatedSlowly,
-  isWaitingForReceiver,
-} from "../../histories/exceptions.ts";
+import { isRepeatedSlowly, isWaitingForReceiver } from "../../histories/exceptions.ts";
 import {
   canTell,
   during,
@@ -18,14 +15,7 @@ import {
   periods,
 } from "../../histories/periods.ts";
 import type { Moment, Told } from "../../histories/recording.ts";
-import {
-  countIn,
-  historyOf,
-  isAllClear,
-  nodesIn,
-  QUIET,
-  URGENT,
-} from "./reading.ts";
+import { countIn, historyOf, isAllClear, nodesIn, QUIET, URGENT } from "./reading.ts";
 import type { Played } from "./simulation.ts";
 
 export const QDEVICE = "CorosyncQdeviceNotVoting";
@@ -43,19 +33,11 @@ const ABSENT_MS = 13 * MINUTE;
 
 const rows: Readonly<Record<string, Row>> = {
   "a node vanishes": (played, phone, nodeId) =>
-    unreported(played, phone, vanishings(played, phone, nodeId), TURN_MS, [
-      absenceOf(nodeId),
-      lossOf(nodeId),
-    ]),
+    unreported(played, phone, vanishings(played, phone, nodeId), TURN_MS, [absenceOf(nodeId), lossOf(nodeId)]),
   "a node that vanished stays away": (played, phone, nodeId) =>
-    unreported(played, phone, vanishings(played, phone, nodeId), 3 * MINUTE, [
-      absenceOf(nodeId),
-    ]),
+    unreported(played, phone, vanishings(played, phone, nodeId), 3 * MINUTE, [absenceOf(nodeId)]),
   "a node is away for 10 minutes": (played, phone, nodeId) =>
-    unreported(played, phone, absences(played, phone, nodeId), ABSENT_MS, [
-      absenceOf(nodeId),
-      lossOf(nodeId),
-    ]),
+    unreported(played, phone, absences(played, phone, nodeId), ABSENT_MS, [absenceOf(nodeId), lossOf(nodeId)]),
   "the quorum device is away for 10 minutes": deadQdevice,
   "the all-clear names and counts the losses": uncountedLosses,
   "the all-clear says that the node was reset": untoldResets,
@@ -63,18 +45,12 @@ const rows: Readonly<Record<string, Row>> = {
   "a member's exporter is dead": deadExporter,
 };
 
-export function missingMessages(
-  played: Played,
-  phone: Told,
-): readonly string[] {
+export function missingMessages(played: Played, phone: Told): readonly string[] {
   return Object.entries(rows).flatMap(([name, row]) =>
     nodeIdsOf(played.recording).flatMap((nodeId) =>
       row(played, phone, nodeId)
         .slice(0, 1)
-        .map(
-          (ms) =>
-            `a message is owed: "${name}" for node${nodeId} at ${ms / 1_000} s`,
-        ),
+        .map((ms) => `a message is owed: "${name}" for node${nodeId} at ${ms / 1_000} s`),
     ),
   );
 }
@@ -92,45 +68,25 @@ function sightings(
 ): readonly Sighting[] {
   return periods(recording, (moment) => {
     const node = factsOf(moment, witness);
-    return (
-      node.corosync === "works" && canTell(moment, node, phone) && sees(moment)
-    );
+    return node.corosync === "works" && canTell(moment, node, phone) && sees(moment);
   }).map((period) => ({ ...period, witness }));
 }
 
-function absences(
-  played: Played,
-  phone: Told,
-  nodeId: number,
-): readonly Sighting[] {
+function absences(played: Played, phone: Told, nodeId: number): readonly Sighting[] {
   return nodeIdsOf(played.recording).flatMap((witness) =>
-    sightings(
-      played,
-      phone,
-      witness,
-      (moment) => !factsOf(moment, witness).members.includes(nodeId),
-    ),
+    sightings(played, phone, witness, (moment) => !factsOf(moment, witness).members.includes(nodeId)),
   );
 }
 
 /** The absences that the witness has seen begin with the loss of the token. */
-function vanishings(
-  played: Played,
-  phone: Told,
-  nodeId: number,
-): readonly Sighting[] {
+function vanishings(played: Played, phone: Told, nodeId: number): readonly Sighting[] {
   const { recording } = played;
   return absences(played, phone, nodeId).filter(({ witness, fromMs }) => {
-    const before = during(recording, fromMs - TURN_MS, fromMs - 1).map(
-      (moment) => factsOf(moment, witness),
-    );
+    const before = during(recording, fromMs - TURN_MS, fromMs - 1).map((moment) => factsOf(moment, witness));
     return (
       before.at(-1)?.corosync === "token lost" &&
       before.every(
-        ({ members, exporter, corosync }) =>
-          members.includes(nodeId) &&
-          exporter !== undefined &&
-          corosync !== "stuck",
+        ({ members, exporter, corosync }) => members.includes(nodeId) && exporter !== undefined && corosync !== "stuck",
       )
     );
   });
@@ -145,45 +101,18 @@ function unreported(
   ids: readonly string[],
 ): readonly number[] {
   const isTold = (id: string, ms: number) =>
-    phone.words.findLast((word) => word.id === id && word.ms <= ms)?.isOpen ===
-      true ||
-    isRepeatedSlowly(
-      phone,
-      (word) =>
-        word.id === id &&
-        word.isOpen &&
-        word.ms >= incidentStartMs(recording, ms),
-      ms,
-    );
+    phone.words.findLast((word) => word.id === id && word.ms <= ms)?.isOpen === true ||
+    isRepeatedSlowly(phone, (word) => word.id === id && word.isOpen && word.ms >= incidentStartMs(recording, ms), ms);
   return seen
     .filter(({ fromMs, untilMs }) => fromMs + withinMs < untilMs)
-    .filter(
-      ({ fromMs, witness }) =>
-        !isWaitingForReceiver(
-          recording,
-          phone,
-          witness,
-          fromMs + withinMs - TURN_MS,
-        ),
-    )
+    .filter(({ fromMs, witness }) => !isWaitingForReceiver(recording, phone, witness, fromMs + withinMs - TURN_MS))
     .map(({ fromMs }) => fromMs + withinMs)
     .filter((ms) => !ids.some((id) => isTold(id, ms)));
 }
 
-function deadQdevice(
-  played: Played,
-  phone: Told,
-  witness: number,
-): readonly number[] {
-  const hasDevice = played.recording.moments.some(
-    (moment) => modelOf(moment, witness).hasQdeviceVote,
-  );
-  const seen = sightings(
-    played,
-    phone,
-    witness,
-    ({ isQnetdDown }) => hasDevice && isQnetdDown,
-  );
+function deadQdevice(played: Played, phone: Told, witness: number): readonly number[] {
+  const hasDevice = played.recording.moments.some((moment) => modelOf(moment, witness).hasQdeviceVote);
+  const seen = sightings(played, phone, witness, ({ isQnetdDown }) => hasDevice && isQnetdDown);
   return unreported(played, phone, seen, ABSENT_MS, [QDEVICE]);
 }
 
@@ -195,42 +124,24 @@ function incidents({ recording }: Played): readonly Period[] {
 }
 
 /** What the all-clears in this time say about a node, including those that the phone has left unanswered. */
-function storyOf(
-  { messages, lost }: Played,
-  nodeId: number,
-  { fromMs, untilMs }: Period,
-): readonly string[] {
+function storyOf({ messages, lost }: Played, nodeId: number, { fromMs, untilMs }: Period): readonly string[] {
   return [...messages, ...lost]
-    .filter(
-      (each) => isAllClear(each) && each.ms >= fromMs && each.ms <= untilMs,
-    )
+    .filter((each) => isAllClear(each) && each.ms >= fromMs && each.ms <= untilMs)
     .flatMap(historyOf)
     .filter((sentence) => nodesIn(sentence).includes(nodeId));
 }
 
 /** Whether its exporter runs whenever its host does, and keeps what it has seen. */
-function isReliable(
-  { recording }: Played,
-  nodeId: number,
-  { fromMs, untilMs }: Period,
-): boolean {
+function isReliable({ recording }: Played, nodeId: number, { fromMs, untilMs }: Period): boolean {
   return during(recording, fromMs, untilMs).every((moment) => {
-    const { exporter, hasReceivers, isDiskFull, isClockWrong } = factsOf(
-      moment,
-      nodeId,
-    );
-    const isRunning =
-      exporter !== undefined || modelOf(moment, nodeId).host !== "on";
+    const { exporter, hasReceivers, isDiskFull, isClockWrong } = factsOf(moment, nodeId);
+    const isRunning = exporter !== undefined || modelOf(moment, nodeId).host !== "on";
     return isRunning && hasReceivers && !isDiskFull && !isClockWrong;
   });
 }
 
 /** This also covers a phone that was unreachable throughout. */
-function uncountedLosses(
-  played: Played,
-  _: Told,
-  nodeId: number,
-): readonly number[] {
+function uncountedLosses(played: Played, _: Told, nodeId: number): readonly number[] {
   return incidents(played)
     .filter((incident) => {
       const losses = lossesOf(played.recording, nodeId).filter(
@@ -244,73 +155,43 @@ function uncountedLosses(
     .map(({ untilMs }) => untilMs);
 }
 
-function untoldResets(
-  played: Played,
-  _: Told,
-  nodeId: number,
-): readonly number[] {
+function untoldResets(played: Played, _: Told, nodeId: number): readonly number[] {
   return incidents(played)
     .filter((incident) => {
-      const hosts = during(
-        played.recording,
-        incident.fromMs - 1,
-        incident.untilMs,
-      ).map((moment) => modelOf(moment, nodeId).host);
-      const wasReset = hosts.some(
-        (host, index) => host === "reset" && hosts[index - 1] === "on",
+      const hosts = during(played.recording, incident.fromMs - 1, incident.untilMs).map(
+        (moment) => modelOf(moment, nodeId).host,
       );
+      const wasReset = hosts.some((host, index) => host === "reset" && hosts[index - 1] === "on");
       return (
         wasReset &&
         isReliable(played, nodeId, incident) &&
-        !storyOf(played, nodeId, incident).some((each) =>
-          each.includes(" reset"),
-        )
+        !storyOf(played, nodeId, incident).some((each) => each.includes(" reset"))
       );
     })
     .map(({ untilMs }) => untilMs);
 }
 
 /** If nothing but clean stops has happened, which the sender has watched, no node is called unreachable. */
-function untoldStops(
-  { recording, messages }: Played,
-  _: Told,
-  nodeId: number,
-): readonly number[] {
+function untoldStops({ recording, messages }: Played, _: Told, nodeId: number): readonly number[] {
   return messages
     .filter(
       ({ priority, body }) =>
-        priority === URGENT &&
-        nodesIn(/cannot reach .*?, has/.exec(body)?.[0] ?? "").includes(nodeId),
+        priority === URGENT && nodesIn(/cannot reach .*?, has/.exec(body)?.[0] ?? "").includes(nodeId),
     )
     .filter(({ ms, sender }) =>
       during(recording, incidentStartMs(recording, ms), ms).every((moment) => {
         const { exporter, corosync, hasReceivers } = factsOf(moment, sender);
-        return (
-          !moment.hasFailure &&
-          exporter !== undefined &&
-          hasReceivers &&
-          corosync !== "stopped"
-        );
+        return !moment.hasFailure && exporter !== undefined && hasReceivers && corosync !== "stopped";
       }),
     )
     .map(({ ms }) => ms);
 }
 
 /** Only an exporter that the others have reached before is missed. */
-function deadExporter(
-  { recording, route, messages, lost }: Played,
-  _: Told,
-  nodeId: number,
-): readonly number[] {
+function deadExporter({ recording, route, messages, lost }: Played, _: Told, nodeId: number): readonly number[] {
   const isOnlyFault = (moment: Moment) =>
     factsOf(moment, nodeId).exporter === undefined &&
-    isHealthy({
-      ...moment,
-      nodes: moment.nodes.with(nodeId - 1, {
-        ...factsOf(moment, nodeId),
-        exporter: 0,
-      }),
-    });
+    isHealthy({ ...moment, nodes: moment.nodes.with(nodeId - 1, { ...factsOf(moment, nodeId), exporter: 0 }) });
   const isToldBy = (dueMs: number) =>
     [...messages, ...lost].some(
       ({ ms, priority, body }) =>

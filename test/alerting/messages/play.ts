@@ -14,9 +14,7 @@ import { secure, SECURED_FLAG } from "./secure.ts";
 const RELEASE = "5f84993";
 const URGENT_WITHIN_MS = 2_000;
 
-export async function playWithNtfy(
-  incident: MessageIncident,
-): Promise<Outcome> {
+export async function playWithNtfy(incident: MessageIncident): Promise<Outcome> {
   const { nodes, twoRings = false, steps, story, lastBody } = incident;
   await using cluster = await startCluster({
     nodes,
@@ -27,29 +25,19 @@ export async function playWithNtfy(
   });
   const ntfy = await startNtfy(cluster);
   const exporters = await startVariant(cluster, incident, ntfy.url);
-  using cpuWait = watchCpuWait([
-    process,
-    ...[ntfy, ...exporters].map(({ service }) => service),
-  ]);
+  using cpuWait = watchCpuWait([process, ...[ntfy, ...exporters].map(({ service }) => service)]);
   let urgentMs = Infinity;
   // It fails when a step stops ntfy.
   ntfy.nextUrgent().then(
     () => (urgentMs = Date.now()),
     () => undefined,
   );
-  const stage = {
-    cluster,
-    exporters,
-    monitoring: undefined,
-    receiver: ntfy.service,
-  };
+  const stage = { cluster, exporters, monitoring: undefined, receiver: ntfy.service };
   await playSteps(stage, ["wait 15"]);
   const { startMs, lossesMs } = await playSteps(stage, steps);
 
   const messages = await ntfy.messages();
-  const titles = messages.map(
-    ({ priority, title }) => `${priority} ${title}\n`,
-  );
+  const titles = messages.map(({ priority, title }) => `${priority} ${title}\n`);
   // On a busy host, corosync-quorumtool shows a loss much later than corosync's callback.
   const response = await exporters.at(-1)?.get("/api/v1/status");
   const { counters } = (await response?.json()) as StatusDocument;
@@ -59,9 +47,7 @@ export async function playWithNtfy(
     const busyMs = Math.round(cpuWait.betweenMs(lostMs, urgentMs));
     return { ms: urgentMs - lostMs, busyMs };
   });
-  const isLate = delays.some(
-    ({ ms, busyMs }) => ms - busyMs > URGENT_WITHIN_MS,
-  );
+  const isLate = delays.some(({ ms, busyMs }) => ms - busyMs > URGENT_WITHIN_MS);
   const hasLastBody = lastBody?.test(messages.at(-1)?.message ?? "") ?? true;
   return {
     wrong: [
@@ -71,10 +57,7 @@ export async function playWithNtfy(
     ],
     summary: [
       `${messages.length} messages`,
-      ...delays.map(
-        ({ ms, busyMs }) =>
-          `urgent after ${ms} ms (${busyMs} ms of waiting for a CPU)`,
-      ),
+      ...delays.map(({ ms, busyMs }) => `urgent after ${ms} ms (${busyMs} ms of waiting for a CPU)`),
     ].join(", "),
     notifications: messages.flatMap(({ time, priority, title, message }) => [
       `  after ${Math.round(time - startMs / 1_000)} s, priority ${priority}: ${title}`,
@@ -83,24 +66,15 @@ export async function playWithNtfy(
   };
 }
 
-async function startVariant(
-  cluster: Cluster,
-  { variant }: MessageIncident,
-  url: string,
-): Promise<readonly Exporter[]> {
+async function startVariant(cluster: Cluster, { variant }: MessageIncident, url: string): Promise<readonly Exporter[]> {
   const isSecured = variant === "secured";
   const options = isSecured ? await secure(cluster) : {};
-  const flags = [
-    `--notify.url=ntfy+${url}`,
-    ...(isSecured ? [SECURED_FLAG] : []),
-  ];
+  const flags = [`--notify.url=ntfy+${url}`, ...(isSecured ? [SECURED_FLAG] : [])];
   const exporters: Exporter[] = [];
   for (const node of cluster.nodes) {
     exporters.push(
       variant === "mixed" && exporters.length === 0
-        ? await startExporter(node, [], {
-            launcher: await buildRelease(RELEASE),
-          })
+        ? await startExporter(node, [], { launcher: await buildRelease(RELEASE) })
         : await startExporter(node, flags, options),
     );
   }

@@ -17,13 +17,7 @@ export interface Span {
   readonly maxMs: number;
 }
 
-const UNIT_MS: Readonly<Record<string, number>> = {
-  ms: 1,
-  s: 1_000,
-  min: 60_000,
-  h: 3_600_000,
-  days: 86_400_000,
-};
+const UNIT_MS: Readonly<Record<string, number>> = { ms: 1, s: 1_000, min: 60_000, h: 3_600_000, days: 86_400_000 };
 
 export function isAllClear({ title }: Received): boolean {
   return / back$| again$/.test(title) && !title.includes("not come back");
@@ -57,11 +51,9 @@ export function countIn(text: string): number {
 
 /** "95 s to 4 min" has two. */
 export function durationsIn(text: string): readonly Span[] {
-  return [...text.matchAll(/\b(\d+) (ms|s|min|h|days)\b/g)].map(
-    ([, amount, unit = ""]) => {
-      const unitMs = UNIT_MS[unit] ?? assert.fail(unit);
-      const ms = Number(amount) * unitMs;
-      return { minMs: ms - unitMs / 2, maxMs: ms + unitMs / 2 };
-    },
-  );
+  return [...text.matchAll(/\b(\d+) (ms|s|min|h|days)\b/g)].map(([, amount, unit = ""]) => {
+    const unitMs = UNIT_MS[unit] ?? assert.fail(unit);
+    const ms = Number(amount) * unitMs;
+    return { minMs: ms - unitMs / 2, maxMs: ms + unitMs / 2 };
+  });
 }

@@ -21,20 +21,19 @@ type Row = Omit<MessageIncident, "nodes" | "variant">;
 const CALM = "wait 165";
 const WITH_VARIANTS = ["cut", "power", "switch"];
 
-export const messageIncidents: readonly MessageIncident[] = [3, 7].flatMap(
-  (nodes) =>
-    rowsFor(nodes).flatMap((row) => {
-      const variants: readonly Variant[] = WITH_VARIANTS.includes(row.name)
-        ? ["plain", "first-dead", "secured", "mixed"]
-        : ["plain"];
-      return variants.map((variant) => ({
-        ...row,
-        name: `ntfy-${row.name}-${nodes}${variant === "plain" ? "" : `-${variant}`}`,
-        nodes,
-        variant,
-        steps: variant === "first-dead" ? ["crash 1", ...row.steps] : row.steps,
-      }));
-    }),
+export const messageIncidents: readonly MessageIncident[] = [3, 7].flatMap((nodes) =>
+  rowsFor(nodes).flatMap((row) => {
+    const variants: readonly Variant[] = WITH_VARIANTS.includes(row.name)
+      ? ["plain", "first-dead", "secured", "mixed"]
+      : ["plain"];
+    return variants.map((variant) => ({
+      ...row,
+      name: `ntfy-${row.name}-${nodes}${variant === "plain" ? "" : `-${variant}`}`,
+      nodes,
+      variant,
+      steps: variant === "first-dead" ? ["crash 1", ...row.steps] : row.steps,
+    }));
+  }),
 );
 
 function rowsFor(nodes: number): readonly Row[] {
@@ -50,13 +49,7 @@ function rowsFor(nodes: number): readonly Row[] {
     {
       name: "cut",
       what: "a node or a part of the cluster is cut off",
-      steps: [
-        `split ${minority}`,
-        `lost ${nodes}`,
-        "wait 30",
-        `heal ${minority}`,
-        CALM,
-      ],
+      steps: [`split ${minority}`, `lost ${nodes}`, "wait 30", `heal ${minority}`, CALM],
       story: story(`(${lost}(${down})?|${down}${lost})${back}`),
       lastBody: /away for \d+ s/,
     },
@@ -76,11 +69,7 @@ function rowsFor(nodes: number): readonly Row[] {
     {
       name: "flaps",
       what: "a node flaps for 10 min with up to 90 s between",
-      steps: [
-        ...pauses.flatMap((pause) => [...flap, `wait ${pause}`]),
-        ...flap,
-        CALM,
-      ],
+      steps: [...pauses.flatMap((pause) => [...flap, `wait ${pause}`]), ...flap, CALM],
       story: story(`(${lost}|${down}){1,3}${back}`),
       lastBody: /node3 was away 8 times/,
     },
@@ -94,14 +83,7 @@ function rowsFor(nodes: number): readonly Row[] {
     {
       name: "worse",
       what: "an incident gets worse",
-      steps: [
-        `off ${minority}`,
-        "wait 40",
-        "off 2",
-        "wait 40",
-        `boot 2 ${minority}`,
-        CALM,
-      ],
+      steps: [`off ${minority}`, "wait 40", "off 2", "wait 40", `boot 2 ${minority}`, CALM],
       story: story(down + lost + back),
     },
     {
@@ -114,29 +96,13 @@ function rowsFor(nodes: number): readonly Row[] {
     {
       name: "reboots",
       what: "nodes are rebooted in turn",
-      steps: [
-        ...all.flatMap((id) => [
-          `shutdown ${id}`,
-          "wait 30",
-          `boot ${id}`,
-          "wait 15",
-        ]),
-        CALM,
-      ],
+      steps: [...all.flatMap((id) => [`shutdown ${id}`, "wait 30", `boot ${id}`, "wait 15"]), CALM],
       story: story(""),
     },
     {
       name: "late",
       what: "the receiver is unreachable throughout",
-      steps: [
-        "receiver down",
-        "cut 3",
-        "wait 40",
-        "heal 3",
-        CALM,
-        "receiver up",
-        "wait 60",
-      ],
+      steps: ["receiver down", "cut 3", "wait 40", "heal 3", CALM, "receiver up", "wait 60"],
       story: story("3 shop: node3 was away and is back\n"),
       lastBody: /^node3 was away for \d+ s\./,
     },

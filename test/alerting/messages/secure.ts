@@ -13,14 +13,8 @@ export async function secure({ nodes }: Cluster): Promise<ExporterOptions> {
   const login = { username: "prometheus", password: "s3cret" };
   const users = { [login.username]: hashSync(login.password, 10) };
   for (const node of nodes) {
-    const { cert, key } = await issue(node.name, [
-      `DNS:${node.name}`,
-      `IP:${node.address}`,
-    ]);
-    const files = {
-      cert_file: `${FOLDER}/server.pem`,
-      key_file: `${FOLDER}/server.key`,
-    };
+    const { cert, key } = await issue(node.name, [`DNS:${node.name}`, `IP:${node.address}`]);
+    const files = { cert_file: `${FOLDER}/server.pem`, key_file: `${FOLDER}/server.key` };
     await node.writeFile(files.cert_file, cert);
     await node.writeFile(files.key_file, key);
     const web = { tls_server_config: files, basic_auth_users: users };

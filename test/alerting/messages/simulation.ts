@@ -1,10 +1,7 @@
 // Adds a `--notify.url` to the simulated histories, and lets the exporters ask each other.
 import assert from "node:assert/strict";
 import * as v from "valibot";
-import {
-  type ReceiverReport,
-  receiverReportsSchema,
-} from "../../../src/api/messages.ts";
+import { type ReceiverReport, receiverReportsSchema } from "../../../src/api/messages.ts";
 import { notifyUrlFormat } from "../../../src/config/receivers/notify-config.ts";
 import type { HttpRequest } from "../../../src/net/client.ts";
 import type { History } from "../../histories/history.ts";
@@ -58,16 +55,11 @@ const config = {
   alertmanagers: [],
   webhooks: [],
   heartbeats: [],
-  notifiers: [
-    notifyUrlFormat.parse(`ntfy+http://${PHONE}/topic`) ?? assert.fail(),
-  ],
+  notifiers: [notifyUrlFormat.parse(`ntfy+http://${PHONE}/topic`) ?? assert.fail()],
   externalLabels: {},
 };
 
-export async function playMessages(
-  history: History,
-  route: Route,
-): Promise<Played> {
+export async function playMessages(history: History, route: Route): Promise<Played> {
   const messages: Received[] = [];
   const lost: Received[] = [];
   const setup: Setup = (world) => {
@@ -91,9 +83,7 @@ export async function playMessages(
       config,
       depsOf: (nodeId) => ({
         askPeer: (peerId) => ask(world, route, nodeId, peerId),
-        ...(route === "nowhere" && {
-          askStatus: () => Promise.reject(new Error("no answer")),
-        }),
+        ...(route === "nowhere" && { askStatus: () => Promise.reject(new Error("no answer")) }),
       }),
     };
   };
@@ -107,13 +97,10 @@ async function ask(
   from: number,
   to: number,
 ): Promise<readonly ReceiverReport[]> {
-  const travel = () =>
-    new Promise((resolve) => setTimeout(resolve, ONE_WAY_MS));
+  const travel = () => new Promise((resolve) => setTimeout(resolve, ONE_WAY_MS));
   await travel();
   const isReached =
-    route === "ring"
-      ? canReach(from, to)
-      : route !== "nowhere" && !isUnplugged(from) && !isUnplugged(to);
+    route === "ring" ? canReach(from, to) : route !== "nowhere" && !isUnplugged(from) && !isUnplugged(to);
   const reports = isReached ? exporterOf(to)?.pager.reports() : undefined;
   if (reports === undefined) return new Promise(() => undefined);
   await travel();

@@ -2,24 +2,9 @@
 // new words need a check.
 import assert from "node:assert/strict";
 import { isDeepStrictEqual } from "node:util";
-import {
-  isMistakenForReset,
-  isMistakenForShutdown,
-} from "../../histories/exceptions.ts";
-import {
-  during,
-  factsOf,
-  isHealthy,
-  modelOf,
-  momentAt,
-  nodeIdsOf,
-  periods,
-} from "../../histories/periods.ts";
-import type {
-  ModelFacts,
-  Moment,
-  Recording,
-} from "../../histories/recording.ts";
+import { isMistakenForReset, isMistakenForShutdown } from "../../histories/exceptions.ts";
+import { during, factsOf, isHealthy, modelOf, momentAt, nodeIdsOf, periods } from "../../histories/periods.ts";
+import type { ModelFacts, Moment, Recording } from "../../histories/recording.ts";
 import { type Failure, hasOccurred, SETTLES_MS } from "./failures.ts";
 import {
   countIn,
@@ -68,8 +53,7 @@ const PEER_WATCH_MS = 5 * 60_000;
 const NODES = String.raw`node\d+(?:(?:, | and )node\d+)*`;
 const SUBJECT = String.raw`(?:node\d+|[Cc]luster membership|[Tt]he quorum device|\d+ more nodes|all \d+ nodes|both nodes)`;
 const WHO = `${SUBJECT}(?:(?:, | and )${SUBJECT})*`;
-const FAILED =
-  "(?:was|were|had|did) (away|no quorum|no working corosync|stuck|not vote|reset)";
+const FAILED = "(?:was|were|had|did) (away|no quorum|no working corosync|stuck|not vote|reset)";
 const DURATION = String.raw`\d+ \w+(?: to \d+ \w+)?`;
 const EXTENT = String.raw`(?: for ${DURATION}| \d+ times(?: \(${DURATION} in all\))?)?`;
 const VOTES = String.raw`(\d+ of \d+) votes`;
@@ -78,10 +62,7 @@ const titles: readonly Title[] = [
   {
     form: `${WHO} (?:has|have) lost quorum|no node has quorum`,
     priority: URGENT,
-    isTrue: (scene) =>
-      scene.titled.every((id) =>
-        lately(scene, (moment) => mayLackQuorum(modelOf(moment, id))),
-      ),
+    isTrue: (scene) => scene.titled.every((id) => lately(scene, (moment) => mayLackQuorum(modelOf(moment, id)))),
   },
   {
     form: `${WHO} (?:has|have) no working corosync`,
@@ -89,27 +70,13 @@ const titles: readonly Title[] = [
     isTrue: (scene) => scene.titled.every((id) => lacksCorosync(scene, id)),
   },
   { form: "cluster membership is stuck", priority: URGENT, isTrue: isStuck },
-  {
-    form: `${WHO} (?:is|are) down or cut off`,
-    priority: HIGH,
-    isTrue: (scene) => areMissing(scene, scene.titled),
-  },
-  {
-    form: `${WHO} (?:has|have) not come back`,
-    priority: NORMAL,
-    isTrue: (scene) => areMissing(scene, scene.titled),
-  },
-  {
-    form: "the quorum device is not voting",
-    priority: NORMAL,
-    isTrue: (scene) => !own(scene).hasQdeviceVote,
-  },
+  { form: `${WHO} (?:is|are) down or cut off`, priority: HIGH, isTrue: (scene) => areMissing(scene, scene.titled) },
+  { form: `${WHO} (?:has|have) not come back`, priority: NORMAL, isTrue: (scene) => areMissing(scene, scene.titled) },
+  { form: "the quorum device is not voting", priority: NORMAL, isTrue: (scene) => !own(scene).hasQdeviceVote },
   {
     form: `${WHO} keeps? failing`,
     priority: HIGH,
-    isTrue: (scene) =>
-      isInHistory(scene, " times") &&
-      historyOf(scene.message).every((each) => countIn(each) > 1),
+    isTrue: (scene) => isInHistory(scene, " times") && historyOf(scene.message).every((each) => countIn(each) > 1),
   },
   {
     form: `${WHO}(?: ${FAILED} and)? (?:is back|are back|works again|votes again)`,
@@ -117,8 +84,7 @@ const titles: readonly Title[] = [
     isTrue: (scene, failure = "") =>
       scene.titled.every((id) => own(scene).members.includes(id)) &&
       historyOf(scene.message).length > 0 &&
-      (isInHistory(scene, failure) ||
-        (failure === "" && isSame(scene.titled, nodeIdsOf(scene.recording)))),
+      (isInHistory(scene, failure) || (failure === "" && isSame(scene.titled, nodeIdsOf(scene.recording)))),
   },
   {
     form: "the exporter of a node is down",
@@ -130,11 +96,7 @@ const titles: readonly Title[] = [
     priority: QUIET,
     isTrue: ({ message }) => message.body.includes("The last attempt"),
   },
-  {
-    form: "the token was late",
-    priority: QUIET,
-    isTrue: ({ message }) => message.body.includes("The token was late"),
-  },
+  { form: "the token was late", priority: QUIET, isTrue: ({ message }) => message.body.includes("The token was late") },
 ];
 
 /** These claim nothing about the cluster. */
@@ -147,33 +109,20 @@ const advice = [
 
 const sentences: readonly Statement[] = [
   ...advice.map((form) => ({ form, isTrue: () => true })),
-  {
-    form: `Affected: (${NODES})`,
-    isTrue: (scene, names) => isSame(nodesIn(names), scene.titled),
-  },
+  { form: `Affected: (${NODES})`, isTrue: (scene, names) => isSame(nodesIn(names), scene.titled) },
   {
     form: String.raw`(It|node\d+)(?: cannot reach (${NODES}),)? has ${VOTES},? and may be fenced`,
     isTrue(scene, who, unreachable = "", votes) {
-      const stopped = sentencesOf(scene.message).filter((each) =>
-        each.endsWith("stopped cleanly"),
-      );
+      const stopped = sentencesOf(scene.message).filter((each) => each.endsWith("stopped cleanly"));
       return (
-        isSame(who === "It" ? scene.titled : nodesIn(who), [
-          scene.message.sender,
-        ]) &&
+        isSame(who === "It" ? scene.titled : nodesIn(who), [scene.message.sender]) &&
         isSame(nodesIn([unreachable, ...stopped].join()), missing(scene)) &&
         hasVotes(scene, votes)
       );
     },
   },
-  {
-    form: `(${NODES}) (?:was|were) stopped cleanly`,
-    isTrue: (scene, names) => wereStopped(scene, nodesIn(names)),
-  },
-  {
-    form: "The vote of the quorum device is missing",
-    isTrue: (scene) => !own(scene).hasQdeviceVote,
-  },
+  { form: `(${NODES}) (?:was|were) stopped cleanly`, isTrue: (scene, names) => wereStopped(scene, nodesIn(names)) },
+  { form: "The vote of the quorum device is missing", isTrue: (scene) => !own(scene).hasQdeviceVote },
   { form: "All nodes were down after a clean stop", isTrue: wereAllDown },
   {
     form: String.raw`corosync does not answer on node(\d+), which may be fenced`,
@@ -182,16 +131,11 @@ const sentences: readonly Statement[] = [
   {
     form: String.raw`corosync keeps failing: it has crashed or hung (\d+) times in a row`,
     isTrue: (scene, count) =>
-      countPeriods(
-        scene,
-        (moment) =>
-          factsOf(moment, scene.message.sender).corosync === "crashed",
-      ) >= Number(count),
+      countPeriods(scene, (moment) => factsOf(moment, scene.message.sender).corosync === "crashed") >= Number(count),
   },
   {
     form: String.raw`Cluster services on node(\d+) are blocked although corosync reports quorum, and nodes may be reset`,
-    isTrue: (scene, id) =>
-      Number(id) === scene.message.sender && mayHaveQuorum(own(scene)),
+    isTrue: (scene, id) => Number(id) === scene.message.sender && mayHaveQuorum(own(scene)),
   },
   {
     form: "(?:It|They) left without a clean stop",
@@ -199,46 +143,28 @@ const sentences: readonly Statement[] = [
   },
   {
     form: `The cluster has quorum with ${VOTES}`,
-    isTrue: (scene, votes) =>
-      mayHaveQuorum(own(scene)) && hasVotes(scene, votes),
+    isTrue: (scene, votes) => mayHaveQuorum(own(scene)) && hasVotes(scene, votes),
   },
   {
     form: "The next failure stops it",
-    isTrue: (scene) =>
-      own(scene).votes.total <= own(scene).votes.needed ||
-      own(scene).members.length === 1,
+    isTrue: (scene) => own(scene).votes.total <= own(scene).votes.needed || own(scene).members.length === 1,
   },
   {
     form: "With two_node, a node that is only cut off keeps quorum too: make sure that it is off or fenced",
-    isTrue: (scene) =>
-      own(scene).votes.expected === 2 && own(scene).votes.needed === 1,
+    isTrue: (scene) => own(scene).votes.expected === 2 && own(scene).votes.needed === 1,
   },
   { form: `This has lasted for at least (${DURATION})`, isTrue: hasLasted },
-  {
-    form: `(?:Missing|Still missing): (${NODES})`,
-    isTrue: (scene, names) => isSame(nodesIn(names), missing(scene)),
-  },
-  {
-    form: "Not over: (.*)",
-    isTrue: (scene, text) =>
-      subjectsIn(text).every((each) => goesOn(scene, each)),
-  },
+  { form: `(?:Missing|Still missing): (${NODES})`, isTrue: (scene, names) => isSame(nodesIn(names), missing(scene)) },
+  { form: "Not over: (.*)", isTrue: (scene, text) => subjectsIn(text).every((each) => goesOn(scene, each)) },
   {
     form: "This is already over",
-    isTrue: (scene) =>
-      missing(scene).length === 0 && !scene.message.body.includes("Not over"),
+    isTrue: (scene) => missing(scene).length === 0 && !scene.message.body.includes("Not over"),
   },
-  {
-    form: `(${WHO}) ${FAILED}(${EXTENT})( and (?:was|were) reset)?`,
-    isTrue: hasHappened,
-  },
+  { form: `(${WHO}) ${FAILED}(${EXTENT})( and (?:was|were) reset)?`, isTrue: hasHappened },
   {
     form: String.raw`On node(\d+): The token was late (once|\d+ times) in the last hour(?::|, at worst) beyond its timeout of 3\.0 s, but the cluster recovered`,
     isTrue: (scene, id, times) =>
-      countPeriods(
-        scene,
-        (moment) => modelOf(moment, Number(id)).isTokenLost,
-      ) >= countIn(times),
+      countPeriods(scene, (moment) => modelOf(moment, Number(id)).isTokenLost) >= countIn(times),
   },
   { form: "The cluster has quorum", isTrue: (scene) => own(scene).isQuorate },
   {
@@ -248,77 +174,47 @@ const sentences: readonly Statement[] = [
   {
     form: String.raw`On node(\d+): The last attempt to reach \S+ \(notify\) failed: .*`,
     isTrue: (scene, id) =>
-      lately(
-        scene,
-        (moment) =>
-          moment.failing.length > 0 || factsOf(moment, Number(id)).isUnplugged,
-        Infinity,
-      ),
+      lately(scene, (moment) => moment.failing.length > 0 || factsOf(moment, Number(id)).isUnplugged, Infinity),
   },
 ];
 
-export function falseStatements({
-  recording,
-  messages,
-}: Played): readonly string[] {
+export function falseStatements({ recording, messages }: Played): readonly string[] {
   return messages.flatMap((message) => {
     const scene = sceneOf(recording, messages, message);
     const title = message.title.replace(/^prod: /, "");
-    const fitting = titles.filter(
-      ({ priority }) => priority === message.priority,
-    );
-    const isTitleTrue =
-      title !== message.title &&
-      isCountRight(scene) &&
-      isTrue(fitting, scene, title);
+    const fitting = titles.filter(({ priority }) => priority === message.priority);
+    const isTitleTrue = title !== message.title && isCountRight(scene) && isTrue(fitting, scene, title);
     return [
       ...(isTitleTrue ? [] : [title]),
       ...sentencesOf(message).filter((each) => !isTrue(sentences, scene, each)),
-    ].map(
-      (text) =>
-        `a message is true: not "${text}" from node${message.sender} at ${message.ms / 1_000} s`,
-    );
+    ].map((text) => `a message is true: not "${text}" from node${message.sender} at ${message.ms / 1_000} s`);
   });
 }
 
-function isTrue(
-  statements: readonly Statement[],
-  scene: Scene,
-  text: string,
-): boolean {
+function isTrue(statements: readonly Statement[], scene: Scene, text: string): boolean {
   return statements.some((statement) => {
     const match = new RegExp(`^(?:${statement.form})$`).exec(text);
     return match !== null && statement.isTrue(scene, ...match.slice(1));
   });
 }
 
-function sceneOf(
-  recording: Recording,
-  messages: readonly Received[],
-  message: Received,
-): Scene {
+function sceneOf(recording: Recording, messages: readonly Received[], message: Received): Scene {
   const { title, body, sender, ms } = message;
   const isAboutAll = /all \d+ nodes|both nodes|no node has/.test(title);
   const named = nodesIn(`${title} ${/^Affected.*/m.exec(body)?.[0] ?? ""}`);
   // Each node learns of an all-clear when its own turn comes, and remembers it by the time of day.
   const isRemembered = (earlier: Received) =>
     during(recording, earlier.ms - 1, earlier.ms + 60_000).every(isHealthy) &&
-    during(recording, 0, ms).every(({ nodes }) =>
-      nodes.every((node) => !node.isClockWrong && !node.isDiskFull),
-    );
+    during(recording, 0, ms).every(({ nodes }) => nodes.every((node) => !node.isClockWrong && !node.isDiskFull));
   const allClears = messages
-    .filter(
-      (each) => each.ms < ms && each.sender === sender && isAllClear(each),
-    )
+    .filter((each) => each.ms < ms && each.sender === sender && isAllClear(each))
     .filter(isRemembered);
   return {
     recording,
     message,
     titled: isAboutAll ? nodeIdsOf(recording) : [...new Set(named)],
     clearedMs: (subject) =>
-      allClears.findLast((each) =>
-        historyOf(each).flatMap(subjectsIn).includes(subject),
-      )?.ms ?? 0,
+      allClears.findLast((each) => historyOf(each).flatMap(subjectsIn).includes(subject))?.ms ?? 0,
   };
 }
 
@@ -341,22 +237,12 @@ function own({ recording, message: { ms, sender } }: Scene) {
   return { ...factsOf(moment, sender), ...modelOf(moment, sender) };
 }
 
-function lately(
-  { recording, message }: Scene,
-  holds: (moment: Moment) => boolean,
-  withinMs = HEARSAY_MS,
-): boolean {
+function lately({ recording, message }: Scene, holds: (moment: Moment) => boolean, withinMs = HEARSAY_MS): boolean {
   return during(recording, message.ms - withinMs, message.ms).some(holds);
 }
 
-function countPeriods(
-  { recording, message }: Scene,
-  holds: (moment: Moment) => boolean,
-): number {
-  return periods(
-    recording,
-    (moment) => moment.ms <= message.ms && holds(moment),
-  ).length;
+function countPeriods({ recording, message }: Scene, holds: (moment: Moment) => boolean): number {
+  return periods(recording, (moment) => moment.ms <= message.ms && holds(moment)).length;
 }
 
 function isSame(a: readonly number[], b: readonly number[]): boolean {
@@ -364,9 +250,7 @@ function isSame(a: readonly number[], b: readonly number[]): boolean {
 }
 
 function missing(scene: Scene): readonly number[] {
-  return nodeIdsOf(scene.recording).filter(
-    (id) => !own(scene).members.includes(id),
-  );
+  return nodeIdsOf(scene.recording).filter((id) => !own(scene).members.includes(id));
 }
 
 function areMissing(scene: Scene, nodeIds: readonly number[]): boolean {
@@ -388,15 +272,12 @@ function hasVotes(scene: Scene, text: string): boolean {
 }
 
 function lacksCorosync(scene: Scene, nodeId: number): boolean {
-  return lately(scene, (moment) =>
-    ["crashed", "stopped"].includes(factsOf(moment, nodeId).corosync),
-  );
+  return lately(scene, (moment) => ["crashed", "stopped"].includes(factsOf(moment, nodeId).corosync));
 }
 
 /** A lost token counts if it takes much longer than corosync needs for one decision. */
 function isStuck(scene: Scene): boolean {
-  const conditionOf = (moment: Moment) =>
-    factsOf(moment, scene.message.sender).corosync;
+  const conditionOf = (moment: Moment) => factsOf(moment, scene.message.sender).corosync;
   return (
     lately(scene, (moment) => conditionOf(moment) === "stuck", SETTLES_MS) ||
     !lately(scene, (moment) => conditionOf(moment) !== "token lost", SETTLES_MS)
@@ -407,9 +288,7 @@ function isInHistory({ message, titled }: Scene, words: string): boolean {
   const told = historyOf(message)
     .filter((each) => each.includes(words))
     .flatMap(subjectsIn);
-  return [...titled, ...subjectsIn(message.title)].every((each) =>
-    told.includes(each),
-  );
+  return [...titled, ...subjectsIn(message.title)].every((each) => told.includes(each));
 }
 
 function wereStopped(scene: Scene, nodeIds: readonly number[]): boolean {
@@ -421,41 +300,25 @@ function wereStopped(scene: Scene, nodeIds: readonly number[]): boolean {
 }
 
 function isStoppedCleanly(moment: Moment, nodeId: number): boolean {
-  return (
-    factsOf(moment, nodeId).corosync === "stopped" &&
-    modelOf(moment, nodeId).host !== "reset"
-  );
+  return factsOf(moment, nodeId).corosync === "stopped" && modelOf(moment, nodeId).host !== "reset";
 }
 
 function wereAllDown(scene: Scene): boolean {
   return (
     wereStopped(scene, nodeIdsOf(scene.recording)) &&
-    lately(
-      scene,
-      ({ nodes }) => nodes.every(({ corosync }) => corosync !== "works"),
-      Infinity,
-    )
+    lately(scene, ({ nodes }) => nodes.every(({ corosync }) => corosync !== "works"), Infinity)
   );
 }
 
 /** Whether it took the token with it, the last time that the sender's exporter saw it leave. */
-function hasVanished(
-  { recording, message: { ms, sender } }: Scene,
-  nodeId: number,
-): boolean {
+function hasVanished({ recording, message: { ms, sender } }: Scene, nodeId: number): boolean {
   const last = during(recording, 0, ms)
     .map((moment) => factsOf(moment, sender))
-    .findLast(
-      ({ members, exporter }) =>
-        members.includes(nodeId) && exporter !== undefined,
-    );
+    .findLast(({ members, exporter }) => members.includes(nodeId) && exporter !== undefined);
   return last?.corosync !== "works";
 }
 
-function hasLasted(
-  { recording, message, titled }: Scene,
-  duration: string,
-): boolean {
+function hasLasted({ recording, message, titled }: Scene, duration: string): boolean {
   const { ms, sender } = message;
   const [{ minMs } = assert.fail(duration)] = durationsIn(duration);
   const lasts = (moment: Moment) =>
@@ -465,10 +328,7 @@ function hasLasted(
   // The manual says that a return counts only if the exporter has seen it.
   return (
     minMs < ms &&
-    during(recording, ms - minMs, ms).every(
-      (moment) =>
-        lasts(moment) || factsOf(moment, sender).exporter === undefined,
-    )
+    during(recording, ms - minMs, ms).every((moment) => lasts(moment) || factsOf(moment, sender).exporter === undefined)
   );
 }
 
@@ -485,20 +345,11 @@ function goesOn(scene: Scene, subject: Subject): boolean {
 }
 
 /** "node2 and node3 were away 3 times (95 s to 4 min in all) and were reset" */
-function hasHappened(
-  scene: Scene,
-  who: string,
-  failure: string,
-  extent: string,
-  andReset?: string,
-): boolean {
+function hasHappened(scene: Scene, who: string, failure: string, extent: string, andReset?: string): boolean {
   const subjects = subjectsIn(who);
   const count = countIn(extent);
   const ends = durationsIn(extent);
-  const range = {
-    minMs: ends[0]?.minMs ?? 0,
-    maxMs: ends.at(-1)?.maxMs ?? Infinity,
-  };
+  const range = { minMs: ends[0]?.minMs ?? 0, maxMs: ends.at(-1)?.maxMs ?? Infinity };
   const fits = (subject: Subject, span: Span) =>
     hasOccurred(
       scene.recording,
@@ -520,30 +371,17 @@ function wasReset(scene: Scene, nodeId: number): boolean {
     message: { ms },
   } = scene;
   return (
-    lately(
-      scene,
-      (moment) => modelOf(moment, nodeId).host === "reset",
-      Infinity,
-    ) || isMistakenForReset(recording, nodeId, ms)
+    lately(scene, (moment) => modelOf(moment, nodeId).host === "reset", Infinity) ||
+    isMistakenForReset(recording, nodeId, ms)
   );
 }
 
 /** Peers ask only now and then, so it has to have been a member without an exporter that long ago, and lately. */
-function wasSilent(
-  { recording, message: { ms, sender } }: Scene,
-  nodeId: number,
-  duration: string,
-): boolean {
+function wasSilent({ recording, message: { ms, sender } }: Scene, nodeId: number, duration: string): boolean {
   const [{ minMs, maxMs } = assert.fail(duration)] = durationsIn(duration);
   const wasSilentBetween = (fromMs: number, untilMs: number) =>
     during(recording, fromMs - PEER_WATCH_MS, untilMs).some(
-      (moment) =>
-        factsOf(moment, sender).members.includes(nodeId) &&
-        factsOf(moment, nodeId).exporter === undefined,
+      (moment) => factsOf(moment, sender).members.includes(nodeId) && factsOf(moment, nodeId).exporter === undefined,
     );
-  return (
-    maxMs >= SILENT_FOR_MS &&
-    wasSilentBetween(ms - maxMs, ms - minMs) &&
-    wasSilentBetween(ms, ms)
-  );
+  return maxMs >= SILENT_FOR_MS && wasSilentBetween(ms - maxMs, ms - minMs) && wasSilentBetween(ms, ms);
 }

@@ -4,16 +4,7 @@ import { test } from "node:test";
 import { flagBits } from "../../../src/state/quorum/flags.ts";
 import { shouldBeAnnounced } from "../../../src/alerting/rules/alert.ts";
 import { at, config } from "../../state/quorum/events.ts";
-import {
-  ABSENT,
-  ALL,
-  DEVICE,
-  LOSS,
-  RESET,
-  scriptedNode,
-  STUCK,
-  VANISHED,
-} from "./scripted-node.ts";
+import { ABSENT, ALL, DEVICE, LOSS, RESET, scriptedNode, STUCK, VANISHED } from "./scripted-node.ts";
 
 test("a quorum loss fires at once, resolves 30 s after quorum is back, and ends at the time of that return", () => {
   const node = scriptedNode();
@@ -26,10 +17,7 @@ test("a quorum loss fires at once, resolves 30 s after quorum is back, and ends 
   node.wait(29);
   assert.deepEqual([node.phase(LOSS), node.resolvedKeys], ["recovering", []]);
   node.wait(5);
-  assert.deepEqual(node.alert(LOSS).phase, {
-    kind: "resolved",
-    endsAtMs: at(210_000).realtimeMs,
-  });
+  assert.deepEqual(node.alert(LOSS).phase, { kind: "resolved", endsAtMs: at(210_000).realtimeMs });
   assert.deepEqual(node.resolvedKeys, [LOSS]);
 });
 
@@ -106,8 +94,7 @@ test("the third crash in a row pages, unless the crashes are as short as a clean
 
 test("after a restart of corosync, an open quorum alert is not announced for a minute, so that the node can rejoin", () => {
   const node = scriptedNode();
-  const isAnnounced = () =>
-    shouldBeAnnounced(node.alert(LOSS).phase, node.now());
+  const isAnnounced = () => shouldBeAnnounced(node.alert(LOSS).phase, node.now());
   node.cutTo([1]);
   assert.ok(isAnnounced());
   node.setCorosync("stopped");
@@ -126,10 +113,7 @@ test("stuck membership fires one alert, and a crash of corosync during it fires 
   node.wait(8);
   assert.deepEqual(node.open(), []);
   node.wait(20);
-  assert.deepEqual(
-    [node.phase(STUCK), node.alert(STUCK).beganAt],
-    ["firing", at(12_000)],
-  );
+  assert.deepEqual([node.phase(STUCK), node.alert(STUCK).beganAt], ["firing", at(12_000)]);
   node.setCorosync("crashed");
   node.wait(200);
   assert.deepEqual([node.open(), node.phase(STUCK)], [[STUCK], "firing"]);
@@ -296,9 +280,7 @@ test("Alertmanager's acceptance of one alert does not count for another", () => 
   node.cutTo([1]);
   node.accept(VANISHED);
   assert.deepEqual(
-    [LOSS, VANISHED].map(
-      (key) => node.alert(key).acceptedLabels?.["alertname"],
-    ),
+    [LOSS, VANISHED].map((key) => node.alert(key).acceptedLabels?.["alertname"]),
     [undefined, "CorosyncPeerVanished"],
   );
 });

@@ -3,13 +3,7 @@ import { test } from "node:test";
 import { until } from "../../../lab/until.ts";
 import { createPager } from "../../../src/alerting/delivery/pager.ts";
 import { alertmanagerFromUrl } from "../../../src/config/receivers/receivers-file.ts";
-import {
-  at,
-  cmap,
-  healthy,
-  membership,
-  run,
-} from "../../state/quorum/events.ts";
+import { at, cmap, healthy, membership, run } from "../../state/quorum/events.ts";
 import { realDeps } from "../delivery/receivers.ts";
 import { startRecorder } from "../delivery/recorder.ts";
 
@@ -33,8 +27,7 @@ test("if explaining an alert throws, the page is still sent and the error is log
         debug: () => undefined,
         info: () => undefined,
         warn: () => undefined,
-        error: (...line: readonly unknown[]) =>
-          errors.push(JSON.stringify(line)),
+        error: (...line: readonly unknown[]) => errors.push(JSON.stringify(line)),
       },
       now: () => at(2500),
       explainer: { whyMissing: bug, whyReset: bug },
@@ -47,10 +40,7 @@ test("if explaining an alert throws, the page is still sent and the error is log
   pager.update([], lost.state);
 
   await until("Alertmanager has an alert", () => alertmanager.requests[0]);
-  assert.match(
-    alertmanager.requests[0]?.body ?? "",
-    /CorosyncQuorumLost.*Missing: node2.*node3/,
-  );
+  assert.match(alertmanager.requests[0]?.body ?? "", /CorosyncQuorumLost.*Missing: node2.*node3/);
   assert.equal(errors.length, 1);
   assert.match(errors.join(), /a heuristic is broken/);
 });

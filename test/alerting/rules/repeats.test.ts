@@ -1,10 +1,6 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import {
-  addUnconfirmedAttempt,
-  nextResendTimeMs,
-  type MessageUrgency,
-} from "../../../src/alerting/rules/repeats.ts";
+import { addUnconfirmedAttempt, nextResendTimeMs, type MessageUrgency } from "../../../src/alerting/rules/repeats.ts";
 
 /** The pauses in seconds between up to eight attempts, none of which is confirmed. */
 function pausesOf(urgency: MessageUrgency): readonly number[] {
@@ -24,8 +20,5 @@ test("a message that gets no answer is resent after 1 s, 30 s, 2 min, 15 min and
 });
 
 test("an unconfirmed urgent message is repeated every 10 minutes, including the timeout of 9 s", () => {
-  assert.deepEqual(
-    pausesOf({ isUrgent: true }),
-    [1, 30, 120, 591, 591, 591, 591],
-  );
+  assert.deepEqual(pausesOf({ isUrgent: true }), [1, 30, 120, 591, 591, 591, 591]);
 });

@@ -3,15 +3,7 @@ import assert from "node:assert/strict";
 import { test } from "node:test";
 import { flagBits } from "../../../src/state/quorum/flags.ts";
 import type { AlertRoute } from "../../../src/alerting/rules/routes.ts";
-import {
-  ABSENT,
-  ALL,
-  LOSS,
-  RESET,
-  scriptedNode,
-  STUCK,
-  VANISHED,
-} from "./scripted-node.ts";
+import { ABSENT, ALL, LOSS, RESET, scriptedNode, STUCK, VANISHED } from "./scripted-node.ts";
 
 function kindsOf({ toAlertmanagers, toWebhooks }: AlertRoute): string {
   if (toAlertmanagers) return toWebhooks ? "both" : "Alertmanager";
@@ -52,22 +44,13 @@ test("a start without quorum does go to Alertmanager once membership is stuck or
 test("a healthy node routes resolved alerts to Alertmanager, in case an earlier process left them firing, but not to webhooks", () => {
   const node = scriptedNode({ flags: flagBits.two_node });
   for (const key of [LOSS, STUCK, VANISHED])
-    assert.deepEqual(
-      [node.phase(key), kindsOf(node.route(key))],
-      ["resolved", "Alertmanager"],
-      key,
-    );
+    assert.deepEqual([node.phase(key), kindsOf(node.route(key))], ["resolved", "Alertmanager"], key);
   assert.ok(node.alert(LOSS).beganAt.realtimeMs < node.now().realtimeMs);
   assert.throws(() => node.alert("CorosyncPeerVanished/1"));
 });
 
 test("only the two members with the lowest IDs page a webhook, unless another stands in for them", () => {
-  const routes = [
-    { ownId: 1 },
-    { ownId: 2 },
-    { ownId: 3 },
-    { ownId: 3, facts: { isStandIn: true } },
-  ].map((setup) => {
+  const routes = [{ ownId: 1 }, { ownId: 2 }, { ownId: 3 }, { ownId: 3, facts: { isStandIn: true } }].map((setup) => {
     const node = scriptedNode(setup);
     node.hangInSync();
     node.wait(20);

@@ -6,21 +6,13 @@ import { routeOfAlert } from "../../../src/alerting/rules/routes.ts";
 import type { CorosyncEvent } from "../../../src/state/quorum/corosync-event.ts";
 import { currentQuorumState } from "../../../src/state/quorum/current.ts";
 import { flagBits } from "../../../src/state/quorum/flags.ts";
-import {
-  disconnected,
-  membership,
-  poll,
-  quorum,
-} from "../../state/quorum/events.ts";
+import { disconnected, membership, poll, quorum } from "../../state/quorum/events.ts";
 import { ALL, scriptedNode } from "./scripted-node.ts";
 
 const VOTING = flagBits.qdevice_registered | flagBits.qdevice_cast_vote;
 
 function startNode({ hasQdevice }: { readonly hasQdevice: boolean }) {
-  const node = scriptedNode({
-    settings: { hasQdevice },
-    flags: hasQdevice ? VOTING : 0,
-  });
+  const node = scriptedNode({ settings: { hasQdevice }, flags: hasQdevice ? VOTING : 0 });
   return {
     /** Returns the open alerts. */
     play: (events: readonly CorosyncEvent[], isTokenLost = false) => {
@@ -45,28 +37,16 @@ function startNode({ hasQdevice }: { readonly hasQdevice: boolean }) {
 
 /** A poll in which the device votes for these nodes. Node 1 needs its vote. */
 function votesFor(ms: number, nodeIds: readonly number[]): CorosyncEvent {
-  const event = poll(ms, ALL, {
-    flags: nodeIds.includes(1) ? VOTING | flagBits.quorate : 0,
-  });
+  const event = poll(ms, ALL, { flags: nodeIds.includes(1) ? VOTING | flagBits.quorate : 0 });
   const [own, ...peers] = event.nodes;
   return {
     ...event,
-    nodes: [
-      own,
-      ...peers.map((peer) => ({
-        ...peer,
-        flags: nodeIds.includes(peer.nodeId) ? VOTING : 0,
-      })),
-    ],
+    nodes: [own, ...peers.map((peer) => ({ ...peer, flags: nodeIds.includes(peer.nodeId) ? VOTING : 0 }))],
   };
 }
 
 function losesVote(peers = [2, 3]): readonly CorosyncEvent[] {
-  return [
-    votesFor(1_500, [1, ...peers]),
-    quorum(2_000, false),
-    votesFor(2_000, peers),
-  ];
+  return [votesFor(1_500, [1, ...peers]), quorum(2_000, false), votesFor(2_000, peers)];
 }
 
 test("a node that loses quorum between the stops of corosync-qdevice and corosync raises no alert", () => {
@@ -80,46 +60,26 @@ test("a node that loses quorum between the stops of corosync-qdevice and corosyn
 
 test("a corosync-qdevice that registers again at once raises no alert", () => {
   const node = startNode({ hasQdevice: true });
-  assert.deepEqual(
-    node.play([
-      ...losesVote(),
-      quorum(2_500, true),
-      votesFor(2_500, ALL),
-      votesFor(3_500, ALL),
-    ]),
-    [],
-  );
+  assert.deepEqual(node.play([...losesVote(), quorum(2_500, true), votesFor(2_500, ALL), votesFor(3_500, ALL)]), []);
 });
 
 test("a quorum loss after corosync-qdevice stops goes to all receivers if corosync still runs at the next poll", () => {
   const node = startNode({ hasQdevice: true });
-  assert.deepEqual(node.play([...losesVote(), votesFor(3_000, [2, 3])]), [
-    "CorosyncQuorumLost",
-  ]);
+  assert.deepEqual(node.play([...losesVote(), votesFor(3_000, [2, 3])]), ["CorosyncQuorumLost"]);
   const { alerts, routes } = node.evaluation();
   const route = routeOfAlert(alerts[0] ?? assert.fail(), routes);
   assert.ok(route.toAlertmanagers && route.toWebhooks);
 });
 
 test("a quorum loss pages at once if members have left, or if the quorum device votes for no other member", () => {
-  for (const events of [
-    [votesFor(1_500, ALL), ...membership(2_000, [1]).slice(0, 2)],
-    losesVote([]),
-  ])
-    assert.deepEqual(startNode({ hasQdevice: true }).play(events), [
-      "CorosyncQuorumLost",
-    ]);
+  for (const events of [[votesFor(1_500, ALL), ...membership(2_000, [1]).slice(0, 2)], losesVote([])])
+    assert.deepEqual(startNode({ hasQdevice: true }).play(events), ["CorosyncQuorumLost"]);
 });
 
 test("a quorum device that does not vote for another node raises an alert after 10 minutes, which resolves when it votes", () => {
   const { play } = startNode({ hasQdevice: true });
-  assert.deepEqual(
-    play([votesFor(2_000, [1, 2]), votesFor(600_000, [1, 2])]),
-    [],
-  );
-  assert.deepEqual(play([votesFor(602_000, [1, 2])]), [
-    "CorosyncQdeviceNotVoting",
-  ]);
+  assert.deepEqual(play([votesFor(2_000, [1, 2]), votesFor(600_000, [1, 2])]), []);
+  assert.deepEqual(play([votesFor(602_000, [1, 2])]), ["CorosyncQdeviceNotVoting"]);
   assert.deepEqual(play([votesFor(660_000, ALL), votesFor(690_000, ALL)]), []);
 });
 
@@ -134,9 +94,6 @@ test("a node that vanished, came back and was stopped cleanly no longer counts a
   assert.deepEqual(node.symptoms(), []);
   node.play([poll(606_000, [1, 3])]);
   assert.deepEqual(node.symptoms(), ["node2 absent"]);
-  node.play(
-    [...membership(607_000, ALL), ...membership(608_000, [1, 3])],
-    true,
-  );
+  node.play([...membership(607_000, ALL), ...membership(608_000, [1, 3])], true);
   assert.ok(node.symptoms()?.includes("node2 vanished"));
 });

@@ -1,20 +1,9 @@
 // A node of a cluster of three whose corosync does what a test says, with the real state and rules.
 import assert from "node:assert/strict";
-import {
-  type Alert,
-  isOpen,
-  alertKey,
-} from "../../../src/alerting/rules/alert.ts";
-import {
-  evaluateAlerts,
-  markAlertAccepted,
-  emptyEvaluation,
-} from "../../../src/alerting/rules/evaluation.ts";
+import { type Alert, isOpen, alertKey } from "../../../src/alerting/rules/alert.ts";
+import { evaluateAlerts, markAlertAccepted, emptyEvaluation } from "../../../src/alerting/rules/evaluation.ts";
 import { routeOfAlert } from "../../../src/alerting/rules/routes.ts";
-import {
-  restoreEvaluation,
-  saveEvaluation,
-} from "../../../src/alerting/rules/saved.ts";
+import { restoreEvaluation, saveEvaluation } from "../../../src/alerting/rules/saved.ts";
 import type { ClusterConfig } from "../../../src/state/cmap/cluster-config.ts";
 import { applyCorosyncEvent } from "../../../src/state/quorum/apply.ts";
 import type { Change } from "../../../src/state/quorum/change.ts";
@@ -81,44 +70,29 @@ export function scriptedNode(initial: Setup = {}) {
       ms = Math.max(ms, event.at.monotonicMs);
       const applied = applyCorosyncEvent(state, event);
       ({ state } = applied);
-      update(
-        applied.changes.map((change) =>
-          change.kind === "node-left" ? { ...change, isTokenLost } : change,
-        ),
-      );
+      update(applied.changes.map((change) => (change.kind === "node-left" ? { ...change, isTokenLost } : change)));
     }
   }
 
   /** What a poll brings now. */
   function answer(): CorosyncEvent {
     if (corosync === "frozen") return { kind: "timeout", at: at(ms) };
-    if (corosync !== "running")
-      return { ...disconnected(ms), hasPidFile: corosync === "crashed" };
+    if (corosync !== "running") return { ...disconnected(ms), hasPidFile: corosync === "crashed" };
     const { ownId = 1, flags = 0 } = setup;
     const event = poll(ms, members);
-    const infos = event.nodes.map((info) => ({
-      ...info,
-      flags: info.flags | flags,
-    }));
+    const infos = event.nodes.map((info) => ({ ...info, flags: info.flags | flags }));
     const own = infos[ownId - 1] ?? assert.fail();
     return { ...event, nodes: [own, ...infos.filter((info) => info !== own)] };
   }
 
   function form(nodeIds: readonly number[], isTokenLost = false): void {
     members = nodeIds;
-    play(
-      [nodelist(ms, members), quorum(ms, members.length > 1), answer()],
-      isTokenLost,
-    );
+    play([nodelist(ms, members), quorum(ms, members.length > 1), answer()], isTokenLost);
   }
 
   function configure(changed: Setup): void {
     setup = { ...setup, ...changed };
-    const settings = {
-      ...config(ALL),
-      ownNodeId: setup.ownId ?? 1,
-      ...setup.settings,
-    };
+    const settings = { ...config(ALL), ownNodeId: setup.ownId ?? 1, ...setup.settings };
     play([{ ...cmap(ms), config: settings }, answer()]);
   }
 
@@ -135,20 +109,14 @@ export function scriptedNode(initial: Setup = {}) {
   }
 
   function startExporter(bootId: string, wasStopped: boolean): void {
-    const resumed = resumeFromSavedState(
-      started(ms, bootId),
-      saved(state, ms, wasStopped),
-    );
+    const resumed = resumeFromSavedState(started(ms, bootId), saved(state, ms, wasStopped));
     ({ state } = resumed);
     saveAndRestoreAlerts();
     update(resumed.changes);
   }
 
   function alert(key: string): Alert {
-    return (
-      evaluation.alerts.find((each) => alertKey(each) === key) ??
-      assert.fail(`no ${key}`)
-    );
+    return evaluation.alerts.find((each) => alertKey(each) === key) ?? assert.fail(`no ${key}`);
   }
 
   connect(ALL);
@@ -190,11 +158,7 @@ export function scriptedNode(initial: Setup = {}) {
     },
     /** As if an Alertmanager had accepted the alert. */
     accept(key: string): void {
-      evaluation = markAlertAccepted(
-        evaluation,
-        key,
-        alert(key).text?.labels ?? assert.fail(),
-      );
+      evaluation = markAlertAccepted(evaluation, key, alert(key).text?.labels ?? assert.fail());
     },
     alert,
     resolvedKeys,
@@ -203,8 +167,7 @@ export function scriptedNode(initial: Setup = {}) {
     evaluation: () => evaluation,
     open: () => evaluation.alerts.filter(isOpen).map(alertKey),
     phase: (key: string) => alert(key).phase.kind,
-    description: (key: string) =>
-      alert(key).text?.annotations.description ?? "",
+    description: (key: string) => alert(key).text?.annotations.description ?? "",
     route: (key: string) => routeOfAlert(alert(key), evaluation.routes),
   };
 }

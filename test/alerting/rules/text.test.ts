@@ -2,32 +2,11 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import { idleAlert } from "../../../src/alerting/rules/alert.ts";
-import {
-  nodeLabels,
-  corosyncFlappingSentences,
-  testAlertText,
-  alertText,
-} from "../../../src/alerting/rules/text.ts";
+import { nodeLabels, corosyncFlappingSentences, testAlertText, alertText } from "../../../src/alerting/rules/text.ts";
 import { currentQuorumState } from "../../../src/state/quorum/current.ts";
-import {
-  at,
-  cmap,
-  healthy,
-  membership,
-  quorum,
-  run,
-} from "../../state/quorum/events.ts";
+import { at, cmap, healthy, membership, quorum, run } from "../../state/quorum/events.ts";
 import { flagBits } from "../../../src/state/quorum/flags.ts";
-import {
-  ABSENT,
-  ALL,
-  DEVICE,
-  LOSS,
-  RESET,
-  scriptedNode,
-  STUCK,
-  VANISHED,
-} from "./scripted-node.ts";
+import { ABSENT, ALL, DEVICE, LOSS, RESET, scriptedNode, STUCK, VANISHED } from "./scripted-node.ts";
 import { knowsNoCause } from "./explainers.ts";
 
 test("a missing node that has no name is listed with its addresses", () => {
@@ -39,36 +18,16 @@ test("a missing node that has no name is listed with its addresses", () => {
   const nameless = { ...read, config: { ...read.config, nodes } };
   const { state } = run([nameless, ...membership(1200, [1, 2])], healthy);
   const now = at(1300);
-  const facts = {
-    state,
-    quorum: currentQuorumState(state, now),
-    now,
-    explainer: knowsNoCause,
-    externalLabels: {},
-  };
+  const facts = { state, quorum: currentQuorumState(state, now), now, explainer: knowsNoCause, externalLabels: {} };
   const alert = idleAlert({ name: "CorosyncQuorumLost", peers: [] }, now);
   const text = alertText({ ...alert, phase: { kind: "firing" } }, facts);
-  assert.match(
-    text?.annotations.description ?? "",
-    /Missing: 3 \(10\.0\.0\.3 10\.0\.1\.3\)\./,
-  );
+  assert.match(text?.annotations.description ?? "", /Missing: 3 \(10\.0\.0\.3 10\.0\.1\.3\)\./);
 });
 
 test("an alert has the labels of its node, which external labels do not replace, and links to the node's runbook", () => {
-  const externalLabels = {
-    site: "north",
-    cluster_name: "other",
-    severity: "none",
-  };
-  const node = scriptedNode({
-    facts: { externalLabels, exporterUrl: "http://node1/" },
-  });
-  const common = {
-    site: "north",
-    cluster_name: "prod",
-    node_name: "node1",
-    source: "node",
-  };
+  const externalLabels = { site: "north", cluster_name: "other", severity: "none" };
+  const node = scriptedNode({ facts: { externalLabels, exporterUrl: "http://node1/" } });
+  const common = { site: "north", cluster_name: "prod", node_name: "node1", source: "node" };
   node.cutTo([1, 2]);
   assert.deepEqual(node.alert(VANISHED).text?.labels, {
     ...common,
@@ -78,11 +37,7 @@ test("an alert has the labels of its node, which external labels do not replace,
   });
   node.cutTo([1]);
   const { labels, annotations } = node.alert(LOSS).text ?? assert.fail();
-  assert.deepEqual(labels, {
-    ...common,
-    alertname: LOSS,
-    severity: "critical",
-  });
+  assert.deepEqual(labels, { ...common, alertname: LOSS, severity: "critical" });
   assert.equal(annotations.local_runbook_url, `http://node1/runbooks/${LOSS}`);
   const tried = testAlertText(common, "critical");
   assert.deepEqual(tried.labels, { ...labels, alertname: "CorosyncTestAlert" });
@@ -98,16 +53,10 @@ test("a cluster without a name is named after its first node, and nothing is sen
 test("a quorum alert names votes only after the next poll, and its description no longer changes once it has resolved", () => {
   const node = scriptedNode();
   node.play([quorum(1, false)]);
-  assert.equal(
-    node.description(LOSS),
-    "Node node1 of cluster prod has lost quorum.",
-  );
+  assert.equal(node.description(LOSS), "Node node1 of cluster prod has lost quorum.");
   node.wait(1);
   node.cutTo([1]);
-  assert.match(
-    node.description(LOSS),
-    /1 of 3 votes.*may be fenced\. Missing: node2, node3\./,
-  );
+  assert.match(node.description(LOSS), /1 of 3 votes.*may be fenced\. Missing: node2, node3\./);
   node.form(ALL);
   node.wait(30);
   node.form([1, 2]);
@@ -149,29 +98,20 @@ test("the alert for a reset says when the node last ran, and mentions a quorum l
   node.cutTo([1]);
   node.wait(5);
   node.bootAfter("reset");
-  assert.match(
-    node.description(RESET),
-    /reset after \S+ 08:00:10 UTC\. It had lost quorum at \S+ 08:00:05 UTC/,
-  );
+  assert.match(node.description(RESET), /reset after \S+ 08:00:10 UTC\. It had lost quorum at \S+ 08:00:05 UTC/);
 });
 
 test("CorosyncPeerVanished warns that the peer may keep quorum only with two_node, and not after its return or clean stop", () => {
   const plain = scriptedNode();
   plain.cutTo([1, 2]);
-  assert.match(
-    plain.description(VANISHED),
-    /lost contact with node3 .* clean stop\. Status: quorate[^.]*\.$/,
-  );
+  assert.match(plain.description(VANISHED), /lost contact with node3 .* clean stop\. Status: quorate[^.]*\.$/);
   const node = scriptedNode({ flags: flagBits.two_node });
   node.cutTo([1, 2]);
   assert.match(node.description(VANISHED), /node3 also keeps quorum/);
   node.form(ALL);
   assert.match(node.description(VANISHED), /sees node3 again/);
   node.form([1, 2]);
-  assert.match(
-    node.description(VANISHED),
-    /stopped cleanly: node3\. Status: [^.]*\.$/,
-  );
+  assert.match(node.description(VANISHED), /stopped cleanly: node3\. Status: [^.]*\.$/);
 });
 
 test("the alerts for a missing node or quorum device say since when, and afterwards whether it is back or was removed", () => {
@@ -179,14 +119,9 @@ test("the alerts for a missing node or quorum device say since when, and afterwa
   node.form([1, 2]);
   node.wait(600);
   assert.match(node.description(ABSENT), /not seen node3 since \S+ 08:00:00/);
-  assert.match(
-    node.description(DEVICE),
-    /not voted for node1, node2 since \S+ 08:00:00/,
-  );
+  assert.match(node.description(DEVICE), /not voted for node1, node2 since \S+ 08:00:00/);
   node.form(ALL);
-  node.configure({
-    flags: flagBits.qdevice_registered | flagBits.qdevice_cast_vote,
-  });
+  node.configure({ flags: flagBits.qdevice_registered | flagBits.qdevice_cast_vote });
   assert.match(node.description(ABSENT), /sees node3 again/);
   assert.match(node.description(DEVICE), /is voting again/);
   node.configure({ flags: 0, settings: {} });

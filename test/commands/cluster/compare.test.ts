@@ -3,10 +3,7 @@ import assert from "node:assert/strict";
 import { test } from "node:test";
 import { healthOf, healthSummary } from "../../../src/api/health.ts";
 import type { StatusDocument, StatusNode } from "../../../src/api/status.ts";
-import {
-  conclusionText,
-  explainUnreadableCorosync,
-} from "../../../src/commands/cluster/compare.ts";
+import { conclusionText, explainUnreadableCorosync } from "../../../src/commands/cluster/compare.ts";
 import { formatFindingNotes } from "../../../src/commands/cluster/findings.ts";
 import { compareViews } from "../../../src/commands/cluster/compare-views.ts";
 import {
@@ -22,24 +19,13 @@ import {
 } from "../doctor/views.ts";
 
 /** The health, then each conclusion. */
-function compared(
-  statusOf: (nodeId: number) => StatusDocument,
-): readonly string[] {
-  const { health, conclusions } = compareViews(
-    clusterOf(statusOf),
-    statusOf(1),
-  );
+function compared(statusOf: (nodeId: number) => StatusDocument): readonly string[] {
+  const { health, conclusions } = compareViews(clusterOf(statusOf), statusOf(1));
   return [health, ...conclusions.map(({ text }) => text)];
 }
 
 function linkTo(nodeId: number, link = 0, connected = true) {
-  return {
-    nodeId,
-    nodeName: `pve${nodeId}`,
-    link,
-    connected,
-    latencySeconds: null,
-  };
+  return { nodeId, nodeName: `pve${nodeId}`, link, connected, latencySeconds: null };
 }
 
 test("a quorate cluster is not OK while its token is lost or its ring is failing, whichever node notices", () => {
@@ -56,11 +42,7 @@ test("a quorate cluster is not OK while its token is lost or its ring is failing
   ] as const) {
     const status = { ...seenBy(4), findings: [finding] };
     assert.equal(healthOf(status), expected, finding.code);
-    assert.equal(
-      compared((id) => (id === 4 ? status : seenBy(id)))[0],
-      expected,
-      finding.code,
-    );
+    assert.equal(compared((id) => (id === 4 ? status : seenBy(id)))[0], expected, finding.code);
   }
 });
 
@@ -76,14 +58,9 @@ test("with an exporter of version 0.1.0, a member is unreachable if all its link
 test("split brain is reported if quorate nodes have no member in common, but not if their member lists overlap", () => {
   assert.deepEqual(
     compared((id) => seenBy(id, id === 5 ? NODE_IDS : [1, 2, 3, 4])),
-    [
-      "WARNING",
-      "the nodes disagree about the membership: pve1, pve2, pve3, pve4 / pve5",
-    ],
+    ["WARNING", "the nodes disagree about the membership: pve1, pve2, pve3, pve4 / pve5"],
   );
-  const split = compared((id) =>
-    withQuorum(seenBy(id, id < 3 ? [1, 2] : [3, 4, 5]), { quorate: true }),
-  );
+  const split = compared((id) => withQuorum(seenBy(id, id < 3 ? [1, 2] : [3, 4, 5]), { quorate: true }));
   assert.deepEqual(split.slice(0, 3), [
     "CRITICAL",
     "split brain: several partitions have quorum",
@@ -94,9 +71,7 @@ test("split brain is reported if quorate nodes have no member in common, but not
 test("a node that does not answer is reported as missing if the others have quorum without it, and as unknown if it is still a member", () => {
   function headline(members: readonly number[]): string {
     const nodes = clusterOf((id) => seenBy(id, members));
-    const answers = nodes.map((node) =>
-      node.nodeId === 5 ? { ...node, status: null } : node,
-    );
+    const answers = nodes.map((node) => (node.nodeId === 5 ? { ...node, status: null } : node));
     return compareViews(answers, seenBy(1, members)).headline;
   }
   assert.match(headline([1, 2, 3, 4]), /^quorate, .*; pve5 is missing$/);
@@ -106,13 +81,8 @@ test("a node that does not answer is reported as missing if the others have quor
 test("a node that was removed from the others' node list is reported as removed, not as missing", () => {
   const nodes = nodeList(String).slice(0, 4);
   const removed = { ...seenBy(5), up: false, quorum: null };
-  const cluster = clusterOf((id) =>
-    id === 5 ? removed : withConfig(seenBy(id, [1, 2, 3, 4]), { nodes }),
-  );
-  assert.match(
-    compareViews(cluster, removed).headline,
-    /; pve5 is not in the node list of pve1$/,
-  );
+  const cluster = clusterOf((id) => (id === 5 ? removed : withConfig(seenBy(id, [1, 2, 3, 4]), { nodes })));
+  assert.match(compareViews(cluster, removed).headline, /; pve5 is not in the node list of pve1$/);
 });
 
 test("no network advice is given for a node that one peer saw stop cleanly, although a peer that started later did not", () => {
@@ -122,14 +92,9 @@ test("no network advice is given for a node that one peer saw stop cleanly, alth
         node.nodeId === 5 ? { ...node, state: "dead", ...fifth } : node,
       ),
     });
-  const late = {
-    ...seeing(1, { votes: null }),
-    findings: [findingOf("never-joined", "info")],
-  };
+  const late = { ...seeing(1, { votes: null }), findings: [findingOf("never-joined", "info")] };
   for (const stopped of [true, false]) {
-    const nodes = clusterOf((id) =>
-      id === 1 ? late : seeing(id, { stopped }),
-    );
+    const nodes = clusterOf((id) => (id === 1 ? late : seeing(id, { stopped })));
     const { findings } = compareViews(nodes.slice(0, 4), late);
     assert.equal(
       findings.some(({ code }) => code === "never-joined"),
@@ -142,26 +107,15 @@ test("differing timeouts are reported, but a setting that a node does not report
   assert.deepEqual(
     compared((id) => {
       if (id === 5) return { ...seenBy(id), config: null };
-      return id > 2
-        ? seenBy(id)
-        : withConfig(seenBy(id), {
-            totem: { ...TOTEM, tokenTimeoutSeconds: id },
-          });
+      return id > 2 ? seenBy(id) : withConfig(seenBy(id), { totem: { ...TOTEM, tokenTimeoutSeconds: id } });
     }),
-    [
-      "OK",
-      "token + consensus timeouts differ: 1 + 3.6 s on pve1; 2 + 3.6 s on pve2",
-    ],
+    ["OK", "token + consensus timeouts differ: 1 + 3.6 s on pve1; 2 + 3.6 s on pve2"],
   );
 });
 
 test("link-local ring addresses that differ only in their interface are not reported as differing", () => {
   assert.deepEqual(
-    compared((id) =>
-      withConfig(seenBy(id), {
-        nodes: nodeList((peer) => `fe80::${peer}%eth${id}`),
-      }),
-    ),
+    compared((id) => withConfig(seenBy(id), { nodes: nodeList((peer) => `fe80::${peer}%eth${id}`) })),
     ["OK"],
   );
 });
@@ -174,26 +128,15 @@ test("the node with the small MTU is named, and jumbo frames on a whole link are
     ]);
   assert.deepEqual(
     compared((id) => ({ ...seenBy(id), links: linksOf(id) })),
-    [
-      "OK",
-      "the MTUs of link 0 differ: 1446 bytes of payload on pve1, pve2, pve4, pve5; 1146 bytes of payload on pve3",
-    ],
+    ["OK", "the MTUs of link 0 differ: 1446 bytes of payload on pve1, pve2, pve4, pve5; 1146 bytes of payload on pve3"],
   );
 });
 
 test("the authkey is suspected only if one is used, the nodes have never met, and nothing else explains it", () => {
-  function isSuspected(
-    authenticated: boolean,
-    votesOfMissing: number | null,
-    lastTransport = "knet",
-  ) {
+  function isSuspected(authenticated: boolean, votesOfMissing: number | null, lastTransport = "knet") {
     const nodes = clusterOf((id) => {
       const status = withConfig(seenBy(id, id === 5 ? [5] : [1, 2, 3, 4]), {
-        totem: {
-          ...TOTEM,
-          authenticated,
-          transport: id === 5 ? lastTransport : "knet",
-        },
+        totem: { ...TOTEM, authenticated, transport: id === 5 ? lastTransport : "knet" },
       });
       return withQuorum(status, {
         nodes: (status.quorum?.nodes ?? []).map((node) =>
@@ -201,9 +144,7 @@ test("the authkey is suspected only if one is used, the nodes have never met, an
         ),
       });
     });
-    return compareViews(nodes, seenBy(1)).conclusions.some(
-      ({ code }) => code === "authkey-suspected",
-    );
+    return compareViews(nodes, seenBy(1)).conclusions.some(({ code }) => code === "authkey-suspected");
   }
   assert.equal(isSuspected(true, null), true);
   assert.equal(isSuspected(true, null, "udpu"), false);
@@ -213,20 +154,12 @@ test("the authkey is suspected only if one is used, the nodes have never met, an
 
 /** @param statusOf returns null for a node whose exporter does not answer */
 function stateOf(statusOf: (nodeId: number) => StatusDocument | null) {
-  const nodes = clusterOf(seenBy).map((node) => ({
-    ...node,
-    status: statusOf(node.nodeId),
-  }));
+  const nodes = clusterOf(seenBy).map((node) => ({ ...node, status: statusOf(node.nodeId) }));
   return compareViews(nodes, statusOf(1) ?? assert.fail());
 }
 
 function withoutCorosync(nodeId: number): StatusDocument {
-  return {
-    ...seenBy(nodeId),
-    up: false,
-    quorum: null,
-    summary: "corosync is not running",
-  };
+  return { ...seenBy(nodeId), up: false, quorum: null, summary: "corosync is not running" };
 }
 
 function withLastCutOff(nodeId: number): StatusDocument {
@@ -235,37 +168,23 @@ function withLastCutOff(nodeId: number): StatusDocument {
 
 test("if no exporter can read corosync, the cluster's health is UNKNOWN, and each node's reason is given", () => {
   const { health, headline } = stateOf(withoutCorosync);
-  assert.deepEqual(
-    [health, headline],
-    ["UNKNOWN", "no exporter sees corosync"],
-  );
+  assert.deepEqual([health, headline], ["UNKNOWN", "no exporter sees corosync"]);
   assert.match(compareViews([], seenBy(1)).headline, /does not know the nodes/);
-  assert.deepEqual(
-    explainUnreadableCorosync(
-      clusterOf((id) => (id < 3 ? withoutCorosync(id) : seenBy(id))),
-    ),
-    ["On pve1, pve2: corosync is not running."],
-  );
+  assert.deepEqual(explainUnreadableCorosync(clusterOf((id) => (id < 3 ? withoutCorosync(id) : seenBy(id)))), [
+    "On pve1, pve2: corosync is not running.",
+  ]);
 });
 
 test("the headline of a healthy cluster says how many nodes agree, even if a timeout differs", () => {
-  const { headline } = stateOf((id) =>
-    withConfig(seenBy(id), { totem: { ...TOTEM, tokenTimeoutSeconds: id } }),
-  );
+  const { headline } = stateOf((id) => withConfig(seenBy(id), { totem: { ...TOTEM, tokenTimeoutSeconds: id } }));
   assert.match(headline, /^5 nodes agree: quorate/);
-  assert.match(
-    compareViews(clusterOf(seenBy).slice(0, 1), seenBy(1)).headline,
-    /^quorate/,
-  );
+  assert.match(compareViews(clusterOf(seenBy).slice(0, 1), seenBy(1)).headline, /^quorate/);
 });
 
 test("the headline names only the nodes that have the worst finding", () => {
   assert.equal(stateOf(withLastCutOff).headline, "no quorum on pve5");
   const lossy = { ...seenBy(4), findings: [findingOf("link-loss")] };
-  assert.match(
-    stateOf((id) => (id === 4 ? lossy : seenBy(id))).headline,
-    /, as seen on pve4$/,
-  );
+  assert.match(stateOf((id) => (id === 4 ? lossy : seenBy(id))).headline, /, as seen on pve4$/);
 });
 
 test("a partition without quorum is no split brain, and gets advice about the network", () => {
@@ -274,10 +193,7 @@ test("a partition without quorum is no split brain, and gets advice about the ne
     conclusions.map(({ code }) => code),
     ["partitioned", "network-suspected"],
   );
-  assert.match(
-    conclusions.map(conclusionText).join("\n"),
-    /pve5\.\nThe partitions .*\. Check the ring network/,
-  );
+  assert.match(conclusions.map(conclusionText).join("\n"), /pve5\.\nThe partitions .*\. Check the ring network/);
 });
 
 test("a node whose quorum is still undecided is not one side of a split brain", () => {
@@ -285,33 +201,20 @@ test("a node whose quorum is still undecided is not one side of a split brain", 
     ...withQuorum(withLastCutOff(5), { quorate: true }),
     findings: [findingOf("quorum-pending", "critical")],
   };
-  assert.doesNotMatch(
-    stateOf((id) => (id === 5 ? pending : withLastCutOff(id))).headline,
-    /split brain/,
-  );
+  assert.doesNotMatch(stateOf((id) => (id === 5 ? pending : withLastCutOff(id))).headline, /split brain/);
 });
 
 test("the network is not suspected if a ring address differs or is a loopback address", () => {
   const codesWith = (last: StatusDocument) =>
-    stateOf((id) => (id === 5 ? last : withLastCutOff(id))).conclusions.map(
-      ({ code }) => code,
-    );
-  const moved = withConfig(withLastCutOff(5), {
-    nodes: nodeList((id) => `192.0.2.${id}`),
-  });
-  const loopback = {
-    ...withLastCutOff(5),
-    findings: [findingOf("bound-to-loopback")],
-  };
+    stateOf((id) => (id === 5 ? last : withLastCutOff(id))).conclusions.map(({ code }) => code);
+  const moved = withConfig(withLastCutOff(5), { nodes: nodeList((id) => `192.0.2.${id}`) });
+  const loopback = { ...withLastCutOff(5), findings: [findingOf("bound-to-loopback")] };
   assert.ok(!codesWith(moved).includes("network-suspected"));
   assert.ok(!codesWith(loopback).includes("network-suspected"));
 });
 
 test("the hint 'there may be quorum' is given only for unreachable exporters, and only if no answering node has quorum", () => {
-  const textsOf = (
-    members: readonly number[],
-    others: typeof withoutCorosync | (() => null),
-  ) =>
+  const textsOf = (members: readonly number[], others: typeof withoutCorosync | (() => null)) =>
     stateOf((id) => (members.includes(id) ? seenBy(id, members) : others(id)))
       .conclusions.map(({ text }) => text)
       .join("\n");
@@ -328,9 +231,9 @@ test("the hint 'there may be quorum' is given only for unreachable exporters, an
 
 test("a node that does not answer is reported as unknown if any partition has it as a member, and as missing otherwise", () => {
   const codesWith = (membersOfFourth: readonly number[]) =>
-    stateOf((id) =>
-      id === 5 ? null : seenBy(id, id === 4 ? membersOfFourth : [1, 2, 3]),
-    ).conclusions.map(({ code }) => code);
+    stateOf((id) => (id === 5 ? null : seenBy(id, id === 4 ? membersOfFourth : [1, 2, 3]))).conclusions.map(
+      ({ code }) => code,
+    );
   assert.ok(codesWith([4, 5]).includes("no-answer"));
   assert.ok(codesWith([4]).includes("nodes-missing"));
 });
@@ -338,49 +241,26 @@ test("a node that does not answer is reported as unknown if any partition has it
 test("the node-missing finding is dropped if the missing node's own exporter answers", () => {
   const findings = [findingOf("node-missing"), findingOf("link-loss")];
   const codesWith = (last: StatusDocument | null) =>
-    new Set(
-      stateOf((id) =>
-        id === 5 ? last : { ...withLastCutOff(id), findings },
-      ).findings.map(({ code }) => code),
-    );
+    new Set(stateOf((id) => (id === 5 ? last : { ...withLastCutOff(id), findings })).findings.map(({ code }) => code));
   assert.deepEqual(codesWith(withoutCorosync(5)), new Set(["link-loss"]));
   assert.deepEqual(codesWith(null), new Set(["node-missing", "link-loss"]));
 });
 
 test("each setting that differs on one node is named with both values", () => {
   const nodes = nodeList((id) => `10.0.0.${id}`);
-  const usual = (id: number) =>
-    withConfig(seenBy(id), {
-      version: 7,
-      nodes,
-      totem: { ...TOTEM, authenticated: true },
-    });
+  const usual = (id: number) => withConfig(seenBy(id), { version: 7, nodes, totem: { ...TOTEM, authenticated: true } });
   const last = usual(5);
   const cases: readonly (readonly [StatusDocument, RegExp])[] = [
-    [
-      withQuorum(last, { expectedVotes: 6 }),
-      /^expected votes differ: 5 on .*; 6 on pve5$/,
-    ],
-    [
-      withQuorum(last, { qdevice: { votes: 1, voting: true } }),
-      /^quorum devices differ: none on .*; one on pve5$/,
-    ],
-    [
-      withConfig(last, { version: 6 }),
-      /^configuration versions differ: 7 on .*; 6 on pve5$/,
-    ],
-    [
-      withConfig(last, { nodes: nodes.slice(3) }),
-      /^node lists differ: .*; 4 pve4, 5 pve5 on pve5$/,
-    ],
+    [withQuorum(last, { expectedVotes: 6 }), /^expected votes differ: 5 on .*; 6 on pve5$/],
+    [withQuorum(last, { qdevice: { votes: 1, voting: true } }), /^quorum devices differ: none on .*; one on pve5$/],
+    [withConfig(last, { version: 6 }), /^configuration versions differ: 7 on .*; 6 on pve5$/],
+    [withConfig(last, { nodes: nodes.slice(3) }), /^node lists differ: .*; 4 pve4, 5 pve5 on pve5$/],
     [
       withConfig(last, { totem: { ...TOTEM, authenticated: false } }),
       /^crypto settings differ: an authkey on .*; no authkey on pve5$/,
     ],
     [
-      withConfig(last, {
-        nodes: nodeList((id) => `10.0.0.${id === 2 ? 22 : id}`),
-      }),
+      withConfig(last, { nodes: nodeList((id) => `10.0.0.${id === 2 ? 22 : id}`) }),
       /^the ring addresses of pve2 differ: 10.0.0.2 on .*; 10.0.0.22 on pve5$/,
     ],
     // An older exporter does not report whether there is an authkey.
@@ -399,16 +279,9 @@ test("the same finding on several nodes is one note, and no advice is given twic
     message,
     nextSteps: ["Check the cable.", "Check the switch."],
   });
-  const findings = [
-    found("pve1", "Link 0 is bad."),
-    found("pve2", "Link 0 is bad."),
-    found("pve3", "Link 1 is bad."),
-  ];
-  assert.deepEqual(
-    formatFindingNotes(findings, ["2 partitions.", "Check the switch."]),
-    [
-      "On pve1, pve2: Link 0 is bad. Check the cable.",
-      "On pve3: Link 1 is bad.",
-    ],
-  );
+  const findings = [found("pve1", "Link 0 is bad."), found("pve2", "Link 0 is bad."), found("pve3", "Link 1 is bad.")];
+  assert.deepEqual(formatFindingNotes(findings, ["2 partitions.", "Check the switch."]), [
+    "On pve1, pve2: Link 0 is bad. Check the cable.",
+    "On pve3: Link 1 is bad.",
+  ]);
 });

@@ -4,35 +4,21 @@ import { readFileSync } from "node:fs";
 import { test } from "node:test";
 import { namedNodes } from "../../../src/api/node-names.ts";
 import type { StatusNode } from "../../../src/api/status.ts";
-import {
-  okToStop,
-  answerByVerdictCode,
-  stopWarnings,
-} from "../../../src/commands/cluster/ok-to-stop.ts";
+import { okToStop, answerByVerdictCode, stopWarnings } from "../../../src/commands/cluster/ok-to-stop.ts";
 import { statusIn } from "../../state/health/situations.ts";
 import { findingOf } from "../doctor/views.ts";
 import { type Seen, statusOf } from "./statuses.ts";
 
-const noCorosync: Seen = {
-  status: { up: false, quorum: null, summary: "corosync is not running" },
-};
+const noCorosync: Seen = { status: { up: false, quorum: null, summary: "corosync is not running" } };
 
 /**
  * @param common what all nodes report
  * @param others by node ID, what differs; null for no answer
  */
-function ask(
-  asked: string,
-  common: Seen,
-  others: Readonly<Record<number, Seen | null>> = {},
-): string {
+function ask(asked: string, common: Seen, others: Readonly<Record<number, Seen | null>> = {}): string {
   const reports = namedNodes(statusOf(1, common)).map((node) => {
     const own = others[node.nodeId];
-    return {
-      ...node,
-      status:
-        own === null ? null : statusOf(node.nodeId, { ...common, ...own }),
-    };
+    return { ...node, status: own === null ? null : statusOf(node.nodeId, { ...common, ...own }) };
   });
   const { code, reason, advice = "" } = okToStop(reports, asked.split(" "));
   return `${answerByVerdictCode[code]}: ${reason} ${advice}`;
@@ -53,8 +39,7 @@ test("the answer is UNKNOWN if no exporter reports the quorum settings, and YES 
 });
 
 test("the answer is not YES for a node that may be joining, but it is for one that is cut off", () => {
-  const answer = (seen: Seen) =>
-    ask("3", { members: [1, 2] }, { 3: { members: [3], ...seen } });
+  const answer = (seen: Seen) => ask("3", { members: [1, 2] }, { 3: { members: [3], ...seen } });
   const joining = /^unknown: #3 may be joining/;
   const cutOff = /^yes: the cluster runs without #3 already.* cut off/;
   const linksUp = { links: statusOf(3).links };
@@ -65,10 +50,7 @@ test("the answer is not YES for a node that may be joining, but it is for one th
   assert.match(answer({ quorum, status: linksUp }), joining);
   assert.match(answer({ quorum }), cutOff);
   assert.match(answer({ quorum, status: udpu }), cutOff);
-  assert.match(
-    answer({ quorum: { ...quorum, blockedSince: statusOf(3).time } }),
-    cutOff,
-  );
+  assert.match(answer({ quorum: { ...quorum, blockedSince: statusOf(3).time } }), cutOff);
   // Version 0.1.0
   assert.match(answer({}), cutOff);
   assert.match(answer({ status: linksUp }), joining);
@@ -78,19 +60,10 @@ test("the answer is not YES for a node that may be joining, but it is for one th
 test("while the cluster is split or its members change, the answer is not yes", () => {
   const answer = (seen: Seen) => ask("1", { size: 5 }, { 5: seen });
   assert.match(answer({}), /^yes:/);
-  assert.match(
-    answer({ quorum: { ringRepresentative: "#5" } }),
-    /^no: .*split/,
-  );
-  assert.match(
-    answer({ members: [2, 3, 4, 5] }),
-    /^unknown: .*joining or leaving/,
-  );
+  assert.match(answer({ quorum: { ringRepresentative: "#5" } }), /^no: .*split/);
+  assert.match(answer({ members: [2, 3, 4, 5] }), /^unknown: .*joining or leaving/);
   assert.match(answer({ quorum: { syncInProgress: true } }), /^unknown:/);
-  assert.match(
-    answer({ quorum: { blockedSince: statusOf(5).time } }),
-    /^unknown: .*stuck/,
-  );
+  assert.match(answer({ quorum: { blockedSince: statusOf(5).time } }), /^unknown: .*stuck/);
   const alone = { size: 2, members: [1], quorum: { quorate: true } };
   assert.match(ask("1", alone, { 2: { members: [2] } }), /^no: .*split/);
 });
@@ -98,26 +71,15 @@ test("while the cluster is split or its members change, the answer is not yes", 
 test("the answer is UNKNOWN if any node sees all links to a member down, but YES if only one of two is down", () => {
   const down = statusOf(2, { members: [1, 2] }).links;
   const second = statusOf(2).links.map((link) => ({ ...link, link: 1 }));
-  assert.match(
-    ask("1", {}, { 2: { status: { links: down } } }),
-    /^unknown: all links from #2 to #3 are down/,
-  );
-  assert.match(
-    ask("1", {}, { 2: { status: { links: [...down, ...second] } } }),
-    /^yes:/,
-  );
+  assert.match(ask("1", {}, { 2: { status: { links: down } } }), /^unknown: all links from #2 to #3 are down/);
+  assert.match(ask("1", {}, { 2: { status: { links: [...down, ...second] } } }), /^yes:/);
 });
 
 test("an overdue token on any node rules out a YES, but does not change a NO", () => {
   for (const state of ["overdue", "lost"] as const) {
-    const late = {
-      2: { quorum: { token: { state, ageSeconds: 2, timeoutSeconds: 3 } } },
-    };
+    const late = { 2: { quorum: { token: { state, ageSeconds: 2, timeoutSeconds: 3 } } } };
     assert.match(ask("1", {}, late), /^unknown: the token is overdue on #2/);
-    assert.match(
-      ask("3", { members: [1, 2] }, { ...late, 3: null }),
-      /^unknown: the token/,
-    );
+    assert.match(ask("3", { members: [1, 2] }, { ...late, 3: null }), /^unknown: the token/);
     assert.match(ask("1", { size: 2 }, late), /^no:/);
   }
 });
@@ -125,10 +87,7 @@ test("an overdue token on any node rules out a YES, but does not change a NO", (
 test("the answer is UNKNOWN if 90% of messages are retransmitted, and YES at 10%", () => {
   const answer = (resentShare: number) => {
     const { findings } = statusIn({
-      totem: (seconds) => ({
-        retransmits: resentShare * 100 * seconds,
-        messagesReceived: 100 * seconds,
-      }),
+      totem: (seconds) => ({ retransmits: resentShare * 100 * seconds, messagesReceived: 100 * seconds }),
     });
     return ask("1", {}, { 2: { status: { findings } } });
   };
@@ -137,24 +96,13 @@ test("the answer is UNKNOWN if 90% of messages are retransmitted, and YES at 10%
 });
 
 test("an unrecognised critical finding from a newer exporter makes the answer UNKNOWN", () => {
-  const findings = [
-    { code: "new", severity: "critical", message: "It is new.", nextSteps: [] },
-  ] as const;
-  assert.match(
-    ask("1", {}, { 2: { status: { findings } } }),
-    /^unknown: .*It is new/,
-  );
+  const findings = [{ code: "new", severity: "critical", message: "It is new.", nextSteps: [] }] as const;
+  assert.match(ask("1", {}, { 2: { status: { findings } } }), /^unknown: .*It is new/);
 });
 
 test("the answer is NO if this node's own view proves it, even while peers are unreachable", () => {
-  const device = (voting: boolean) => ({
-    size: 2,
-    quorum: { qdevice: { votes: 1, voting } },
-  });
-  assert.match(
-    ask("1", device(false), { 2: null }),
-    /^no: .*does not vote on #1/,
-  );
+  const device = (voting: boolean) => ({ size: 2, quorum: { qdevice: { votes: 1, voting } } });
+  assert.match(ask("1", device(false), { 2: null }), /^no: .*does not vote on #1/);
   assert.match(ask("1", device(true), { 2: null }), /^unknown:/);
   assert.match(ask("1", device(false), { 2: device(true) }), /^yes:/);
   assert.match(ask("1", { members: [1, 2] }, { 2: null, 3: null }), /^no:/);
@@ -162,10 +110,7 @@ test("the answer is NO if this node's own view proves it, even while peers are u
   assert.match(ask("1", syncing, { 2: null }), /^no: .*at most 1 of 2 votes/);
   // Without quorum here, it depends on whether the others can have it.
   assert.match(ask("1", { size: 2, members: [1] }, { 2: null }), /^no:/);
-  assert.match(
-    ask("1", { size: 4, members: [1, 2] }, { 2: null, 3: null, 4: null }),
-    /^no:/,
-  );
+  assert.match(ask("1", { size: 4, members: [1, 2] }, { 2: null, 3: null, 4: null }), /^no:/);
   assert.match(ask("2", { members: [1] }, { 2: null, 3: null }), /^no:/);
   assert.match(ask("1", { members: [1] }, { 2: null, 3: null }), /^unknown:/);
 });
@@ -190,13 +135,7 @@ test("a quorum device defaults to ffsplit, so stopping three of four nodes gets 
 test("a tie is decided by the auto_tie_breaker_node list, but is UNKNOWN once corosync has reloaded", () => {
   const seen = (type: number, reloaded: boolean): Seen => ({
     size: 4,
-    config: {
-      reloaded,
-      quorum: {
-        "runtime.votequorum.atb_type": type,
-        "quorum.auto_tie_breaker_node": "3 2",
-      },
-    },
+    config: { reloaded, quorum: { "runtime.votequorum.atb_type": type, "quorum.auto_tie_breaker_node": "3 2" } },
   });
   assert.match(ask("1 2", seen(3, false)), /^yes:/);
   assert.match(ask("3 4", seen(3, false)), /^no:/);
@@ -208,25 +147,15 @@ test("a tie is decided by the auto_tie_breaker_node list, but is UNKNOWN once co
 });
 
 test("the answer is NO if too few nodes would remain, even while the links to a member are down in a sync", () => {
-  const failing = {
-    quorum: { syncInProgress: true },
-    status: { links: statusOf(1, { members: [1, 2] }).links },
-  };
+  const failing = { quorum: { syncInProgress: true }, status: { links: statusOf(1, { members: [1, 2] }).links } };
   assert.match(ask("1", {}, { 1: failing }), /^unknown: all links/);
   assert.match(ask("1 2", {}, { 1: failing }), /^no: .*at most 1 of 3 votes/);
   const alone = { members: [1] };
-  assert.match(
-    ask("1 2", alone, { 2: null, 3: null }),
-    /^no: there is no quorum/,
-  );
+  assert.match(ask("1 2", alone, { 2: null, 3: null }), /^no: there is no quorum/);
 });
 
 /** What all nodes report of a cluster in which one node differs. */
-function withNode(
-  seen: Seen,
-  nodeId: number,
-  fields: Partial<StatusNode>,
-): Seen {
+function withNode(seen: Seen, nodeId: number, fields: Partial<StatusNode>): Seen {
   const nodes = (statusOf(1, seen).quorum?.nodes ?? []).map((node) =>
     node.nodeId === nodeId ? { ...node, ...fields } : node,
   );
@@ -236,44 +165,21 @@ function withNode(
 test("a NO suggests only steps that would change the answer", () => {
   const fourOfFive = { size: 5, members: [1, 2, 3, 4] };
   assert.match(ask("1 2", fourOfFive, { 5: null }), /First bring back #5\.$/);
-  assert.match(
-    ask("1 2 3", fourOfFive, { 5: null }),
-    /^no: .* Ask about fewer/,
-  );
-  assert.match(
-    ask("1 2 5", fourOfFive, { 5: null }),
-    /^no: .* Ask about fewer/,
-  );
-  const heavy = withNode({ members: [1, 2], quorum: { expectedVotes: 5 } }, 1, {
-    votes: 3,
-  });
+  assert.match(ask("1 2 3", fourOfFive, { 5: null }), /^no: .* Ask about fewer/);
+  assert.match(ask("1 2 5", fourOfFive, { 5: null }), /^no: .* Ask about fewer/);
+  const heavy = withNode({ members: [1, 2], quorum: { expectedVotes: 5 } }, 1, { votes: 3 });
   assert.match(ask("1", heavy, { 3: null }), /^no: .* Plan a downtime/);
-  const lowered = {
-    size: 2,
-    members: [1],
-    quorum: { quorate: true, expectedVotes: 1, quorumVotes: 1 },
-  };
+  const lowered = { size: 2, members: [1], quorum: { quorate: true, expectedVotes: 1, quorumVotes: 1 } };
   assert.match(ask("1", lowered, { 2: null }), /^no: .* Plan a downtime/);
-  const noDevice = {
-    size: 4,
-    members: [1, 2, 3],
-    quorum: { qdevice: { votes: 1, voting: false } },
-  };
-  assert.match(
-    ask("1 2", noDevice, { 4: null }),
-    /bring back #4, and the vote of the quorum device/,
-  );
+  const noDevice = { size: 4, members: [1, 2, 3], quorum: { qdevice: { votes: 1, voting: false } } };
+  assert.match(ask("1 2", noDevice, { 4: null }), /bring back #4, and the vote of the quorum device/);
 });
 
 test("if a node's exporter does not answer, its quorum device vote is taken from what the other members report", () => {
   const answer = (voting: boolean) =>
-    ask(
-      "1",
-      withNode({ size: 2, quorum: { qdevice: { votes: 1, voting } } }, 2, {
-        qdeviceVoting: !voting,
-      }),
-      { 2: null },
-    );
+    ask("1", withNode({ size: 2, quorum: { qdevice: { votes: 1, voting } } }, 2, { qdeviceVoting: !voting }), {
+      2: null,
+    });
   assert.match(answer(true), /^no: .*does not vote on #2/);
   assert.match(answer(false), /^unknown:/);
 });
@@ -287,10 +193,7 @@ test("with lms, a missing node makes the answer UNKNOWN because qnetd may vote f
   const stopped = withNode(lms, 3, { stopped: true });
   assert.match(ask("2", lms, { 3: null }), /^unknown: .*may vote for #3/);
   assert.match(ask("2", stopped, { 3: null }), /^yes:/);
-  assert.match(
-    ask("2", stopped, { 3: { members: [3], quorum: {} } }),
-    /^unknown:/,
-  );
+  assert.match(ask("2", stopped, { 3: { members: [3], quorum: {} } }), /^unknown:/);
 });
 
 test("ok-to-stop uses the two_node setting of the node that remains", () => {
@@ -307,33 +210,20 @@ test("the manual lists every verdict code of ok-to-stop with its answer", () => 
 });
 
 test("without a node list, the nodes that corosync has seen are counted, and the rest of the expected votes count as absent", () => {
-  const seen = (size: number, quorum: Seen["quorum"] = {}): Seen => ({
-    size,
-    config: { nodes: [] },
-    quorum,
-  });
+  const seen = (size: number, quorum: Seen["quorum"] = {}): Seen => ({ size, config: { nodes: [] }, quorum });
   assert.match(ask("1", seen(3)), /^yes:/);
   assert.match(
     ask("1", seen(2, { expectedVotes: 3, unknownVotes: 1 })),
     /^no: .* First bring back the nodes that have not joined yet\.$/,
   );
   // The two unknown nodes can have quorum.
-  assert.match(
-    ask("1", seen(1, { quorate: false, expectedVotes: 3, unknownVotes: 2 })),
-    /^unknown: no quorum here/,
-  );
+  assert.match(ask("1", seen(1, { quorate: false, expectedVotes: 3, unknownVotes: 2 })), /^unknown: no quorum here/);
 });
 
 test("without a node list, the addresses of the nodes are known also while corosync is down", () => {
-  const discoveredNodes = [1, 2].map((nodeId) => ({
-    nodeId,
-    addresses: [`10.0.0.${nodeId}`],
-  }));
+  const discoveredNodes = [1, 2].map((nodeId) => ({ nodeId, addresses: [`10.0.0.${nodeId}`] }));
   for (const seen of [{ size: 2 }, noCorosync]) {
-    const status = statusOf(1, {
-      ...seen,
-      config: { nodes: [], discoveredNodes },
-    });
+    const status = statusOf(1, { ...seen, config: { nodes: [], discoveredNodes } });
     assert.deepEqual(
       namedNodes(status).map(({ addresses }) => addresses),
       [["10.0.0.1"], ["10.0.0.2"]],
@@ -342,10 +232,7 @@ test("without a node list, the addresses of the nodes are known also while coros
 });
 
 test("a mistyped node name gives UNKNOWN and a list of the valid names", () => {
-  assert.equal(
-    ask("1 nod2", {}),
-    'unknown: no such node: "nod2". Nodes: #1, #2, #3.',
-  );
+  assert.equal(ask("1 nod2", {}), 'unknown: no such node: "nod2". Nodes: #1, #2, #3.');
 });
 
 test("a node can be named by its ring address", () => {
@@ -358,11 +245,7 @@ test("the answer is UNKNOWN if no exporter sees corosync, but YES if one exporte
 });
 
 test("a circulating token allows a YES", () => {
-  const token = {
-    state: "circulating",
-    ageSeconds: 0,
-    timeoutSeconds: 3,
-  } as const;
+  const token = { state: "circulating", ageSeconds: 0, timeoutSeconds: 3 } as const;
   assert.match(ask("1", { quorum: { token } }), /^yes:/);
 });
 
@@ -377,9 +260,7 @@ test("a YES warns exactly if the failure of one more node would stop the cluster
   const warning = /^yes: .*The next failure/;
   assert.match(ask("1", { size: 4 }), warning);
   assert.match(ask("1", { size: 5 }), /^yes: .* are needed\. $/);
-  const heavy = withNode({ size: 5, quorum: { expectedVotes: 7 } }, 2, {
-    votes: 3,
-  });
+  const heavy = withNode({ size: 5, quorum: { expectedVotes: 7 } }, 2, { votes: 3 });
   assert.match(ask("1", heavy), warning);
   assert.match(ask("2 3", heavy), /^no: .*3 of 7 votes/);
 });
@@ -392,10 +273,7 @@ test("stopping a node that is already down gets a YES that calls it neither cut 
 
 test("nodes that are cut off together are not taken to be joining just because they reach each other", () => {
   const apart = { members: [4, 5] };
-  assert.match(
-    ask("5", { size: 5, members: [1, 2, 3] }, { 4: apart, 5: apart }),
-    /^yes: .* cut off/,
-  );
+  assert.match(ask("5", { size: 5, members: [1, 2, 3] }, { 4: apart, 5: apart }), /^yes: .* cut off/);
 });
 
 test("the answer is NO if no answering node has quorum and the remaining nodes cannot have it", () => {
@@ -403,10 +281,7 @@ test("the answer is NO if no answering node has quorum and the remaining nodes c
     ask("1", { members: [1] }, { 2: { members: [2] }, 3: noCorosync }),
     /^no: there is no quorum\. Missing: #2 and #3\./,
   );
-  assert.match(
-    ask("1", { size: 2, members: [1] }, { 2: null }),
-    /too few votes would remain elsewhere/,
-  );
+  assert.match(ask("1", { size: 2, members: [1] }, { 2: null }), /too few votes would remain elsewhere/);
 });
 
 test("without local quorum, an unreachable peer that two_node, a tie breaker or a quorum device could keep quorate gives UNKNOWN, or NO if it is the node to stop", () => {
@@ -427,32 +302,20 @@ test("a stuck membership is given as the reason for UNKNOWN, even if no node has
 });
 
 test("the tie breaker is the lowest or highest member, and decides only a tie", () => {
-  const ofType = (type: number): Seen => ({
-    size: 4,
-    config: { quorum: { "runtime.votequorum.atb_type": type } },
-  });
+  const ofType = (type: number): Seen => ({ size: 4, config: { quorum: { "runtime.votequorum.atb_type": type } } });
   const [none, lowest, highest] = [ofType(0), ofType(1), ofType(2)];
   assert.match(ask("3 4", none), /^no:/);
   assert.match(ask("1 2", highest), /^yes:/);
   assert.match(ask("3 4", highest), /^no:/);
   assert.match(ask("4", lowest), /3 are needed/);
-  assert.match(
-    ask("4", { ...lowest, members: [2, 3, 4] }, { 1: null }),
-    /^yes:/,
-  );
+  assert.match(ask("4", { ...lowest, members: [2, 3, 4] }, { 1: null }), /^yes:/);
   assert.match(ask("3 4", lowest, { 2: highest }), /^no:/);
   // Older exporters report only the flag.
-  assert.match(
-    ask("3 4", { size: 4, quorum: { flags: ["auto_tie_breaker"] } }),
-    /^unknown:/,
-  );
+  assert.match(ask("3 4", { size: 4, quorum: { flags: ["auto_tie_breaker"] } }), /^unknown:/);
 });
 
 test("with two_node, stopping one node gets a YES because one vote is enough", () => {
-  assert.match(
-    ask("1", { size: 2, quorum: { flags: ["two_node"] } }),
-    /^yes: .*and 1 is needed/,
-  );
+  assert.match(ask("1", { size: 2, quorum: { flags: ["two_node"] } }), /^yes: .*and 1 is needed/);
 });
 
 test("with lms, quorum.wait_for_all in the settings makes the answer UNKNOWN, even without the votequorum flag", () => {
@@ -460,12 +323,7 @@ test("with lms, quorum.wait_for_all in the settings makes the answer UNKNOWN, ev
     ask("1", {
       size: 2,
       quorum: { qdevice: { votes: 1, voting: true } },
-      config: {
-        quorum: {
-          "quorum.device.net.algorithm": "lms",
-          "quorum.wait_for_all": waitForAll,
-        },
-      },
+      config: { quorum: { "quorum.device.net.algorithm": "lms", "quorum.wait_for_all": waitForAll } },
     });
   assert.match(answer(1), /^unknown: .*last vote/);
   assert.match(answer(0), /^yes:/);
@@ -474,17 +332,11 @@ test("with lms, quorum.wait_for_all in the settings makes the answer UNKNOWN, ev
 test("the answer is UNKNOWN if it depends on the quorum device, and a remaining node lacks the device's vote", () => {
   const device = { size: 4, quorum: { qdevice: { votes: 1, voting: true } } };
   assert.match(ask("1", device, { 4: null }), /^yes:/);
-  assert.match(
-    ask("1", withNode(device, 4, { qdeviceVoting: false }), { 4: null }),
-    /^unknown:/,
-  );
+  assert.match(ask("1", withNode(device, 4, { qdeviceVoting: false }), { 4: null }), /^unknown:/);
 });
 
 test("a NO lists the nodes of which any one could be brought back, and suggests a quorum device only if there is none", () => {
-  assert.match(
-    ask("1", { size: 5, members: [1, 2, 3] }, { 4: null, 5: null }),
-    /First bring back #4 or #5\.$/,
-  );
+  assert.match(ask("1", { size: 5, members: [1, 2, 3] }, { 4: null, 5: null }), /First bring back #4 or #5\.$/);
   assert.match(ask("1", { size: 2 }), /add nodes or a quorum device\.$/);
   const quorum = { quorate: true, qdevice: { votes: 1, voting: true } };
   assert.match(ask("1", { size: 1, quorum }), /or add nodes\.$/);
@@ -492,19 +344,12 @@ test("a NO lists the nodes of which any one could be brought back, and suggests 
 
 test("ok-to-stop warns only of findings that affect the cluster's health and come from quorate nodes", () => {
   const findings = [
-    {
-      ...findingOf("link-loss"),
-      message: "A link loses packets.",
-      nextSteps: [],
-    },
+    { ...findingOf("link-loss"), message: "A link loses packets.", nextSteps: [] },
     findingOf("mtu-differs"),
   ];
   const reports = namedNodes(statusOf(1)).map((node) => ({
     ...node,
-    status: statusOf(node.nodeId, {
-      members: node.nodeId === 3 ? [3] : [1, 2],
-      status: { findings },
-    }),
+    status: statusOf(node.nodeId, { members: node.nodeId === 3 ? [3] : [1, 2], status: { findings } }),
   }));
   assert.deepEqual(stopWarnings(reports), ["On #1, #2: A link loses packets."]);
 });

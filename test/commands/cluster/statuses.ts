@@ -1,9 +1,5 @@
 // The statuses of a cluster whose nodes are at 127.0.0.ID. Their names are no host names, so none is looked up.
-import type {
-  StatusConfig,
-  StatusDocument,
-  StatusQuorum,
-} from "../../../src/api/status.ts";
+import type { StatusConfig, StatusDocument, StatusQuorum } from "../../../src/api/status.ts";
 import { quorate } from "../../api/statuses.ts";
 
 export interface Seen {
@@ -18,10 +14,7 @@ export interface Seen {
 
 export function statusOf(ownId: number, seen: Seen = {}): StatusDocument {
   const { size = 3 } = seen;
-  const nodes = Array.from({ length: size }, (_, index) => ({
-    nodeId: index + 1,
-    name: `#${index + 1}`,
-  }));
+  const nodes = Array.from({ length: size }, (_, index) => ({ nodeId: index + 1, name: `#${index + 1}` }));
   const { members = nodes.map(({ nodeId }) => nodeId) } = seen;
   const expectedVotes = size + (seen.quorum?.qdevice?.votes ?? 0);
   const quorumVotes = Math.floor(expectedVotes / 2) + 1;
@@ -53,17 +46,9 @@ export function statusOf(ownId: number, seen: Seen = {}): StatusDocument {
     },
     config: {
       version: 1,
-      nodes: nodes.map((node) => ({
-        ...node,
-        addresses: [`127.0.0.${node.nodeId}`],
-      })),
+      nodes: nodes.map((node) => ({ ...node, addresses: [`127.0.0.${node.nodeId}`] })),
       quorum: { "quorum.provider": "corosync_votequorum" },
-      totem: {
-        tokenTimeoutSeconds: 3,
-        consensusTimeoutSeconds: 4,
-        transport: "knet",
-        links: [0],
-      },
+      totem: { tokenTimeoutSeconds: 3, consensusTimeoutSeconds: 4, transport: "knet", links: [0] },
       ...seen.config,
     },
     links: nodes

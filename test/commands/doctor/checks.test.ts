@@ -6,36 +6,16 @@ import type { ReceiverStatus } from "../../../src/api/status.ts";
 import { checkBonds } from "../../../src/commands/doctor/bonds.ts";
 import type { CheckResult } from "../../../src/commands/doctor/check.ts";
 import { COROSYNC_CONF } from "../../../src/commands/doctor/corosync-conf.ts";
-import {
-  checkConfigVersion,
-  checkCorosyncStart,
-  checkNodeList,
-} from "../../../src/commands/doctor/corosync.ts";
+import { checkConfigVersion, checkCorosyncStart, checkNodeList } from "../../../src/commands/doctor/corosync.ts";
 import { checkClusterDesign } from "../../../src/commands/doctor/design.ts";
-import {
-  checkQuorum,
-  checkReceivers,
-} from "../../../src/commands/doctor/exporter.ts";
-import {
-  type HostAccess,
-  createHostAccess,
-} from "../../../src/commands/doctor/host.ts";
+import { checkQuorum, checkReceivers } from "../../../src/commands/doctor/exporter.ts";
+import { type HostAccess, createHostAccess } from "../../../src/commands/doctor/host.ts";
 import { checkRingAddresses } from "../../../src/commands/doctor/ring-addresses.ts";
-import {
-  checkServiceFiles,
-  checkServiceStart,
-} from "../../../src/commands/doctor/service.ts";
+import { checkServiceFiles, checkServiceStart } from "../../../src/commands/doctor/service.ts";
 import { checkWatchdogs } from "../../../src/commands/doctor/watchdogs.ts";
 import { RELOAD_REFUSED_MESSAGE } from "../../../src/state/health/quorum-findings.ts";
 import { folderOf } from "../../service/http/serve.ts";
-import {
-  clusterOf,
-  nodeList,
-  seenBy,
-  TOTEM,
-  withConfig,
-  withQuorum,
-} from "./views.ts";
+import { clusterOf, nodeList, seenBy, TOTEM, withConfig, withQuorum } from "./views.ts";
 
 type Texts = Readonly<Record<string, string>>;
 
@@ -46,11 +26,7 @@ function hostWith(files: Texts, names: Texts = {}): HostAccess {
     name: "pve1.example.org",
     read(path) {
       const text = files[path];
-      return Promise.resolve(
-        text === undefined
-          ? { state: "missing", text: "" }
-          : { state: "read", text },
-      );
+      return Promise.resolve(text === undefined ? { state: "missing", text: "" } : { state: "read", text });
     },
     run: () => Promise.resolve({ state: "not-run", error: "not installed" }),
     freeBytes: () => Promise.resolve(undefined),
@@ -63,9 +39,7 @@ function hostWith(files: Texts, names: Texts = {}): HostAccess {
 function withTools(t: TestContext, host: HostAccess, tools: Texts): HostAccess {
   const folder = folderOf(t);
   for (const [name, script] of Object.entries(tools)) {
-    writeFileSync(join(folder, name), `#!/bin/sh\n${script}\n`, {
-      mode: 0o755,
-    });
+    writeFileSync(join(folder, name), `#!/bin/sh\n${script}\n`, { mode: 0o755 });
   }
   return { ...host, run: createHostAccess({ PATH: folder }).run };
 }
@@ -76,9 +50,7 @@ function textOf(checks: readonly CheckResult[]): string {
 
 function confWith(...nodes: readonly string[]): Texts {
   const sections = nodes.map((keys) => `  node {\n${keys}\n  }\n`).join("");
-  return {
-    [COROSYNC_CONF]: `totem {\n  cluster_name: shop\n  nodeid: 1234\n}\nnodelist {\n${sections}}\n`,
-  };
+  return { [COROSYNC_CONF]: `totem {\n  cluster_name: shop\n  nodeid: 1234\n}\nnodelist {\n${sections}}\n` };
 }
 
 test("risky settings such as duplicate node names, a single link or an even number of votes are warnings, not failures", () => {
@@ -87,17 +59,11 @@ test("risky settings such as duplicate node names, a single link or an even numb
     name,
     addresses: [`10.0.0.${index}`],
   }));
-  const status = withQuorum(
-    withConfig({ ...seenBy(1), clusterName: "hacluster" }, { nodes }),
-    {
-      nodes: seenBy(1).quorum?.nodes.slice(0, 4) ?? [],
-      causes: ["corosync.conf lists 4 votes, but sets expected_votes: 2."],
-    },
-  );
-  const lines = textOf([
-    ...checkQuorum(status),
-    ...checkClusterDesign(status),
-  ]).split("\n");
+  const status = withQuorum(withConfig({ ...seenBy(1), clusterName: "hacluster" }, { nodes }), {
+    nodes: seenBy(1).quorum?.nodes.slice(0, 4) ?? [],
+    causes: ["corosync.conf lists 4 votes, but sets expected_votes: 2."],
+  });
+  const lines = textOf([...checkQuorum(status), ...checkClusterDesign(status)]).split("\n");
   const expected = [
     /^passed/,
     /^warning.*expected_votes: 2/,
@@ -107,55 +73,28 @@ test("risky settings such as duplicate node names, a single link or an even numb
     /^warning.*4 votes split evenly/,
   ];
   assert.equal(lines.length, expected.length);
-  for (const [index, pattern] of expected.entries())
-    assert.match(lines[index] ?? "", pattern);
+  for (const [index, pattern] of expected.entries()) assert.match(lines[index] ?? "", pattern);
 });
 
 test("doctor fails if corosync refused its last reload, even when an exporter of version 0.1.0 reports that", () => {
   const status = withQuorum(seenBy(1), { causes: [RELOAD_REFUSED_MESSAGE] });
-  assert.match(
-    textOf(checkQuorum(status)),
-    /^failed: .*refused the last reload/m,
-  );
+  assert.match(textOf(checkQuorum(status)), /^failed: .*refused the last reload/m);
 });
 
 test("each receiver's health is shown, and a node that can notify nobody is warned", () => {
-  const checked = (...receivers: ReceiverStatus[]) =>
-    textOf(checkReceivers({ ...seenBy(1), receivers }));
-  const webhook = {
-    kind: "webhook",
-    name: "ntfy",
-    pending: 0,
-    error: null,
-    sent: 1,
-    failed: 0,
-  };
+  const checked = (...receivers: ReceiverStatus[]) => textOf(checkReceivers({ ...seenBy(1), receivers }));
+  const webhook = { kind: "webhook", name: "ntfy", pending: 0, error: null, sent: 1, failed: 0 };
   assert.match(checked(), /^warning: This node can notify nobody.*$/);
   assert.equal(checked(webhook), "passed: Webhook ntfy");
-  assert.match(
-    checked({ ...webhook, sent: 0 }),
-    /^warning: .*not tested .*test-alert/,
-  );
-  assert.equal(
-    checked({ ...webhook, error: "HTTP 403" }),
-    "failed: Webhook ntfy: HTTP 403",
-  );
-  assert.match(
-    checked({ ...webhook, kind: "heartbeat" }),
-    /^passed: Heartbeat ntfy\nwarning: /,
-  );
+  assert.match(checked({ ...webhook, sent: 0 }), /^warning: .*not tested .*test-alert/);
+  assert.equal(checked({ ...webhook, error: "HTTP 403" }), "failed: Webhook ntfy: HTTP 403");
+  assert.match(checked({ ...webhook, kind: "heartbeat" }), /^passed: Heartbeat ntfy\nwarning: /);
 });
 
 test("token + consensus is checked against the watchdog on Proxmox VE only", async () => {
   async function checked(files: Texts, token: number) {
-    const totem = {
-      ...TOTEM,
-      tokenTimeoutSeconds: token,
-      consensusTimeoutSeconds: 1.2 * token,
-    };
-    return textOf(
-      await checkWatchdogs(hostWith(files), withConfig(seenBy(1), { totem })),
-    );
+    const totem = { ...TOTEM, tokenTimeoutSeconds: token, consensusTimeoutSeconds: 1.2 * token };
+    return textOf(await checkWatchdogs(hostWith(files), withConfig(seenBy(1), { totem })));
   }
   const proxmox = { "/etc/pve": "" };
   // corosync's defaults for 18 and 19 nodes.
@@ -170,31 +109,15 @@ test("token + consensus is checked against the watchdog on Proxmox VE only", asy
 });
 
 test("a /etc/pve that does not answer is a warning", async () => {
-  const host: HostAccess = {
-    ...hostWith({}),
-    read: () => Promise.resolve({ state: "timeout", text: "" }),
-  };
-  assert.match(
-    textOf(await checkWatchdogs(host, seenBy(1))),
-    /^warning: \/etc\/pve hangs/,
-  );
+  const host: HostAccess = { ...hostWith({}), read: () => Promise.resolve({ state: "timeout", text: "" }) };
+  assert.match(textOf(await checkWatchdogs(host, seenBy(1))), /^warning: \/etc\/pve hangs/);
 });
 
 test("doctor warns if corosync runs without authentication, but not if the exporter does not report that setting", () => {
   const checked = (totem: { authenticated?: boolean }) =>
-    textOf(
-      checkClusterDesign(
-        withConfig(seenBy(1), { totem: { ...TOTEM, ...totem } }),
-      ),
-    );
-  assert.match(
-    checked({ authenticated: false }),
-    /^warning: .*neither authenticated/m,
-  );
-  assert.doesNotMatch(
-    checked({ authenticated: true }) + checked({}),
-    /authenticated/,
-  );
+    textOf(checkClusterDesign(withConfig(seenBy(1), { totem: { ...TOTEM, ...totem } })));
+  assert.match(checked({ authenticated: false }), /^warning: .*neither authenticated/m);
+  assert.doesNotMatch(checked({ authenticated: true }) + checked({}), /authenticated/);
 });
 
 test("doctor warns of a risky bond mode below the ring's VLAN and bridge, and not of other bonds", async () => {
@@ -203,11 +126,7 @@ test("doctor warns of a risky bond mode below the ring's VLAN and bridge, and no
       { ifname: "eno1", master: "bond0" },
       { ifname: "eno2", master: "bond0" },
       { ifname: "eno3", addr_info: [{ local: "10.0.1.1" }] },
-      {
-        ifname: "bond0",
-        master: "vmbr0",
-        linkinfo: { info_kind: "bond", info_data },
-      },
+      { ifname: "bond0", master: "vmbr0", linkinfo: { info_kind: "bond", info_data } },
       { ifname: "veth0", master: "vmbr0", link: "veth1" },
       { ifname: "veth1", link: "veth0" },
       { ifname: "sit0", link: null },
@@ -215,22 +134,13 @@ test("doctor warns of a risky bond mode below the ring's VLAN and bridge, and no
       { ifname: "vmbr0.7", link: "vmbr0", addr_info: [{ local: "10.0.0.1" }] },
     ];
     const output = JSON.stringify(devices);
-    const host: HostAccess = {
-      ...hostWith({}),
-      run: () => Promise.resolve({ state: "succeeded", output }),
-    };
+    const host: HostAccess = { ...hostWith({}), run: () => Promise.resolve({ state: "succeeded", output }) };
     const status = withConfig(seenBy(1), { boundAddresses: [ringAddress] });
     return textOf(await checkBonds(host, status));
   }
   const slow = { ad_lacp_rate: "slow" };
-  assert.match(
-    await checked({ mode: "balance-xor" }),
-    /^warning: .* bond0 in mode balance-xor/,
-  );
-  assert.match(
-    await checked({ mode: "802.3ad", ...slow }),
-    /^warning: .* slow LACP/,
-  );
+  assert.match(await checked({ mode: "balance-xor" }), /^warning: .* bond0 in mode balance-xor/);
+  assert.match(await checked({ mode: "802.3ad", ...slow }), /^warning: .* slow LACP/);
   assert.equal(await checked({ mode: "802.3ad", ad_lacp_rate: "fast" }), "");
   assert.equal(await checked({ mode: "active-backup", ...slow }), "");
   assert.equal(await checked({ mode: "balance-rr" }, "10.0.1.1"), "");
@@ -242,23 +152,14 @@ test("doctor fails if the local config_version is below that of the running node
     const host = hostWith({ [COROSYNC_CONF]: conf });
     return textOf(await checkConfigVersion(host, clusterOf(seenBy).slice(3)));
   }
-  assert.match(
-    await checked("config_version: 6"),
-    /^failed: .* 6, but corosync runs with 7 on pve4 and pve5/,
-  );
-  for (const line of ["config_version: 7", "config_version: 8", ""])
-    assert.equal(await checked(line), "");
+  assert.match(await checked("config_version: 6"), /^failed: .* 6, but corosync runs with 7 on pve4 and pve5/);
+  for (const line of ["config_version: 7", "config_version: 8", ""]) assert.equal(await checked(line), "");
 });
 
 test("doctor warns if the watchdog of diskless SBD is shorter than the wait for the quorum device", async () => {
   const status = withQuorum(seenBy(1), { qdevice: { votes: 1, voting: true } });
   const checked = async (settings: string) =>
-    textOf(
-      await checkWatchdogs(
-        hostWith({ "/run/sbd.pid": "7", "/etc/default/sbd": settings }),
-        status,
-      ),
-    );
+    textOf(await checkWatchdogs(hostWith({ "/run/sbd.pid": "7", "/etc/default/sbd": settings }), status));
   assert.match(
     await checked(""),
     /^warning: .*\(5 s\).*\(30 s\).*First raise .*stonith-watchdog-timeout to 70 s.*Then set SBD_WATCHDOG_TIMEOUT=35 /,
@@ -269,23 +170,13 @@ test("doctor warns if the watchdog of diskless SBD is shorter than the wait for 
 
 test("a wrong ring address fails on a node that is alone, and is a warning on one that has joined", async () => {
   async function checked(own: string, members = [1]) {
-    const status = withConfig(seenBy(1, members), {
-      nodes: nodeList((id) => (id === 1 ? own : `10.0.0.${id}`)),
-    });
-    return textOf(
-      await checkRingAddresses(hostWith({}, { pve1: "127.0.1.1" }), status, []),
-    );
+    const status = withConfig(seenBy(1, members), { nodes: nodeList((id) => (id === 1 ? own : `10.0.0.${id}`)) });
+    return textOf(await checkRingAddresses(hostWith({}, { pve1: "127.0.1.1" }), status, []));
   }
   assert.equal(await checked("10.0.0.1"), "");
   assert.equal(await checked("FD00:0:0::0001"), "");
-  assert.match(
-    await checked("10.0.0.77"),
-    /^failed: .*10.0.0.77 is not on this host/,
-  );
-  assert.match(
-    await checked("pve1"),
-    /^failed: .*127.0.1.1.* loopback .*\/etc\/hosts/,
-  );
+  assert.match(await checked("10.0.0.77"), /^failed: .*10.0.0.77 is not on this host/);
+  assert.match(await checked("pve1"), /^failed: .*127.0.1.1.* loopback .*\/etc\/hosts/);
   assert.match(await checked("pve1", [1, 2, 3]), /^warning: .* loopback/);
 });
 
@@ -296,130 +187,72 @@ test("doctor reports a peer's ring name that resolves to an address other than t
       boundAddresses: [`10.0.0.${id}`],
     });
   const checked = async (ring2: string) =>
-    textOf(
-      await checkRingAddresses(
-        hostWith({}, { ring2 }),
-        statusOf(1),
-        clusterOf(statusOf),
-      ),
-    );
+    textOf(await checkRingAddresses(hostWith({}, { ring2 }), statusOf(1), clusterOf(statusOf)));
   assert.equal(await checked("10.0.0.2"), "");
-  assert.match(
-    await checked("10.0.0.22"),
-    /ring2 resolves to 10.0.0.22 on this host, but pve2 uses 10.0.0.2\./,
-  );
+  assert.match(await checked("10.0.0.22"), /ring2 resolves to 10.0.0.22 on this host, but pve2 uses 10.0.0.2\./);
 });
 
 test("without a running corosync, the ring addresses are taken from its file", async () => {
   const checked = async (...nodes: string[]) =>
-    textOf(
-      await checkRingAddresses(hostWith(confWith(...nodes)), undefined, []),
-    );
+    textOf(await checkRingAddresses(hostWith(confWith(...nodes)), undefined, []));
   const peer = "ring0_addr: 10.0.0.2";
   assert.equal(await checked("ring0_addr: 10.0.0.1", peer), "");
   // As Debian installs it.
   assert.equal(await checked("ring0_addr: 127.0.0.1"), "");
   assert.match(
-    await checked(
-      "name: pve1\nring0_addr: 10.0.0.1\nring1_addr: 10.0.1.1",
-      peer,
-    ),
+    await checked("name: pve1\nring0_addr: 10.0.0.1\nring1_addr: 10.0.1.1", peer),
     /^failed: .*10.0.1.1 is not on this host.*$/,
   );
-  assert.match(
-    await checked("ring0_addr: 10.0.0.77", peer),
-    /^failed: No node in /,
-  );
+  assert.match(await checked("ring0_addr: 10.0.0.77", peer), /^failed: No node in /);
 });
 
 test("if the exporter is not running, doctor reports the failed unit, a missing addon and refused access to corosync", async (t) => {
   const tools = {
-    systemctl:
-      "echo LoadState=loaded; echo ActiveState=failed; echo ExecMainStatus=2",
+    systemctl: "echo LoadState=loaded; echo ActiveState=failed; echo ExecMainStatus=2",
     journalctl: "echo Unknown flag --web.port",
     id: "echo 998",
   };
   const checked = async (runuser: string) =>
-    textOf(
-      await checkServiceStart(
-        withTools(t, hostWith({}), { ...tools, runuser }),
-        "/nowhere",
-      ),
-    );
+    textOf(await checkServiceStart(withTools(t, hostWith({}), { ...tools, runuser }), "/nowhere"));
   const refused = await checked("echo Error CS_ERR_ACCESS >&2; exit 1");
-  assert.match(
-    refused,
-    /^failed: .*failed: invalid flag or file, see \/etc\/default/m,
-  );
+  assert.match(refused, /^failed: .*failed: invalid flag or file, see \/etc\/default/m);
   assert.match(refused, /^failed: .*addon cannot be loaded/m);
   assert.match(refused, /^failed: corosync refuses user ID 998/m);
   assert.match(refused, /--web.port/);
-  assert.match(
-    await checked("echo totem.version = 2"),
-    /^passed: corosync accepts the service$/m,
-  );
+  assert.match(await checked("echo totem.version = 2"), /^passed: corosync accepts the service$/m);
 });
 
 test("doctor fails if the running corosync has other node IDs than corosync.conf", async () => {
   async function checked(files: Texts, ...nodeIds: number[]) {
-    const nodes = nodeIds.map((nodeId) => ({
-      nodeId,
-      name: "",
-      addresses: [],
-    }));
-    return textOf(
-      await checkNodeList(hostWith(files), withConfig(seenBy(1), { nodes })),
-    );
+    const nodes = nodeIds.map((nodeId) => ({ nodeId, name: "", addresses: [] }));
+    return textOf(await checkNodeList(hostWith(files), withConfig(seenBy(1), { nodes })));
   }
   const listed = confWith("nodeid: 1", "name: b\n# nodeid: 2\nnodeid: 5");
   assert.equal(await checked(listed, 1, 5), "");
   // With udpu, corosync makes the IDs from the addresses.
   assert.equal(await checked(confWith("ring0_addr: 10.0.0.1"), 167772161), "");
-  assert.match(
-    await checked(listed, 1, 2),
-    /^failed: .*not running with the node IDs/,
-  );
+  assert.match(await checked(listed, 1, 2), /^failed: .*not running with the node IDs/);
 });
 
 test("doctor waits for the check of the configuration on a host where Node.js takes seconds to start", async (t) => {
-  const host = withTools(
-    t,
-    hostWith({ "/etc/default/votequorum-exporter": "" }),
-    { id: "echo 0", "votequorum-exporter": "exec /bin/sleep 3.5" },
-  );
-  assert.equal(
-    textOf(await checkServiceFiles(host)),
-    "passed: The flags and files of the service are valid",
-  );
+  const host = withTools(t, hostWith({ "/etc/default/votequorum-exporter": "" }), {
+    id: "echo 0",
+    "votequorum-exporter": "exec /bin/sleep 3.5",
+  });
+  assert.equal(textOf(await checkServiceFiles(host)), "passed: The flags and files of the service are valid");
 });
 
 test("doctor reports an ARGS line that systemd ignores, without printing the flags in it", async () => {
   async function checked(file: string) {
-    const text = textOf(
-      await checkServiceFiles(
-        hostWith({ "/etc/default/votequorum-exporter": file }),
-      ),
-    );
+    const text = textOf(await checkServiceFiles(hostWith({ "/etc/default/votequorum-exporter": file })));
     assert.doesNotMatch(text, /secret/);
     return text;
   }
   assert.deepEqual(await checkServiceFiles(hostWith({})), []);
-  assert.equal(
-    await checked('# ARGS="--secret"\nARGS="--secret \\\n--other=ARGS"\n'),
-    "",
-  );
-  assert.match(
-    await checked('export ARGS="--secret"\n'),
-    /^failed: systemd ignores a line/,
-  );
-  assert.match(
-    await checked('\ufeffARGS="--secret"\n'),
-    /^failed: systemd ignores a line/,
-  );
-  assert.match(
-    await checked('ARGS="--secret"\nARGS="--secret"\n'),
-    /^failed: .* 2 times: only the last/,
-  );
+  assert.equal(await checked('# ARGS="--secret"\nARGS="--secret \\\n--other=ARGS"\n'), "");
+  assert.match(await checked('export ARGS="--secret"\n'), /^failed: systemd ignores a line/);
+  assert.match(await checked('\ufeffARGS="--secret"\n'), /^failed: systemd ignores a line/);
+  assert.match(await checked('ARGS="--secret"\nARGS="--secret"\n'), /^failed: .* 2 times: only the last/);
 });
 
 test("doctor says why corosync does not start: no configuration, or one that it refuses", async (t) => {
@@ -430,22 +263,10 @@ exit 8`;
   const checked = async (files: Texts, tools: Texts = { corosync }) =>
     textOf(await checkCorosyncStart(withTools(t, hostWith(files), tools)));
   assert.match(await checked({}), /^failed: .* not part of a cluster\.$/);
-  assert.match(
-    await checked({ [COROSYNC_CONF]: "" }),
-    /^failed: .* removed from its cluster\.$/,
-  );
-  const files = {
-    [COROSYNC_CONF]:
-      "totem {\n}\nlogging {\n  logfile: /var/log/corosync/own.log\n}\n",
-  };
+  assert.match(await checked({ [COROSYNC_CONF]: "" }), /^failed: .* removed from its cluster\.$/);
+  const files = { [COROSYNC_CONF]: "totem {\n}\nlogging {\n  logfile: /var/log/corosync/own.log\n}\n" };
   const refused = await checked(files);
-  assert.match(
-    refused,
-    /^failed: .* configuration: parse error in config: No node list$/m,
-  );
+  assert.match(refused, /^failed: .* configuration: parse error in config: No node list$/m);
   assert.match(refused, /\/var\/log\/corosync\/own\.log/);
-  assert.match(
-    await checked(files, {}),
-    /^warning: Cannot test .* not in the PATH/,
-  );
+  assert.match(await checked(files, {}), /^warning: Cannot test .* not in the PATH/);
 });

@@ -3,16 +3,9 @@ import { existsSync, readFileSync } from "node:fs";
 import { test } from "node:test";
 import { readCommandLine } from "../../../src/config/flags/command-line.ts";
 import { readExporterConfig } from "../../../src/config/config.ts";
-import {
-  commandNames,
-  flagTable,
-  type ProgramMode,
-} from "../../../src/config/flags/flag-table.ts";
+import { commandNames, flagTable, type ProgramMode } from "../../../src/config/flags/flag-table.ts";
 import { manPage } from "../../../src/commands/help/man.ts";
-import {
-  commandHelp,
-  overviewHelp,
-} from "../../../src/commands/help/terminal.ts";
+import { commandHelp, overviewHelp } from "../../../src/commands/help/terminal.ts";
 import { topics } from "../../../src/commands/help/topics.ts";
 
 test("--help fits into a terminal of 80 x 40 characters and shows the actual defaults", async () => {
@@ -22,10 +15,7 @@ test("--help fits into a terminal of 80 x 40 characters and shows the actual def
   const defaults = overviewHelp().matchAll(/^ +(--\S+=[^A-Z\s]+) /gm);
   const argv = [...defaults].map(([, flag = ""]) => flag);
   assert.ok(argv.length >= 6);
-  assert.deepEqual(
-    await readExporterConfig(argv, {}),
-    await readExporterConfig([], {}),
-  );
+  assert.deepEqual(await readExporterConfig(argv, {}), await readExporterConfig([], {}));
 });
 
 test("the help of each command has its exit codes, an example that it accepts, and a page of the manual", () => {
@@ -33,8 +23,7 @@ test("the help of each command has its exit codes, an example that it accepts, a
     const help = commandHelp(name);
     for (const line of help.split("\n")) assert.ok(line.length <= 80, line);
     assert.match(help, /^Exit codes:\n {2}0 /m);
-    const [, example = ""] =
-      /^ {2}votequorum-exporter ([^&\n]*)/m.exec(help) ?? [];
+    const [, example = ""] = /^ {2}votequorum-exporter ([^&\n]*)/m.exec(help) ?? [];
     const [word, ...argv] = example.trim().split(" ");
     assert.equal(word, name);
     assert.doesNotThrow(() => readCommandLine(argv, flagTable[name]));
@@ -83,23 +72,12 @@ test("--help, command reference and man page list the same flags for each comman
   for (const mode of ["exporter", ...commandNames] as const) {
     const isExporter = mode === "exporter";
     const help = isExporter ? overviewHelp() : commandHelp(mode);
-    const inHelp = flagsIn(help, /^ {2}(--[\w.-]+)/gm).filter(
-      (flag) => !/^--(help|version)/.test(flag),
-    );
-    for (const flag of releasedFlags[mode])
-      assert.ok(inHelp.includes(flag), `${mode} ${flag}`);
+    const inHelp = flagsIn(help, /^ {2}(--[\w.-]+)/gm).filter((flag) => !/^--(help|version)/.test(flag));
+    for (const flag of releasedFlags[mode]) assert.ok(inHelp.includes(flag), `${mode} ${flag}`);
 
-    const ofReference = sectionOf(
-      reference,
-      /^## /m,
-      isExporter ? "The exporter" : mode,
-    );
+    const ofReference = sectionOf(reference, /^## /m, isExporter ? "The exporter" : mode);
     assert.deepEqual(flagsIn(ofReference, /^\| `(--[\w.-]+)/gm), inHelp, mode);
-    const ofMan = sectionOf(
-      man,
-      /^\.S[HS] /m,
-      isExporter ? "DESCRIPTION" : mode,
-    );
+    const ofMan = sectionOf(man, /^\.S[HS] /m, isExporter ? "DESCRIPTION" : mode);
     assert.deepEqual(flagsIn(ofMan, /^\.B (--[\w.-]+)/gm), inHelp, mode);
   }
 });
@@ -110,8 +88,5 @@ function flagsIn(text: string, entry: RegExp): readonly string[] {
 
 function sectionOf(text: string, heading: RegExp, title: string): string {
   const sections = text.split(heading);
-  return (
-    sections.find((section) => section.startsWith(`${title}\n`)) ??
-    assert.fail(`no section ${title}`)
-  );
+  return sections.find((section) => section.startsWith(`${title}\n`)) ?? assert.fail(`no section ${title}`);
 }

@@ -2,10 +2,7 @@
 import assert from "node:assert/strict";
 import { join } from "node:path";
 import { test } from "node:test";
-import {
-  ClientFileError,
-  readClientFile,
-} from "../../../src/config/client/client-file.ts";
+import { ClientFileError, readClientFile } from "../../../src/config/client/client-file.ts";
 import { netrcAuthHeader } from "../../../src/config/client/client-netrc.ts";
 import { folderOf } from "../../service/http/serve.ts";
 
@@ -28,10 +25,8 @@ test("an entry under peers is accepted as a host, a host with a port, or a URL",
 
 test("an invalid client file is refused in one line with file, line and key, and without a secret", async (t) => {
   const cases = {
-    "basic_auth:\n  username: bob\n  pasword: s3cret":
-      /file:3: basic_auth: "pasword" .* expected password$/,
-    "basic_auth:\n  username: bob\n  password_file: s3cret":
-      /file:3: password_file: .*no such file/,
+    "basic_auth:\n  username: bob\n  pasword: s3cret": /file:3: basic_auth: "pasword" .* expected password$/,
+    "basic_auth:\n  username: bob\n  password_file: s3cret": /file:3: password_file: .*no such file/,
     "basic_auth: bob:s3cret": /file:1: basic_auth: expected a map/,
     "tls_config:\n  ca: s3cret": /file:2: ca: expected a certificate/,
     "peers:\n  a: https://bob:s3cret@a": /file:2: peers: .*without a login/,
@@ -39,49 +34,33 @@ test("an invalid client file is refused in one line with file, line and key, and
     "peers:\n  a: 10.0.0.010": /file:2: peers: expected HOST/,
     "peers:\n  a:": /file:2: peers: expected HOST/,
     "peers: [a, b]": /file:1: peers: expected a map/,
-    'bearer_token: "s3cret\\nmore"':
-      /file:1: bearer_token: expected .*one line/,
+    'bearer_token: "s3cret\\nmore"': /file:1: bearer_token: expected .*one line/,
     "bearer_token: 's3cret": /file:1: expected valid YAML/,
   };
   for (const [file, expected] of Object.entries(cases)) {
-    await assert.rejects(
-      readClientFile(join(folderOf(t, { file }), "file")),
-      (error) => {
-        assert.ok(error instanceof ClientFileError);
-        assert.match(error.message, expected);
-        assert.doesNotMatch(error.message, /s3cret|\n/);
-        return true;
-      },
-    );
+    await assert.rejects(readClientFile(join(folderOf(t, { file }), "file")), (error) => {
+      assert.ok(error instanceof ClientFileError);
+      assert.match(error.message, expected);
+      assert.doesNotMatch(error.message, /s3cret|\n/);
+      return true;
+    });
   }
-  await assert.rejects(
-    readClientFile(join(folderOf(t), "missing")),
-    ClientFileError,
-  );
+  await assert.rejects(readClientFile(join(folderOf(t), "missing")), ClientFileError);
 });
 
 test("~/.netrc is read as curl reads it", async (t) => {
   const cases = {
     "machine node2 password pw login bob": "bob:pw",
-    "# machine node2 login old password old\nmachine node2 login bob password pw":
-      "bob:pw",
-    "machine NODE2 # login old\r\n\tlogin bob\r\n\taccount x\r\n\tpassword p#w\r\n":
-      "bob:p#w",
+    "# machine node2 login old password old\nmachine node2 login bob password pw": "bob:pw",
+    "machine NODE2 # login old\r\n\tlogin bob\r\n\taccount x\r\n\tpassword p#w\r\n": "bob:p#w",
     'machine node2 login bob password "a \\"b\\" à"': 'bob:a "b" à',
     "machine node2 login machine password default": "machine:default",
-    "macdef init\nmachine node2 login no password no\n\ndefault login bob password pw":
-      "bob:pw",
+    "macdef init\nmachine node2 login no password no\n\ndefault login bob password pw": "bob:pw",
     "machine node2 login bob\nmachine git login eve password other": "bob:",
     "machine node22 login bob password pw": undefined,
   };
   for (const [netrc, login] of Object.entries(cases)) {
-    const header = await netrcAuthHeader("node2", {
-      HOME: folderOf(t, { ".netrc": netrc }),
-    });
-    assert.equal(
-      header,
-      login && `Basic ${Buffer.from(login).toString("base64")}`,
-      netrc,
-    );
+    const header = await netrcAuthHeader("node2", { HOME: folderOf(t, { ".netrc": netrc }) });
+    assert.equal(header, login && `Basic ${Buffer.from(login).toString("base64")}`, netrc);
   }
 });

@@ -10,10 +10,7 @@ import { join } from "node:path";
 import { text } from "node:stream/consumers";
 import { test, type TestContext } from "node:test";
 import { readReceiversFile } from "../../../src/config/receivers/receivers-file.ts";
-import {
-  createHttpClient,
-  type HttpResponse,
-} from "../../../src/net/client.ts";
+import { createHttpClient, type HttpResponse } from "../../../src/net/client.ts";
 import { folderOf, makeCertificate } from "../../service/http/serve.ts";
 import { needs } from "../../needs.ts";
 
@@ -58,14 +55,9 @@ test("passwords, tokens and headers are sent with their bytes unchanged, whateve
   const url = `http://127.0.0.1:${await listen(t, http.createServer(echo))}`;
   const folder = folderOf(t, { user: "dave\n", team: " ops \n" });
   // In ISO 8859-1.
-  writeFileSync(
-    join(folder, "password"),
-    Buffer.from("p\xe4\xdf\r\n", "latin1"),
-  );
+  writeFileSync(join(folder, "password"), Buffer.from("p\xe4\xdf\r\n", "latin1"));
   const basic_auth = { username_file: "user", password_file: "password" };
-  const http_headers = {
-    "X-Team": { files: ["team"], values: ["a"], secrets: ["b"] },
-  };
+  const http_headers = { "X-Team": { files: ["team"], values: ["a"], secrets: ["b"] } };
   const first = await post(clientOf(folder, { url, basic_auth, http_headers }));
   const login = Buffer.from("dave:p\xe4\xdf", "latin1").toString("base64");
   assert.equal(first.headers.authorization, `Basic ${login}`);
@@ -115,54 +107,50 @@ test("redirects 307 and 308 are followed with body and login, unless follow_redi
   assert.equal((await request()).status, 308);
 });
 
-test(
-  "proxy_url is used for http and https, with its own login",
-  needs("openssl"),
-  async (t) => {
-    const folder = folderOf(t);
-    makeCertificate(folder, "am");
-    const read = (name: string) => readFileSync(join(folder, name));
-    const tls = { cert: read("am.pem"), key: read("am.key") };
-    const port = await listen(t, https.createServer(tls, echo));
-    const asked: string[] = [];
-    const proxy = http.createServer((request, response) => {
-      asked.push(`${request.method} ${request.url}`);
-      echo(request, response);
+test("proxy_url is used for http and https, with its own login", needs("openssl"), async (t) => {
+  const folder = folderOf(t);
+  makeCertificate(folder, "am");
+  const read = (name: string) => readFileSync(join(folder, name));
+  const tls = { cert: read("am.pem"), key: read("am.key") };
+  const port = await listen(t, https.createServer(tls, echo));
+  const asked: string[] = [];
+  const proxy = http.createServer((request, response) => {
+    asked.push(`${request.method} ${request.url}`);
+    echo(request, response);
+  });
+  proxy.on("connect", (request: IncomingMessage, socket: Socket) => {
+    asked.push(`CONNECT ${request.url}`);
+    if (request.headers["proxy-authorization"] === undefined) {
+      socket.end("HTTP/1.1 407 Login\r\n\r\n");
+      return;
+    }
+    const server = connect(port, "127.0.0.1", () => {
+      socket.write("HTTP/1.1 200 OK\r\n\r\n");
+      server.pipe(socket).pipe(server);
     });
-    proxy.on("connect", (request: IncomingMessage, socket: Socket) => {
-      asked.push(`CONNECT ${request.url}`);
-      if (request.headers["proxy-authorization"] === undefined) {
-        socket.end("HTTP/1.1 407 Login\r\n\r\n");
-        return;
-      }
-      const server = connect(port, "127.0.0.1", () => {
-        socket.write("HTTP/1.1 200 OK\r\n\r\n");
-        server.pipe(socket).pipe(server);
-      });
-    });
-    const address = `127.0.0.1:${await listen(t, proxy)}`;
-    const proxy_url = `http://dave:s%C3%A4@${address}`;
+  });
+  const address = `127.0.0.1:${await listen(t, proxy)}`;
+  const proxy_url = `http://dave:s%C3%A4@${address}`;
 
-    const plain = { url: "http://am.example:9093", proxy_url };
-    const { headers } = await post(clientOf(folder, plain));
-    const login = Buffer.from("dave:sä").toString("base64");
-    assert.equal(headers["proxy-authorization"], `Basic ${login}`);
-    assert.equal(headers.authorization, undefined);
-    assert.equal(headers.host, "am.example:9093");
+  const plain = { url: "http://am.example:9093", proxy_url };
+  const { headers } = await post(clientOf(folder, plain));
+  const login = Buffer.from("dave:sä").toString("base64");
+  assert.equal(headers["proxy-authorization"], `Basic ${login}`);
+  assert.equal(headers.authorization, undefined);
+  assert.equal(headers.host, "am.example:9093");
 
-    const tls_config = { ca_file: "am.pem", server_name: "localhost" };
-    const secret = { url: "https://am.example", proxy_url, tls_config };
-    const answer = await post(clientOf(folder, secret));
-    assert.equal(answer.headers["proxy-authorization"], undefined);
-    const without = { ...secret, proxy_url: `http://${address}` };
-    await assert.rejects(post(clientOf(folder, without)), /proxy answered 407/);
-    assert.deepEqual(asked, [
-      "POST http://am.example:9093/api/v2/alerts",
-      "CONNECT am.example:443",
-      "CONNECT am.example:443",
-    ]);
-  },
-);
+  const tls_config = { ca_file: "am.pem", server_name: "localhost" };
+  const secret = { url: "https://am.example", proxy_url, tls_config };
+  const answer = await post(clientOf(folder, secret));
+  assert.equal(answer.headers["proxy-authorization"], undefined);
+  const without = { ...secret, proxy_url: `http://${address}` };
+  await assert.rejects(post(clientOf(folder, without)), /proxy answered 407/);
+  assert.deepEqual(asked, [
+    "POST http://am.example:9093/api/v2/alerts",
+    "CONNECT am.example:443",
+    "CONNECT am.example:443",
+  ]);
+});
 
 test(
   "TLS trusts the system's authorities, or a ca_file that has only an intermediate one",

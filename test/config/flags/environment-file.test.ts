@@ -1,10 +1,7 @@
 // The expected words are what systemd 257 passed to a service with each file.
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import {
-  parseEnvironmentFile,
-  splitWords,
-} from "../../../src/config/flags/environment-file.ts";
+import { parseEnvironmentFile, splitWords } from "../../../src/config/flags/environment-file.ts";
 
 const cases: readonly (readonly [file: string, words: readonly string[]])[] = [
   ['ARGS=""\n', []],

@@ -63,21 +63,15 @@ test("flags are parsed like those of Prometheus' exporters", async () => {
   ];
   for (const [flags, expected] of cases) {
     const config = await configOf(flags.split(" "));
-    assert.deepEqual(
-      { ...config, warnings: [] },
-      { ...(await configOf([])), ...expected },
-      flags,
-    );
+    assert.deepEqual({ ...config, warnings: [] }, { ...(await configOf([])), ...expected }, flags);
   }
 });
 
 test("an invalid flag is refused with its name, its value and what is accepted", async () => {
   const cases = {
-    "--web.lisen-address=:1":
-      /^Unknown flag --web.lisen-address: did you mean --web.listen-address\?$/,
+    "--web.lisen-address=:1": /^Unknown flag --web.lisen-address: did you mean --web.listen-address\?$/,
     "--alertmanger.url=http://a:secret@b": /did you mean --alertmanager.url\?$/,
-    "--alertmanager.url=http://a:secret@b":
-      /--alertmanager.url=http:\/\/\*\*\*@b.*without user and password/,
+    "--alertmanager.url=http://a:secret@b": /--alertmanager.url=http:\/\/\*\*\*@b.*without user and password/,
     "--alertmanager.url=http://a:9093,http://b:9093": /: expected one http/,
     "--notify.url= ntfy.sh/secret": /^--notify.url=\*\*\*: expected no space /,
     "--webhook.url=https://a/b secret": /expected no space /,
@@ -108,11 +102,7 @@ test("an invalid flag is refused with its name, its value and what is accepted",
 });
 
 test("systemd's STATE_DIRECTORY sets the journal path, and its LISTEN_FDS the sockets to listen on", async () => {
-  const env = {
-    STATE_DIRECTORY: "/var/lib/private/x:/var/lib/y",
-    LISTEN_FDS: "2",
-    LISTEN_PID: String(process.pid),
-  };
+  const env = { STATE_DIRECTORY: "/var/lib/private/x:/var/lib/y", LISTEN_FDS: "2", LISTEN_PID: String(process.pid) };
   const { journalPath, listen } = await configOf(["--web.systemd-socket"], env);
   assert.equal(journalPath, "/var/lib/private/x/journal.jsonl");
   assert.deepEqual(listen, [

@@ -4,10 +4,7 @@ import { mkdtempSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { after, test } from "node:test";
-import {
-  alertmanagerFromUrl,
-  readReceiversFile,
-} from "../../../src/config/receivers/receivers-file.ts";
+import { alertmanagerFromUrl, readReceiversFile } from "../../../src/config/receivers/receivers-file.ts";
 import { UsageError } from "../../../src/config/usage-error.ts";
 
 const folder = mkdtempSync(join(tmpdir(), "votequorum-config-"));
@@ -85,9 +82,7 @@ external_labels:
 ---
 `);
   const login = Buffer.from("00123:1e3").toString("base64");
-  assert.deepEqual(alertmanagers[0]?.client.headers, {
-    Authorization: [`Basic ${login}`],
-  });
+  assert.deepEqual(alertmanagers[0]?.client.headers, { Authorization: [`Basic ${login}`] });
   assert.equal(
     JSON.stringify(externalLabels),
     '{"datacenter":"1","version":"1.10","spare":"True","phone":"+4915","constructor":"a","__proto__":"b","prototype":""}',
@@ -111,26 +106,10 @@ test("files of any editor are read: UTF-16, byte order marks, all line breaks", 
 });
 
 const head = "alertmanagers:\n  - url: https://am1\n";
-const mistakes: readonly [
-  name: string,
-  text: string | Buffer,
-  expected: RegExp,
-][] = [
-  [
-    "a typing error",
-    `${head}    basic_aut: {}\n`,
-    /:3: .*"basic_aut" .*expected basic_auth$/,
-  ],
-  [
-    "a URL without a scheme",
-    "alertmanagers:\n  - url: s3cret:9093\n",
-    /:2: url: expected one http/,
-  ],
-  [
-    "a password in the URL",
-    "alertmanagers:\n  - url: http://a:s3cret@am1\n",
-    /:2: .*without user and password/,
-  ],
+const mistakes: readonly [name: string, text: string | Buffer, expected: RegExp][] = [
+  ["a typing error", `${head}    basic_aut: {}\n`, /:3: .*"basic_aut" .*expected basic_auth$/],
+  ["a URL without a scheme", "alertmanagers:\n  - url: s3cret:9093\n", /:2: url: expected one http/],
+  ["a password in the URL", "alertmanagers:\n  - url: http://a:s3cret@am1\n", /:2: .*without user and password/],
   [
     "USER:PASSWORD as the value of basic_auth",
     `${head}    basic_auth: dave:s3cret\n`,
@@ -171,36 +150,16 @@ const mistakes: readonly [
     "alertmanagers:\n  - dns_sd_configs: [{ names: [a] }]\n",
     /:2: alertmanagers: "dns_sd_configs" is not accepted, .*static_configs/,
   ],
-  [
-    "OAuth",
-    `${head}    oauth2: { client_secret: s3cret }\n`,
-    /:3: .*"oauth2" is not accepted/,
-  ],
-  [
-    "an alertmanager.yml",
-    "route: {}\n",
-    /:1: "route" is not accepted, expected only notify, (?!.*scrape_configs)/,
-  ],
+  ["OAuth", `${head}    oauth2: { client_secret: s3cret }\n`, /:3: .*"oauth2" is not accepted/],
+  ["an alertmanager.yml", "route: {}\n", /:1: "route" is not accepted, expected only notify, (?!.*scrape_configs)/],
   [
     "a misspelt external_labels under global",
     "global: { external_label: { a: b } }\n",
     /:1: global: "external_label" .*expected external_labels$/,
   ],
-  [
-    "an invalid label name",
-    "external_labels:\n  a-b: c\n",
-    /:2: external_labels: expected a label name/,
-  ],
-  [
-    "broken YAML",
-    `${head}    basic_auth: { password: "s3cret\n`,
-    /:4: expected valid YAML \(missing char\)/,
-  ],
-  [
-    "a tab",
-    "notify:\n\t- url: https://ntfy.sh/s3cret\n",
-    /:2: expected spaces instead of a tab$/,
-  ],
+  ["an invalid label name", "external_labels:\n  a-b: c\n", /:2: external_labels: expected a label name/],
+  ["broken YAML", `${head}    basic_auth: { password: "s3cret\n`, /:4: expected valid YAML \(missing char\)/],
+  ["a tab", "notify:\n\t- url: https://ntfy.sh/s3cret\n", /:2: expected spaces instead of a tab$/],
   [
     "a missing dash",
     "notify:\n  url: https://ntfy.sh/s3cret\n",
@@ -222,16 +181,8 @@ const mistakes: readonly [
     /:3: scheme: expected either url or scheme, not both$/,
   ],
   ["a code fence", `\`\`\`yaml\n${head}\`\`\`\n`, /:1: expected YAML without/],
-  [
-    "a duplicate key",
-    head + head,
-    /:3: expected each key once, but line 1 has/,
-  ],
-  [
-    "a key in upper case",
-    "notify:\n  - URL: s3cret\n",
-    /"URL" .* expected url$/,
-  ],
+  ["a duplicate key", head + head, /:3: expected each key once, but line 1 has/],
+  ["a key in upper case", "notify:\n  - URL: s3cret\n", /"URL" .* expected url$/],
   ["two documents", `${head}---\n${head}`, /:4: expected only one YAML/],
   [
     "ISO 8859-1",

@@ -25,14 +25,8 @@ const refusals: readonly (readonly [rule: string, reason: RegExp])[] = [
   ["action: labelmap, replacement: a-$1", /"a-\$1" is not accepted/],
   ["action: labeldrop, regex: node_name", /keep the label node_name/],
   ["action: labelkeep, regex: .+_name", /keep the label alertname/],
-  [
-    "target_label: cluster_name, replacement: ''",
-    /keep the label cluster_name/,
-  ],
-  [
-    "source_labels: [severity], regex: critical, target_label: node_name, replacement: ''",
-    /keep the label node_name/,
-  ],
+  ["target_label: cluster_name, replacement: ''", /keep the label cluster_name/],
+  ["source_labels: [severity], regex: critical, target_label: node_name, replacement: ''", /keep the label node_name/],
   [
     "source_labels: [severity], regex: critical, target_label: alertname, replacement: Page",
     /keep the label alertname/,
@@ -67,18 +61,12 @@ test("rules may drop node_name if they first copy it to another label", async (t
 });
 
 test("a rule may set cluster_name to a constant", async (t) => {
-  const rules = await readRules(t, [
-    "target_label: cluster_name, replacement: berlin",
-  ]);
-  assert.deepEqual(relabel({ cluster_name: "pve" }, rules), {
-    cluster_name: "berlin",
-  });
+  const rules = await readRules(t, ["target_label: cluster_name, replacement: berlin"]);
+  assert.deepEqual(relabel({ cluster_name: "pve" }, rules), { cluster_name: "berlin" });
 });
 
 test("a regular expression that is prone to catastrophic backtracking does not hang relabelling", async (t) => {
-  const rules = await readRules(t, [
-    "action: drop, source_labels: [a], regex: '(a+)+b'",
-  ]);
+  const rules = await readRules(t, ["action: drop, source_labels: [a], regex: '(a+)+b'"]);
   const labels = { a: "a".repeat(1_000) };
   assert.deepEqual(relabel(labels, rules), labels);
 });
@@ -90,11 +78,7 @@ test("rules that double a label again and again do not fill the memory", async (
 });
 
 test("an external label such as severity gets a warning, because every alert overrides it", () => {
-  const [warning = "", ...others] = externalLabelWarnings({
-    severity: "page",
-    cluster_name: "shop",
-    team: "infra",
-  });
+  const [warning = "", ...others] = externalLabelWarnings({ severity: "page", cluster_name: "shop", team: "infra" });
   assert.match(warning, /severity has no effect.+alert_relabel_configs/);
   assert.deepEqual(others, []);
 });

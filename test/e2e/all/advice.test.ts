@@ -6,49 +6,26 @@ import { startExporter } from "../../../lab/exporter.ts";
 import { says } from "../../commands/doctor/says.ts";
 
 test("doctor notices the outdated ping timeout after a reload, and following its advice ends the warning", async () => {
-  await using cluster = await startCluster({
-    nodes: 1,
-    totem: { token: 20_000 },
-  });
+  await using cluster = await startCluster({ nodes: 1, totem: { token: 20_000 } });
   const node = cluster.node(1);
   await startExporter(node);
-  await node.run(
-    "sed -i s/20000/3000/ /etc/corosync/corosync.conf; corosync-cfgtool -R",
-  );
-  await says(
-    node,
-    "doctor",
-    /WARN knet_ping_timeout \(10 s\) .* \(3 s\).*restart corosync/,
-  );
+  await node.run("sed -i s/20000/3000/ /etc/corosync/corosync.conf; corosync-cfgtool -R");
+  await says(node, "doctor", /WARN knet_ping_timeout \(10 s\) .* \(3 s\).*restart corosync/);
   await node.corosync.stop();
   await node.corosync.start();
-  await says(
-    node,
-    "doctor",
-    /^(?!.*knet_ping_timeout).*corosync answers: quorate/,
-  );
+  await says(node, "doctor", /^(?!.*knet_ping_timeout).*corosync answers: quorate/);
 });
 
 test("auto_tie_breaker takes effect only after a restart, as doctor says", async () => {
   await using cluster = await startCluster({ nodes: 2 });
   const node = cluster.node(1);
   await startExporter(node);
-  await says(
-    node,
-    "doctor",
-    /does not start with both\. A reload does not activate auto_tie_breaker/,
-  );
+  await says(node, "doctor", /does not start with both\. A reload does not activate auto_tie_breaker/);
   for (const each of cluster.nodes)
-    await each.run(
-      "sed -i '/^quorum {/a auto_tie_breaker: 1' /etc/corosync/corosync.conf",
-    );
+    await each.run("sed -i '/^quorum {/a auto_tie_breaker: 1' /etc/corosync/corosync.conf");
   await node.run("corosync-cfgtool -R");
   assert.ok(!(await node.quorumtool()).flags.includes("AutoTieBreaker"));
   for (const { corosync } of cluster.nodes) await corosync.stop();
   for (const { corosync } of cluster.nodes) await corosync.start();
-  await says(
-    node,
-    "doctor",
-    /^(?!.*split evenly).*corosync answers: quorate, 2 of 2/,
-  );
+  await says(node, "doctor", /^(?!.*split evenly).*corosync answers: quorate, 2 of 2/);
 });

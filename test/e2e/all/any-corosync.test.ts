@@ -6,9 +6,7 @@ import { startExporters } from "../../../lab/exporter.ts";
 import { printsWith } from "../prints.ts";
 
 const prints = printsWith({});
-const nodeLists = isCorosync2()
-  ? (["ids", "addresses", "none"] as const)
-  : (["ids"] as const);
+const nodeLists = isCorosync2() ? (["ids", "addresses", "none"] as const) : (["ids"] as const);
 
 for (const nodeList of nodeLists) {
   test(`with node list "${nodeList}", metrics and commands report that a node is cut off and then rejoins`, async () => {
@@ -18,10 +16,7 @@ for (const nodeList of nodeLists) {
     const show = (name: string, values: readonly number[], labels = {}) =>
       Promise.all(
         exporters.map(({ shows }, index) =>
-          shows(
-            `${name} ${String(values[index])}`,
-            (scrape) => scrape.value(name, labels) === values[index],
-          ),
+          shows(`${name} ${String(values[index])}`, (scrape) => scrape.value(name, labels) === values[index]),
         ),
       );
 
@@ -38,9 +33,7 @@ for (const nodeList of nodeLists) {
 
     await victim.heal();
     await show("votequorum_total_votes", [3, 3, 3]);
-    await show("votequorum_quorum_changes_total", [0, 0, 1], {
-      to: "inquorate",
-    });
+    await show("votequorum_quorum_changes_total", [0, 0, 1], { to: "inquorate" });
     await prints(asked, "why", 0, /node3 lost quorum/);
   });
 }

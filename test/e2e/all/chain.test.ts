@@ -13,19 +13,8 @@ test("a power failure is reported as one reset, although the node boots with its
   const recording = await play({
     profile: THREE_NODES,
     steps: [
-      {
-        kind: "power off",
-        nodeId: 3,
-        delayMs: 0,
-        durationMs: 15_000,
-        aheadMs: -5 * 3_600_000,
-        correctionMs: 5000,
-      },
+      { kind: "power off", nodeId: 3, delayMs: 0, durationMs: 15_000, aheadMs: -5 * 3_600_000, correctionMs: 5000 },
     ],
   });
-  assert.deepEqual(judge(recording.truth, await replayIncidents(recording)), {
-    verdict: "right",
-    wrong: [],
-    open: [],
-  });
+  assert.deepEqual(judge(recording.truth, await replayIncidents(recording)), { verdict: "right", wrong: [], open: [] });
 });

@@ -7,11 +7,7 @@ import { until } from "../../../lab/until.ts";
 import { says } from "../../commands/doctor/says.ts";
 
 /** Runs the program on a node. Resolves with its output, and rejects if the exit code differs. */
-async function run(
-  node: ClusterNode,
-  command: string,
-  exitCode: number,
-): Promise<string> {
+async function run(node: ClusterNode, command: string, exitCode: number): Promise<string> {
   const outcome = await runCommand(node, command.split(" "));
   assert.equal(outcome.exitCode, exitCode, outcome.stdout + outcome.stderr);
   return outcome.stdout;
@@ -33,17 +29,11 @@ test("status and doctor report a healthy cluster, a quorum loss and a frozen cor
   await run(node, "doctor", 0);
 
   const becomes = (command: string, exitCode: number) =>
-    until(`${command}: exit code ${exitCode}`, () =>
-      run(node, command, exitCode),
-    );
+    until(`${command}: exit code ${exitCode}`, () => run(node, command, exitCode));
   await other.cut();
   // Two of three nodes tolerate no failure.
   await says(node, "status", /^VOTEQUORUM WARNING: quorate, 2 of 3 votes.* 1$/);
-  await says(
-    node,
-    "status --cluster",
-    /^VOTEQUORUM WARNING: quorate, 2 of 3 .*; node3 is missing .* 1$/,
-  );
+  await says(node, "status --cluster", /^VOTEQUORUM WARNING: quorate, 2 of 3 .*; node3 is missing .* 1$/);
   await other.heal();
   await becomes("status", 0);
   node.corosync.freeze();

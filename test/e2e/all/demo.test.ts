@@ -44,22 +44,13 @@ test("without root, the demo starts three real nodes whose notifications reach r
       `--notify.url=smtp://127.0.0.1:${portOf(smtp)}?to=root`,
     ],
     // Without any capability, but still able to read a checkout in /root.
-    [
-      "env",
-      `TMPDIR=${folderOf(t)}`,
-      "unshare",
-      "--map-user=1000",
-      "--map-group=1000",
-    ],
+    ["env", `TMPDIR=${folderOf(t)}`, "unshare", "--map-user=1000", "--map-group=1000"],
   );
   assert.equal(demo.urls.length, 3);
   for (const url of demo.urls) await untilQuorate(url, 1);
   await demo.type("cut node1");
   await demo.prints(/urgent\n│ demo: node1 .*quorum/);
-  await until(
-    "both receivers were reached",
-    () => received.includes("votes") && received.includes("EHLO"),
-  );
+  await until("both receivers were reached", () => received.includes("votes") && received.includes("EHLO"));
 });
 
 test("with TLS, a demo node serves /metrics again after it is powered off and booted", async (t) => {
@@ -67,17 +58,10 @@ test("with TLS, a demo node serves /metrics again after it is powered off and bo
   const folder = folderOf(t, { ...(await issue("demo", ["IP:127.0.0.1"])) });
   const file = join(folder, "web.yml");
   writeFileSync(file, "tls_server_config: { cert_file: cert, key_file: key }");
-  const demo = await startDemo(t, [
-    "--mode=cluster",
-    "--nodes=1",
-    ANY_PORT,
-    `--web.config.file=${file}`,
-  ]);
+  const demo = await startDemo(t, ["--mode=cluster", "--nodes=1", ANY_PORT, `--web.config.file=${file}`]);
   assert.equal(await demo.type("off node1"), "");
   assert.equal(await demo.type("boot node1"), "");
-  const socket = connect(Number(new URL(demo.urls[0]).port), "127.0.0.1", {
-    ca,
-  });
+  const socket = connect(Number(new URL(demo.urls[0]).port), "127.0.0.1", { ca });
   socket.write("GET /metrics HTTP/1.0\r\n\r\n");
   assert.match(await text(socket), /^votequorum_up/m);
 });
@@ -88,18 +72,9 @@ test("on a cluster node, the demo monitors that corosync beside the installed ex
   await startExporter(node);
   const socket = () => node.run("stat /run/votequorum-exporter/control.sock");
   const before = await until("it has its socket", socket);
-  const enter = [
-    "nsenter",
-    `--target=${node.pid}`,
-    "--net",
-    "--mount",
-    `--wdns=${process.cwd()}`,
-  ];
+  const enter = ["nsenter", `--target=${node.pid}`, "--net", "--mount", `--wdns=${process.cwd()}`];
   const demo = await startDemo(t, ["--journal.path=/run/journal.jsonl"], enter);
-  assert.match(
-    demo.printed(),
-    /^==> monitoring this host\nPort 10064 is in use/,
-  );
+  assert.match(demo.printed(), /^==> monitoring this host\nPort 10064 is in use/);
   await untilQuorate(demo.urls[0].replace("localhost", node.address), 1);
   assert.equal(await socket(), before);
 });

@@ -2,11 +2,7 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import { startCluster } from "../../../lab/cluster.ts";
-import {
-  startExporter,
-  startExporters,
-  untilConfigured,
-} from "../../../lab/exporter.ts";
+import { startExporter, startExporters, untilConfigured } from "../../../lab/exporter.ts";
 import { runCommand } from "../../../lab/launcher.ts";
 import { until } from "../../../lab/until.ts";
 import { assertExample } from "../../docs/example.ts";
@@ -15,30 +11,17 @@ import { says } from "../../commands/doctor/says.ts";
 const CONF = "/etc/corosync/corosync.conf";
 
 test("the commands report a full /dev/shm, both before and after the exporter has to reconnect to corosync", async () => {
-  await using cluster = await startCluster({
-    nodes: 2,
-    quorum: { two_node: 1 },
-    resolveNames: true,
-  });
+  await using cluster = await startCluster({ nodes: 2, quorum: { two_node: 1 }, resolveNames: true });
   const [full, other] = [cluster.node(1), cluster.node(2)];
   const exporter = await startExporter(full);
   await startExporter(other);
-  assertExample(
-    "doctor",
-    await says(
-      full,
-      "doctor",
-      /corosync answers.* can query node2 WARN This node.* 0$/,
-    ),
-  );
+  assertExample("doctor", await says(full, "doctor", /corosync answers.* can query node2 WARN This node.* 0$/));
   // Each node has a /dev/shm of its own.
   const fill = "cat /dev/zero >>/dev/shm/filler || true";
   await full.run(`mount -o remount,size=32m /dev/shm; ${fill}`);
   await says(full, "doctor", /corosync answers.* FAIL \/dev\/shm is full.* 1$/);
   await exporter.service.stop();
-  await until("corosync has freed the exporter's buffers", () =>
-    full.run("! ls /dev/shm/qb-*/qb-request-*"),
-  );
+  await until("corosync has freed the exporter's buffers", () => full.run("! ls /dev/shm/qb-*/qb-request-*"));
   await full.run(fill);
   await exporter.service.start();
   await says(full, "status", /^VOTEQUORUM UNKNOWN: .*\/dev\/shm.* 3$/);
@@ -46,30 +29,14 @@ test("the commands report a full /dev/shm, both before and after the exporter ha
 });
 
 test("a corosync-qdevice that is not running is told apart from one that is not connected", async () => {
-  await using cluster = await startCluster({
-    nodes: 2,
-    qdevice: true,
-    start: false,
-  });
+  await using cluster = await startCluster({ nodes: 2, qdevice: true, start: false });
   await cluster.qnetd.stop();
   await cluster.node(1).boot();
   await cluster.node(2).corosync.start();
   await startExporters(cluster);
-  await says(
-    cluster.node(1),
-    "doctor",
-    /corosync answers.* FAIL .*not connected to corosync-qnetd.*5403.* 1$/,
-  );
-  await says(
-    cluster.node(2),
-    "doctor",
-    /corosync answers.* FAIL .*corosync-qdevice is not running.* 1$/,
-  );
-  await says(
-    cluster.node(2),
-    "status --cluster",
-    /node1: .*not connected.* node2: .*not running.* 1$/,
-  );
+  await says(cluster.node(1), "doctor", /corosync answers.* FAIL .*not connected to corosync-qnetd.*5403.* 1$/);
+  await says(cluster.node(2), "doctor", /corosync answers.* FAIL .*corosync-qdevice is not running.* 1$/);
+  await says(cluster.node(2), "status --cluster", /node1: .*not connected.* node2: .*not running.* 1$/);
 });
 
 test("status --cluster and doctor suggest comparing the authkey if nodes with different keys never form a cluster", async () => {
@@ -83,16 +50,8 @@ test("status --cluster and doctor suggest comparing the authkey if nodes with di
     await node.boot();
   }
   await startExporters(cluster);
-  await says(
-    cluster.node(2),
-    "status --cluster",
-    /sha256sum \/etc\/corosync\/authkey.* 2$/,
-  );
-  await says(
-    cluster.node(2),
-    "doctor",
-    /sha256sum \/etc\/corosync\/authkey.* 1$/,
-  );
+  await says(cluster.node(2), "status --cluster", /sha256sum \/etc\/corosync\/authkey.* 2$/);
+  await says(cluster.node(2), "doctor", /sha256sum \/etc\/corosync\/authkey.* 1$/);
 });
 
 test("nodes without a name are shown by their ring host name, and a name that resolves to loopback is reported", async () => {
@@ -111,32 +70,16 @@ test("nodes without a name are shown by their ring host name, and a name that re
   }
   await startExporters(cluster);
   const node = cluster.node(1);
-  await says(
-    node,
-    "status",
-    /Seen from lb1.example .* 2 lb2.example member .* 0$/,
-  );
+  await says(node, "status", /Seen from lb1.example .* 2 lb2.example member .* 0$/);
   await says(node, "status --cluster", / 2 lb2.example yes .* 0$/);
   await says(node, "status --cluster --json", /^\[\{"nodeId":1,"name":"1",/);
 
   await node.writeFile("/etc/hosts", hosts.replace("10.0.0.1", "127.0.0.1"));
-  await says(
-    node,
-    "doctor",
-    /WARN .*lb1.example \(127.0.0.1\) is a loopback.* 0$/,
-  );
+  await says(node, "doctor", /WARN .*lb1.example \(127.0.0.1\) is a loopback.* 0$/);
   await node.corosync.stop();
   await node.corosync.start();
-  await says(
-    node,
-    "doctor",
-    /FAIL corosync is bound to the loopback address 127.0.0.1.* 1$/,
-  );
-  await says(
-    cluster.node(2),
-    "status --cluster",
-    /lb1.example: corosync is bound to the loopback.* 2$/,
-  );
+  await says(node, "doctor", /FAIL corosync is bound to the loopback address 127.0.0.1.* 1$/);
+  await says(cluster.node(2), "status --cluster", /lb1.example: corosync is bound to the loopback.* 2$/);
 });
 
 test("doctor and status --cluster report a ring address that no interface of its node has, and on which the configurations disagree", async () => {
@@ -147,34 +90,19 @@ test("doctor and status --cluster report a ring address that no interface of its
   await startExporters(cluster);
   for (const command of ["doctor", "status --cluster"]) {
     await says(wrong, command, /10.0.0.77 is not on this host/);
-    await says(
-      other,
-      command,
-      /addresses of node1 differ: 10.0.0.77 on node1; 10.0.0.1 on node2/,
-    );
+    await says(other, command, /addresses of node1 differ: 10.0.0.77 on node1; 10.0.0.1 on node2/);
   }
 });
 
 test("status is not OK while corosync waits for consensus and still counts a dead node", async () => {
-  await using cluster = await startCluster({
-    nodes: 3,
-    totem: { token: 3000, consensus: 300_000 },
-  });
+  await using cluster = await startCluster({ nodes: 3, totem: { token: 3000, consensus: 300_000 } });
   await startExporters(cluster);
   const node = cluster.node(1);
   await says(node, "status", /^VOTEQUORUM OK/);
   await cluster.node(3).powerOff();
-  const status = await says(
-    node,
-    "status",
-    /^VOTEQUORUM CRITICAL: .*the token is lost.* 2$/,
-  );
+  const status = await says(node, "status", /^VOTEQUORUM CRITICAL: .*the token is lost.* 2$/);
   assert.match(status, /^3 +node3 +member/m);
-  await says(
-    node,
-    "status --cluster",
-    /^VOTEQUORUM CRITICAL: the token is lost.* 2$/,
-  );
+  await says(node, "status --cluster", /^VOTEQUORUM CRITICAL: the token is lost.* 2$/);
   await says(node, "doctor", /FAIL .*the token is lost.* 1$/);
 });
 
@@ -192,18 +120,10 @@ test("doctor names the node with a smaller MTU", async () => {
 
 for (const qnetdNetwork of ["ring0", "management"] as const) {
   test(`doctor warns only if qnetd shares the network of the single ring: qnetd on ${qnetdNetwork}`, async () => {
-    await using cluster = await startCluster({
-      nodes: 2,
-      qdevice: true,
-      qnetdNetwork,
-    });
+    await using cluster = await startCluster({ nodes: 2, qdevice: true, qnetdNetwork });
     await untilConfigured(await startExporter(cluster.node(1)));
     const { stdout } = await runCommand(cluster.node(1), ["doctor"]);
-    assert.equal(
-      /like\s+the\s+only\s+ring/.test(stdout),
-      qnetdNetwork === "ring0",
-      stdout,
-    );
+    assert.equal(/like\s+the\s+only\s+ring/.test(stdout), qnetdNetwork === "ring0", stdout);
   });
 }
 
@@ -212,13 +132,7 @@ test("on a host without corosync.conf, every command says that it is not part of
   const node = cluster.node(1);
   await node.run("rm /etc/corosync/corosync.conf");
   await startExporter(node);
-  for (const command of [
-    "status",
-    "status --cluster",
-    "ok-to-stop",
-    "why",
-    "doctor",
-  ]) {
+  for (const command of ["status", "status --cluster", "ok-to-stop", "why", "doctor"]) {
     const { stdout } = await runCommand(node, command.split(" "));
     assert.match(stdout, /not\s+part\s+of\s+a\s+cluster/, command);
   }

@@ -2,11 +2,7 @@
 import assert from "node:assert/strict";
 import { readdir, readFile, writeFile } from "node:fs/promises";
 import { test } from "node:test";
-import {
-  type Cluster,
-  type ClusterNode,
-  startCluster,
-} from "../../../lab/cluster.ts";
+import { type Cluster, type ClusterNode, startCluster } from "../../../lab/cluster.ts";
 import { type Exporter, startExporter } from "../../../lab/exporter.ts";
 import { asUser } from "../../../lab/machine.ts";
 import { until } from "../../../lab/until.ts";
@@ -87,10 +83,7 @@ test("without root the exporter is refused until corosync accepts its user, and 
   const exporter = await startExporter(node, [], { wrapper: asUser(uid) });
   await exporter.shows("the refusal", (scrape) => {
     const code = { code: "CS_ERR_ACCESS" };
-    return (
-      (scrape.value("votequorum_connection_errors_total", code) ?? 0) > 0 &&
-      scrape.value("votequorum_up") === 0
-    );
+    return (scrape.value("votequorum_connection_errors_total", code) ?? 0) > 0 && scrape.value("votequorum_up") === 0;
   });
   assert.match(exporter.service.stderr, /uidgid/);
   await node.run(`corosync-cmapctl -s uidgid.uid.${uid} u8 1`);

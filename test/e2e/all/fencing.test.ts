@@ -6,11 +6,7 @@ import { startExporter } from "../../../lab/exporter.ts";
 import { installJournald } from "../../../lab/journald.ts";
 import { type LaunchOptions, runCommand } from "../../../lab/launcher.ts";
 import { asUser } from "../../../lab/machine.ts";
-import {
-  installPacemaker,
-  startPacemaker,
-  untilSettled,
-} from "../../../lab/pacemaker.ts";
+import { installPacemaker, startPacemaker, untilSettled } from "../../../lab/pacemaker.ts";
 import { until } from "../../../lab/until.ts";
 import { assertExample } from "../../docs/example.ts";
 
@@ -25,11 +21,7 @@ interface Roles {
 }
 
 async function startRoles(context: TestContext): Promise<Roles> {
-  const cluster = await startCluster({
-    nodes: 3,
-    start: false,
-    resolveNames: true,
-  });
+  const cluster = await startCluster({ nodes: 3, start: false, resolveNames: true });
   context.after(cluster.end);
   const hosts = await Promise.all(
     cluster.nodes.map(async (node) => {
@@ -52,28 +44,20 @@ async function startRoles(context: TestContext): Promise<Roles> {
     bystander: bystander.node,
     async untilReset() {
       for (const node of [dc, bystander.node]) {
-        await until(`${node.name} has logged the fencing`, () =>
-          node.run("journalctl | grep 'was terminated'"),
-        );
+        await until(`${node.name} has logged the fencing`, () => node.run("journalctl | grep 'was terminated'"));
       }
       await victim.node.boot();
       await victim.journald.start();
       await victim.exporter.service.start();
       for (const { exporter } of hosts) {
-        await exporter.shows(
-          "all votes",
-          (scrape) => scrape.value("votequorum_total_votes") === 3,
-        );
+        await exporter.shows("all votes", (scrape) => scrape.value("votequorum_total_votes") === 3);
       }
     },
   };
 }
 
 /** The output in one line. */
-async function why(
-  node: ClusterNode,
-  options?: LaunchOptions,
-): Promise<string> {
+async function why(node: ClusterNode, options?: LaunchOptions): Promise<string> {
   const { exitCode, stdout, stderr } = await runCommand(node, ["why"], options);
   assert.equal(exitCode, 0, stderr);
   return stdout.replace(/\s+/g, " ");
@@ -88,12 +72,7 @@ test("why names who fenced a node that had left, and ignores what an ordinary us
   await untilReset();
   assert.match(await dc.run("journalctl"), /forged/);
   const answer = await why(dc);
-  assert.match(
-    answer,
-    new RegExp(
-      `${victim.name} was fenced by node\\d because it had left the cluster`,
-    ),
-  );
+  assert.match(answer, new RegExp(`${victim.name} was fenced by node\\d because it had left the cluster`));
   assert.match(answer, /pacemaker-fenced: notice: Operation 'reboot'/);
   assert.doesNotMatch(answer, /forged|probably/);
 });
@@ -103,20 +82,11 @@ test("after a fencing, why names the resource that failed to stop, or points to 
   await dc.run(`cibadmin --create --scope constraints --xml-text '<rsc_location id="place" rsc-pattern="db" node="${victim.name}" score="INFINITY"/>'
     cibadmin --create --scope resources --xml-text '<primitive id="db" class="ocf" provider="pacemaker" type="Dummy"/>'
     crm_resource --wait --timeout 100s`);
-  await victim.run(
-    "mount --bind /bin/false /usr/lib/ocf/resource.d/pacemaker/Dummy",
-  );
-  await dc.run(
-    "crm_resource --resource db --meta --set-parameter target-role --parameter-value Stopped",
-  );
+  await victim.run("mount --bind /bin/false /usr/lib/ocf/resource.d/pacemaker/Dummy");
+  await dc.run("crm_resource --resource db --meta --set-parameter target-role --parameter-value Stopped");
   await untilReset();
   const answer = await why(dc);
-  assert.match(
-    answer,
-    new RegExp(
-      `${victim.name} was fenced by node\\d because resource db failed to stop`,
-    ),
-  );
+  assert.match(answer, new RegExp(`${victim.name} was fenced by node\\d because resource db failed to stop`));
   assertExample(
     "why-fenced",
     // Roles and process IDs differ from run to run.
@@ -125,10 +95,7 @@ test("after a fencing, why names the resource that failed to stop, or points to 
       .replace(/controld\.\d+/, "controld.812"),
   );
   assert.doesNotMatch(answer, /power failure|probably/);
-  assert.match(
-    await why(bystander),
-    new RegExp(`was fenced by node\\d\\..* run "why" on ${dc.name}`),
-  );
+  assert.match(await why(bystander), new RegExp(`was fenced by node\\d\\..* run "why" on ${dc.name}`));
   assert.match(await why(victim), /run "why" on a node that stayed up/);
 });
 
@@ -138,8 +105,6 @@ test("why reports a fencing by hand, with the node where it was requested", asyn
   await untilReset();
   assert.match(
     await why(dc),
-    new RegExp(
-      `${victim.name} was fenced by node\\d because a person or a script on ${bystander.name} requested it`,
-    ),
+    new RegExp(`${victim.name} was fenced by node\\d because a person or a script on ${bystander.name} requested it`),
   );
 });

@@ -60,13 +60,7 @@ const incidents: readonly Incident[] = [
     what: "two losses of quorum are two pages and two resolved notifications with three Alertmanagers",
     cluster: { nodes: 3 },
     alertmanagers: 3,
-    steps: [1, 2].flatMap((node) => [
-      `cut ${node}`,
-      `lost ${node}`,
-      "wait 5",
-      `heal ${node}`,
-      "wait 70",
-    ]),
+    steps: [1, 2].flatMap((node) => [`cut ${node}`, `lost ${node}`, "wait 5", `heal ${node}`, "wait 70"]),
     pages: 2,
     resolved: 2,
     tickets: 0,
@@ -75,11 +69,7 @@ const incidents: readonly Incident[] = [
     name: "no-path",
     what: "a stuck membership pages",
     cluster: { nodes: 3 },
-    steps: [
-      "on 1 ip route add blackhole 10.0.0.3/32",
-      "on 3 ip route add blackhole 10.0.0.1/32",
-      "wait 90",
-    ],
+    steps: ["on 1 ip route add blackhole 10.0.0.3/32", "on 3 ip route add blackhole 10.0.0.1/32", "wait 90"],
     // The node that is left alone loses quorum. The others notice seconds apart, which is longer than this group_wait.
     pages: { min: 1, max: 3 },
     tickets: 0,

@@ -3,11 +3,7 @@ import assert from "node:assert/strict";
 import { readFileSync } from "node:fs";
 import { after, before, test } from "node:test";
 import fc from "fast-check";
-import {
-  type Cluster,
-  type ClusterNode,
-  startCluster,
-} from "../../../lab/cluster.ts";
+import { type Cluster, type ClusterNode, startCluster } from "../../../lab/cluster.ts";
 import { type Exporter, startExporter } from "../../../lab/exporter.ts";
 import { startAlertmanager } from "../../../lab/monitoring.ts";
 import { until } from "../../../lab/until.ts";
@@ -19,29 +15,22 @@ let alertmanagerUrl: string;
 before(async () => {
   cluster = await startCluster({ nodes: 3, timers: "default" });
   const config = { route: { receiver: "none" }, receivers: [{ name: "none" }] };
-  alertmanagerUrl = (await startAlertmanager(cluster, JSON.stringify(config)))
-    .url;
+  alertmanagerUrl = (await startAlertmanager(cluster, JSON.stringify(config))).url;
 });
 after(() => cluster.end());
 
 async function alertsOf({ name }: ClusterNode): Promise<readonly string[]> {
-  const response = await fetch(
-    `${alertmanagerUrl}/api/v2/alerts?filter=node_name=${name}`,
-  );
+  const response = await fetch(`${alertmanagerUrl}/api/v2/alerts?filter=node_name=${name}`);
   const alerts = (await response.json()) as { labels: { alertname: string } }[];
   return alerts.map(({ labels }) => labels.alertname);
 }
 
 /** Asserts that the exporter works and raises no alert. It is stopped before alerts are checked, to flush them. */
-async function assertCalm(
-  node: ClusterNode,
-  exporter: Exporter,
-): Promise<void> {
+async function assertCalm(node: ClusterNode, exporter: Exporter): Promise<void> {
   await exporter.shows(
     "quorum and no reset",
     (scrape) =>
-      scrape.value("votequorum_quorate") === 1 &&
-      scrape.value("votequorum_last_reset_timestamp_seconds") === 0,
+      scrape.value("votequorum_quorate") === 1 && scrape.value("votequorum_last_reset_timestamp_seconds") === 0,
   );
   for (const path of ["/", "/api/v1/status", "/api/v1/events?kind=all"]) {
     assert.equal((await exporter.get(path)).status, 200, path);
@@ -56,27 +45,16 @@ async function changeBootId(node: ClusterNode): Promise<void> {
 
 test("a clean reboot with a full disk does not raise CorosyncNodeReset, but an unclean one does once there is space again", async () => {
   const node = cluster.node(1);
-  await node.run(
-    "mkdir /run/disk && mount -t tmpfs -o size=64k tmpfs /run/disk",
-  );
-  const flags = [
-    "--journal.path=/run/disk/journal",
-    `--alertmanager.url=${alertmanagerUrl}`,
-  ];
+  await node.run("mkdir /run/disk && mount -t tmpfs -o size=64k tmpfs /run/disk");
+  const flags = ["--journal.path=/run/disk/journal", `--alertmanager.url=${alertmanagerUrl}`];
   const exporter = await startExporter(node, flags);
   const untilSaved = () =>
-    until("the journal has this boot", () =>
-      node.run("grep -qf /proc/sys/kernel/random/boot_id /run/disk/journal"),
-    );
+    until("the journal has this boot", () => node.run("grep -qf /proc/sys/kernel/random/boot_id /run/disk/journal"));
   await untilSaved();
   await node.run("cat /dev/zero >/run/disk/filler || true");
   await until("a write has failed", async () => {
     await node.run("corosync-quorumtool -e 4 && corosync-quorumtool -e 3");
-    return (
-      Number(
-        (await exporter.scrape()).value("votequorum_journal_errors_total"),
-      ) > 0
-    );
+    return Number((await exporter.scrape()).value("votequorum_journal_errors_total")) > 0;
   });
   await exporter.service.stop();
 
@@ -92,16 +70,12 @@ test("a clean reboot with a full disk does not raise CorosyncNodeReset, but an u
   await exporter.service.kill();
   await changeBootId(node);
   await exporter.service.start();
-  await until("the reset is reported", async () =>
-    (await alertsOf(node)).includes("CorosyncNodeReset"),
-  );
+  await until("the reset is reported", async () => (await alertsOf(node)).includes("CorosyncNodeReset"));
 });
 
 test("after a clean reboot, a damaged or oversized journal raises no alert and the next quorum loss still pages", async () => {
   const node = cluster.node(2);
-  const exporter = await startExporter(node, [
-    `--alertmanager.url=${alertmanagerUrl}`,
-  ]);
+  const exporter = await startExporter(node, [`--alertmanager.url=${alertmanagerUrl}`]);
   await assertCalm(node, exporter);
   const intact = readFileSync(node.path(JOURNAL), "utf8");
   const headerEnd = intact.indexOf("\n");
@@ -125,29 +99,19 @@ test("after a clean reboot, a damaged or oversized journal raises no alert and t
   }
 
   await exporter.service.start();
-  await exporter.shows(
-    "quorum",
-    (each) => each.value("votequorum_quorate") === 1,
-  );
+  await exporter.shows("quorum", (each) => each.value("votequorum_quorate") === 1);
   await node.cut();
-  await until("a page", async () =>
-    (await alertsOf(node)).includes("CorosyncQuorumLost"),
-  );
+  await until("a page", async () => (await alertsOf(node)).includes("CorosyncQuorumLost"));
 });
 
 /** Removes one field in seven, or gives it a value that it cannot have. */
 function damage(body: string, seed: number): string {
-  const choice = fc.record({
-    chance: fc.nat(6),
-    wrong: fc.constantFrom(undefined, null, -1e300, [null], {}),
-  });
+  const choice = fc.record({ chance: fc.nat(6), wrong: fc.constantFrom(undefined, null, -1e300, [null], {}) });
   const choices = fc.sample(choice, { seed, numRuns: 5000, unbiased: true });
   return body.replace(/^.+$/gm, (line) =>
     JSON.stringify(JSON.parse(line), (key, value: unknown) => {
       const next = choices.pop();
-      return key !== "" && next?.chance === 0
-        ? structuredClone(next.wrong)
-        : value;
+      return key !== "" && next?.chance === 0 ? structuredClone(next.wrong) : value;
     }),
   );
 }

@@ -47,8 +47,7 @@ test("after kill -9 of the exporter, vote changes in its journal are neither los
     await exporter.service.start();
     const scrape = await exporter.shows("its counters", (scrape) => {
       return (
-        scrape.value("votequorum_expected_votes") ===
-          (made % 2 === 1 ? 5 : 3) &&
+        scrape.value("votequorum_expected_votes") === (made % 2 === 1 ? 5 : 3) &&
         scrape.all("votequorum_expected_votes_changes_total").length > 0
       );
     });
@@ -62,8 +61,7 @@ test("after kill -9 of the exporter, vote changes in its journal are neither los
 test("after kill -9 without quorum, votequorum_inquorate_seconds_total does not decrease", async () => {
   const node = cluster.node(3);
   const exporter = await startExporter(node);
-  const seconds = (scrape: Scrape) =>
-    scrape.value("votequorum_inquorate_seconds_total") ?? 0;
+  const seconds = (scrape: Scrape) => scrape.value("votequorum_inquorate_seconds_total") ?? 0;
   await node.cut();
   // Longer than the interval of saving while nothing changes.
   const before = await exporter.shows("15 s", (scrape) => seconds(scrape) > 15);
@@ -87,8 +85,7 @@ test("with a full disk, metrics still count changes and write errors, and the jo
   });
   await node.run("cat /dev/zero >/var/log/corosync/filler || true");
   let made = 0;
-  const errors = (scrape: Scrape) =>
-    scrape.value("votequorum_journal_errors_total") ?? 0;
+  const errors = (scrape: Scrape) => scrape.value("votequorum_journal_errors_total") ?? 0;
   while (errors(await exporter.scrape()) === 0) {
     made += 2;
     await setExpectedVotes(5);
@@ -99,18 +96,13 @@ test("with a full disk, metrics still count changes and write errors, and the jo
   });
   await node.run("rm /var/log/corosync/filler");
   // Written again with the next periodic save.
-  await untilWritten(
-    node.path("/var/log/corosync/journal.jsonl"),
-    changes(first) + made,
-  );
+  await untilWritten(node.path("/var/log/corosync/journal.jsonl"), changes(first) + made);
   await exporter.service.kill();
   await exporter.service.start();
   const last = await exporter.shows("all changes after kill -9", (scrape) => {
     return changes(scrape) === changes(first) + made;
   });
   const path = "/api/v1/events?kind=expected-votes-changed&limit=1000";
-  const { events } = (await (await exporter.get(path)).json()) as {
-    readonly events: readonly unknown[];
-  };
+  const { events } = (await (await exporter.get(path)).json()) as { readonly events: readonly unknown[] };
   assert.equal(events.length, changes(last));
 });

@@ -23,11 +23,7 @@ test("two_node: metrics show one tolerated failure, and still show quorum after 
 });
 
 test("wait_for_all: metrics show no quorum and corosync_wait_for_all_status 1 until all nodes have joined", async () => {
-  await using cluster = await startCluster({
-    nodes: 3,
-    quorum: { wait_for_all: 1 },
-    start: false,
-  });
+  await using cluster = await startCluster({ nodes: 3, quorum: { wait_for_all: 1 }, start: false });
   const node = cluster.node(1);
   await node.corosync.start();
   await cluster.node(2).corosync.start();
@@ -45,11 +41,7 @@ test("wait_for_all: metrics show no quorum and corosync_wait_for_all_status 1 un
 test("last_man_standing: reduced expected votes are shown and counted, although corosync sends no callback", async () => {
   await using cluster = await startCluster({
     nodes: 4,
-    quorum: {
-      last_man_standing: 1,
-      last_man_standing_window: 2000,
-      wait_for_all: 1,
-    },
+    quorum: { last_man_standing: 1, last_man_standing_window: 2000, wait_for_all: 1 },
   });
   const node = cluster.node(1);
   const exporter = await startExporter(node);
@@ -68,10 +60,7 @@ test("auto_tie_breaker: after an even split, metrics show quorum only in the hal
   const quorum = { auto_tie_breaker: 1 };
   await using cluster = await startCluster({ nodes: 4, quorum });
   const [winner, loser] = [cluster.node(1), cluster.node(3)];
-  const exporters = [
-    await startExporter(winner),
-    await startExporter(loser),
-  ] as const;
+  const exporters = [await startExporter(winner), await startExporter(loser)] as const;
   await loser.separate();
   await cluster.node(4).separate();
   await agree(winner, exporters[0], "half with quorum", (status) => {

@@ -27,29 +27,20 @@ test("molly-guard asks before a reboot that costs or may cost quorum, and only i
     const refused = await question(`echo n | ${IN_TERMINAL}`, answer);
     assert.match(refused, /exit code 1/);
     assert.doesNotMatch(refused, /The host reboots/);
-    assert.match(
-      await question(`echo y | ${IN_TERMINAL}`, answer),
-      /The host reboots/,
-    );
+    assert.match(await question(`echo y | ${IN_TERMINAL}`, answer), /The host reboots/);
     await passes("$REBOOT </dev/null");
     // An interactive shell starts jobs in the background of its terminal.
     await passes(`script -qec "bash -ic \\"$REBOOT & wait\\"" /dev/null`);
   }
 
   await peer?.service.stop();
-  await asks(
-    /UNKNOWN: .*Cannot query node2: connection refused on port 10064/s,
-  );
+  await asks(/UNKNOWN: .*Cannot query node2: connection refused on port 10064/s);
   const nobodyReplies = `mkfifo /mnt/keys; PATIENCE=0.1 ${IN_TERMINAL} <>/mnt/keys`;
   assert.match(await question(nobodyReplies, /UNKNOWN/), /The host reboots/);
   // script(1) types Ctrl-D at the end of its input.
   const replies = ["nein", "nn", "cancel", "q", "yikes", ""];
   for (const keys of ["true", ...replies.map((reply) => `echo ${reply}`)]) {
-    assert.doesNotMatch(
-      await question(`${keys} | ${IN_TERMINAL}`, /UNKNOWN/),
-      /The host reboots/,
-      keys,
-    );
+    assert.doesNotMatch(await question(`${keys} | ${IN_TERMINAL}`, /UNKNOWN/), /The host reboots/, keys);
   }
 
   await cluster.qnetd.kill();

@@ -39,19 +39,16 @@ async function setUp(t: TestContext) {
   await node.writeFile("/etc/lab/config.yml", JSON.stringify(config));
   await node.writeFile("/etc/lab/token", "t0ken");
   await node.writeFile("/etc/lab/ca.pem", ca);
-  const exporter = await startExporter(
-    node,
-    ["--config.file=/etc/lab/config.yml"],
-    { env: { SSL_CERT_FILE: "/etc/lab/ca.pem" } },
-  );
+  const exporter = await startExporter(node, ["--config.file=/etc/lab/config.yml"], {
+    env: { SSL_CERT_FILE: "/etc/lab/ca.pem" },
+  });
   await untilConfigured(exporter);
   const journal = node.path("/var/lib/corosync/journal.jsonl");
   await until("the address is in the journal", () =>
     readFileSync(journal, "utf8").includes(`"${cluster.hostAddress}"`),
   );
   // The command wraps its lines, and where depends on the length of the addresses.
-  const testAlert = async () =>
-    (await runCommand(node, ["test-alert"])).stdout.replace(/\s+/g, " ");
+  const testAlert = async () => (await runCommand(node, ["test-alert"])).stdout.replace(/\s+/g, " ");
   return { cluster, node, nameServer, exporter, titles, testAlert };
 }
 
@@ -70,8 +67,7 @@ test("the first notification is delivered although DNS is down and reading the t
 });
 
 test("a node that boots without a name server reaches its receiver at the saved address, and uses new answers once the server is back", async (t) => {
-  const { cluster, node, nameServer, exporter, titles, testAlert } =
-    await setUp(t);
+  const { cluster, node, nameServer, exporter, titles, testAlert } = await setUp(t);
   nameServer.setSilent(true);
   await node.powerOff();
   await node.boot();
@@ -87,7 +83,5 @@ test("a node that boots without a name server reaches its receiver at the saved 
   );
 
   nameServer.records.delete(NAME);
-  await until("the address is forgotten", async () =>
-    (await testAlert()).includes(`cannot resolve ${NAME}`),
-  );
+  await until("the address is forgotten", async () => (await testAlert()).includes(`cannot resolve ${NAME}`));
 });

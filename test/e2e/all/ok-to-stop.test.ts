@@ -3,12 +3,7 @@
 import assert from "node:assert/strict";
 import { readFile, writeFile } from "node:fs/promises";
 import { describe, test } from "node:test";
-import {
-  type Cluster,
-  type ClusterNode,
-  type ClusterOptions,
-  startCluster,
-} from "../../../lab/cluster.ts";
+import { type Cluster, type ClusterNode, type ClusterOptions, startCluster } from "../../../lab/cluster.ts";
 import { type Exporter, startExporters } from "../../../lab/exporter.ts";
 import { runCommand } from "../../../lab/launcher.ts";
 import { until } from "../../../lab/until.ts";
@@ -21,17 +16,11 @@ interface Lab {
 }
 
 /** What is asked, the answer, and the node to ask if not the first; or what happens to the cluster in between. */
-type Step =
-  | readonly [asked: string, answer: "YES" | "NO" | "UNKNOWN", on?: number]
-  | ((lab: Lab) => Promise<unknown>);
+type Step = readonly [asked: string, answer: "YES" | "NO" | "UNKNOWN", on?: number] | ((lab: Lab) => Promise<unknown>);
 
 type Mode = readonly [name: string, ClusterOptions, ...Step[]];
 
-const lastMan = {
-  last_man_standing: 1,
-  last_man_standing_window: 2000,
-  wait_for_all: 1,
-};
+const lastMan = { last_man_standing: 1, last_man_standing_window: 2000, wait_for_all: 1 };
 
 const BUSY = "node3 is leaving";
 
@@ -41,11 +30,7 @@ const modes: readonly Mode[] = [
     { nodes: 5 },
     async ({ cluster }) => {
       const node = cluster.node(1);
-      assertExample(
-        "ok-to-stop",
-        await ask(node, "", false),
-        await ask(node, "node3 node4 node5", false),
-      );
+      assertExample("ok-to-stop", await ask(node, "", false), await ask(node, "node3 node4 node5", false));
     },
     tolerates(2),
     ["node5", "YES"],
@@ -56,13 +41,7 @@ const modes: readonly Mode[] = [
     ["node2", "NO"],
   ],
   ["two nodes", { nodes: 2 }, ["node2", "NO"]],
-  [
-    "two_node",
-    { nodes: 2, quorum: { two_node: 1 } },
-    tolerates(1),
-    ["node2", "YES"],
-    ["node1", "NO"],
-  ],
+  ["two_node", { nodes: 2, quorum: { two_node: 1 } }, tolerates(1), ["node2", "YES"], ["node1", "NO"]],
   [
     "two_node, node1 cut off and booted",
     { nodes: 2, quorum: { two_node: 1 } },
@@ -94,11 +73,7 @@ const modes: readonly Mode[] = [
     expectsVotes(2),
     ["node2", "NO"],
   ],
-  [
-    "last_man_standing, two at once",
-    { nodes: 4, quorum: lastMan },
-    ["node3 node4", "NO"],
-  ],
+  ["last_man_standing, two at once", { nodes: 4, quorum: lastMan }, ["node3 node4", "NO"]],
   [
     "last_man_standing, auto_tie_breaker",
     { nodes: 4, quorum: { ...lastMan, auto_tie_breaker: 1 } },
@@ -106,17 +81,10 @@ const modes: readonly Mode[] = [
     needsVotes(2),
     ["node2", "YES"],
   ],
-  [
-    "auto_tie_breaker",
-    { nodes: 4, quorum: { auto_tie_breaker: 1 } },
-    ["node1 node2", "NO"],
-  ],
+  ["auto_tie_breaker", { nodes: 4, quorum: { auto_tie_breaker: 1 } }, ["node1 node2", "NO"]],
   [
     "auto_tie_breaker_node: 3 2",
-    {
-      nodes: 4,
-      quorum: { auto_tie_breaker: 1, auto_tie_breaker_node: "3 2" },
-    },
+    { nodes: 4, quorum: { auto_tie_breaker: 1, auto_tie_breaker_node: "3 2" } },
     ["node1 node4", "YES"],
     ["node3", "NO"],
   ],
@@ -125,9 +93,7 @@ const modes: readonly Mode[] = [
     { nodes: 2, quorum: { auto_tie_breaker: 1, auto_tie_breaker_node: 2 } },
     async ({ cluster, exporters }) => {
       for (const node of cluster.nodes)
-        await node.run(
-          "sed -i 's/breaker_node: 2/breaker_node: 1/' /etc/corosync/corosync.conf",
-        );
+        await node.run("sed -i 's/breaker_node: 2/breaker_node: 1/' /etc/corosync/corosync.conf");
       await cluster.node(1).run("corosync-cfgtool -R");
       await until("cmap has the new list", async () => {
         const { config } = await statusOf(exporters[0]);
@@ -148,26 +114,9 @@ const modes: readonly Mode[] = [
     cutOff(3),
     ["node3", "YES", 3],
   ],
-  [
-    "allow_downscale",
-    { nodes: 4, quorum: { allow_downscale: 1 } },
-    ["node4", "YES"],
-    ["node3", "NO"],
-  ],
-  [
-    "ffsplit",
-    { nodes: 2, qdevice: "ffsplit" },
-    tolerates(1),
-    ["node2", "YES"],
-    ["node1", "NO"],
-  ],
-  [
-    "ffsplit, node4 cut off",
-    { nodes: 4, qdevice: "ffsplit" },
-    cutOff(4),
-    ["node3", "YES"],
-    ["node2", "NO"],
-  ],
+  ["allow_downscale", { nodes: 4, quorum: { allow_downscale: 1 } }, ["node4", "YES"], ["node3", "NO"]],
+  ["ffsplit", { nodes: 2, qdevice: "ffsplit" }, tolerates(1), ["node2", "YES"], ["node1", "NO"]],
+  ["ffsplit, node4 cut off", { nodes: 4, qdevice: "ffsplit" }, cutOff(4), ["node3", "YES"], ["node2", "NO"]],
   [
     "ffsplit, qnetd dead",
     { nodes: 2, qdevice: "ffsplit" },
@@ -211,10 +160,7 @@ const modes: readonly Mode[] = [
     { nodes: 3, qdevice: "lms" },
     ["node3", "YES"],
     ({ exporters }) =>
-      until(
-        "node3 is known to be stopped",
-        async () => (await statusOf(exporters[0])).quorum?.nodes[2]?.stopped,
-      ),
+      until("node3 is known to be stopped", async () => (await statusOf(exporters[0])).quorum?.nodes[2]?.stopped),
     tolerates(1),
     ["node2", "YES"],
     async ({ cluster }) => {
@@ -223,12 +169,7 @@ const modes: readonly Mode[] = [
     },
   ],
   // node3 runs, and could get the vote.
-  [
-    "lms, node3 cut off",
-    { nodes: 3, qdevice: "lms" },
-    cutOff(3),
-    ["node2", "UNKNOWN"],
-  ],
+  ["lms, node3 cut off", { nodes: 3, qdevice: "lms" }, cutOff(3), ["node2", "UNKNOWN"]],
   [
     "ffsplit, corosync-qdevice dead on node1",
     { nodes: 2, qdevice: "ffsplit" },
@@ -272,12 +213,7 @@ const modes: readonly Mode[] = [
     ["node3", "NO"],
   ],
   ["lms, two at once", { nodes: 3, qdevice: "lms" }, ["node2 node3", "YES"]],
-  [
-    "lms, node4 cut off",
-    { nodes: 4, qdevice: "lms" },
-    cutOff(4),
-    ["node3", "YES"],
-  ],
+  ["lms, node4 cut off", { nodes: 4, qdevice: "lms" }, cutOff(4), ["node3", "YES"]],
   [
     BUSY,
     { nodes: 3, qdevice: "ffsplit", start: false },
@@ -285,10 +221,7 @@ const modes: readonly Mode[] = [
     async ({ cluster, exporters }) => {
       for (const { configFile } of cluster.nodes) {
         const conf = await readFile(configFile, "utf8");
-        await writeFile(
-          configFile,
-          conf.replace(/(?<key>timeout: )\d+/g, "$<key>30000"),
-        );
+        await writeFile(configFile, conf.replace(/(?<key>timeout: )\d+/g, "$<key>30000"));
       }
       await Promise.all(cluster.nodes.map((node) => node.boot()));
       await cluster.untilComplete();
@@ -301,13 +234,7 @@ const modes: readonly Mode[] = [
     },
     ["node2", "UNKNOWN"],
   ],
-  [
-    "votes 3, 1, 1",
-    { nodes: 3, votes: [3, 1, 1] },
-    tolerates(0),
-    ["node2", "YES"],
-    ["node1", "NO"],
-  ],
+  ["votes 3, 1, 1", { nodes: 3, votes: [3, 1, 1] }, tolerates(0), ["node2", "YES"], ["node1", "NO"]],
   [
     "votes 1, 1, 1, 0",
     { nodes: 4, votes: [1, 1, 1, 0] },
@@ -330,8 +257,7 @@ const modes: readonly Mode[] = [
     async ({ cluster }) => {
       for (const { configFile } of cluster.nodes.slice(0, 2)) {
         const conf = await readFile(configFile, "utf8");
-        const node4 =
-          "node {\n nodeid: 4\n name: node4\n ring0_addr: 10.0.0.4\n}";
+        const node4 = "node {\n nodeid: 4\n name: node4\n ring0_addr: 10.0.0.4\n}";
         await writeFile(configFile, conf.replace("nodelist {", `$&\n${node4}`));
       }
       await cluster.node(3).run("corosync-cfgtool -R");
@@ -359,21 +285,13 @@ function tolerates(failures: number): Step {
   return async (lab) => assert.deepEqual(await margins(lab), [failures]);
 }
 
-function endsQdevice(
-  how: "stop" | "kill",
-  ...numbers: readonly number[]
-): Step {
+function endsQdevice(how: "stop" | "kill", ...numbers: readonly number[]): Step {
   return async ({ cluster }) => {
-    await Promise.all(
-      numbers.map((number) => cluster.node(number).qdevice[how]()),
-    );
+    await Promise.all(numbers.map((number) => cluster.node(number).qdevice[how]()));
     for (const node of cluster.nodes) {
       await until(`${node.name} sees that the votes are gone`, async () => {
         const { members } = await node.quorumtool();
-        return members.every(
-          ({ nodeId, qdevice }) =>
-            isVoting(qdevice) !== numbers.includes(nodeId),
-        );
+        return members.every(({ nodeId, qdevice }) => isVoting(qdevice) !== numbers.includes(nodeId));
       });
     }
   };
@@ -385,21 +303,13 @@ function isVoting(flags = ""): boolean {
 }
 
 /** The different values of the metric on the nodes that have quorum and settled votes. */
-async function margins({
-  cluster,
-  exporters,
-}: Lab): Promise<readonly number[]> {
+async function margins({ cluster, exporters }: Lab): Promise<readonly number[]> {
   const values = new Set<number>();
   for (const [index, exporter] of exporters.entries()) {
-    if (exporter.service.pid === undefined || !isOn(cluster.node(index + 1)))
-      continue;
+    if (exporter.service.pid === undefined || !isOn(cluster.node(index + 1))) continue;
     const { quorum } = await statusOf(exporter);
     if (!quorum?.quorate || quorum.syncInProgress) continue;
-    values.add(
-      Number(
-        (await exporter.scrape()).value("votequorum_node_failures_tolerated"),
-      ),
-    );
+    values.add(Number((await exporter.scrape()).value("votequorum_node_failures_tolerated")));
   }
   return [...values];
 }
@@ -407,9 +317,7 @@ async function margins({
 function needsVotes(votes: number): Step {
   return ({ cluster }) =>
     until(`${votes} votes are needed`, async () => {
-      const all = await Promise.all(
-        cluster.nodes.filter(isOn).map((node) => node.quorumtool()),
-      );
+      const all = await Promise.all(cluster.nodes.filter(isOn).map((node) => node.quorumtool()));
       return all.every(({ quorum }) => quorum === votes);
     });
 }
@@ -463,8 +371,7 @@ describe(
           const happened = isKept ? "quorum kept" : "no quorum";
           const up = running.map(({ name }) => name.slice(-1)).join("");
           t.diagnostic([mode, up, margin, asked, answer, happened].join(" | "));
-          if (asked.split(" ").length <= margin)
-            assert.ok(isKept, `the margin of ${margin} was too high`);
+          if (asked.split(" ").length <= margin) assert.ok(isKept, `the margin of ${margin} was too high`);
           const [word] = answer.split(":");
           assert.equal(word, expected);
           if (word !== "UNKNOWN") assert.equal(isKept, word === "YES");
@@ -477,11 +384,7 @@ describe(
 test("there is no YES while corosync still counts a member whose ring cable is pulled", async () => {
   // The membership does not change before the test ends.
   const totem = { token: 3_000, consensus: 300_000 };
-  await using cluster = await startCluster({
-    nodes: 3,
-    resolveNames: true,
-    totem,
-  });
+  await using cluster = await startCluster({ nodes: 3, resolveNames: true, totem });
   const exporters = await startExporters(cluster);
   await settle({ cluster, exporters });
   const node = cluster.node(1);
@@ -491,10 +394,7 @@ test("there is no YES while corosync still counts a member whose ring cable is p
     const { links } = await statusOf(exporters[0]);
     return links.some(({ connected }) => !connected);
   });
-  assert.match(
-    await ask(node, "", true),
-    /^UNKNOWN: all links from node1 to node3 are down/,
-  );
+  assert.match(await ask(node, "", true), /^UNKNOWN: all links from node1 to node3 are down/);
 });
 
 function isOn({ corosync }: ClusterNode): boolean {
@@ -502,11 +402,7 @@ function isOn({ corosync }: ClusterNode): boolean {
 }
 
 /** Asks again like a person, if a busy machine lost the token. */
-async function ask(
-  node: ClusterNode,
-  asked: string,
-  isBusy: boolean,
-): Promise<string> {
+async function ask(node: ClusterNode, asked: string, isBusy: boolean): Promise<string> {
   return until("an answer", async () => {
     const words = asked.match(/\S+/g) ?? [];
     const { stdout: answer } = await runCommand(node, ["ok-to-stop", ...words]);
@@ -515,9 +411,7 @@ async function ask(
   });
 }
 
-async function statusOf(
-  exporter: Exporter | undefined,
-): Promise<StatusDocument> {
+async function statusOf(exporter: Exporter | undefined): Promise<StatusDocument> {
   assert.ok(exporter);
   const response = await exporter.get("/api/v1/status");
   return (await response.json()) as StatusDocument;
@@ -539,22 +433,14 @@ async function settle({ cluster, exporters }: Lab): Promise<void> {
         quorum?.totalVotes,
         // Without quorum, the exporter counts what wait_for_all needs.
         quorum?.quorate && quorum.quorumVotes,
-        members?.map(({ nodeId, votes, qdeviceVoting = false }) => [
-          nodeId,
-          votes,
-          qdeviceVoting,
-        ]),
+        members?.map(({ nodeId, votes, qdeviceVoting = false }) => [nodeId, votes, qdeviceVoting]),
       ];
       const { quorate, totalVotes, quorum: needed } = known;
       const expected = [
         ...[quorate, totalVotes, quorate && needed],
         known.members
           .toSorted((a, b) => a.nodeId - b.nodeId)
-          .map(({ nodeId, votes, qdevice }) => [
-            nodeId,
-            votes,
-            isVoting(qdevice),
-          ]),
+          .map(({ nodeId, votes, qdevice }) => [nodeId, votes, isVoting(qdevice)]),
       ];
       assert.deepEqual(shown, [true, false, ...expected]);
       return true;
@@ -581,9 +467,7 @@ async function stop(lab: Lab, asked: readonly string[]): Promise<boolean> {
     return String(await Promise.all(all));
   };
   const before = await losses();
-  await Promise.all(
-    running.filter(isAsked).map(({ corosync }) => corosync.stop()),
-  );
+  await Promise.all(running.filter(isAsked).map(({ corosync }) => corosync.stop()));
   const isQuorate = others.map((node) =>
     until(`${node.name} without ${asked.join()}`, async () => {
       const { members, quorate } = await node.quorumtool();
@@ -592,9 +476,5 @@ async function stop(lab: Lab, asked: readonly string[]): Promise<boolean> {
   );
   const states = await Promise.all(isQuorate);
   await settle(lab);
-  return (
-    states.length > 0 &&
-    states.every(({ quorate }) => quorate) &&
-    before === (await losses())
-  );
+  return states.length > 0 && states.every(({ quorate }) => quorate) && before === (await losses());
 }

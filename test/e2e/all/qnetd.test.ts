@@ -97,8 +97,6 @@ function tickets({ webhook }: Device): readonly string[] {
     .filter(({ receiver }) => receiver === "tickets")
     .flatMap(({ alerts }) => alerts)
     .filter(({ status }) => status === "firing")
-    .map(({ labels }) =>
-      [labels["alertname"], labels["cluster_name"]].join(" ").trim(),
-    )
+    .map(({ labels }) => [labels["alertname"], labels["cluster_name"]].join(" ").trim())
     .filter((name) => /Qnetd|Qdevice/.test(name));
 }

@@ -11,17 +11,14 @@ test("the README's tour prints what the README shows, and the status page shows 
   const [first, ...others] = urls;
   async function play(name: string): Promise<readonly string[]> {
     const outputs: string[] = [];
-    for (const { command } of exampleOf(name).steps)
-      outputs.push(await type(command));
+    for (const { command } of exampleOf(name).steps) outputs.push(await type(command));
     return outputs;
   }
 
   for (const url of urls) {
     await headline(url, "Quorate");
     // Names are read after quorum is shown.
-    await until(`${url} has read its configuration`, async () =>
-      /^corosync_config_hash/m.test(await metricsOf(url)),
-    );
+    await until(`${url} has read its configuration`, async () => /^corosync_config_hash/m.test(await metricsOf(url)));
   }
   assertExample("metrics", await metricsOf(first));
   assertExample("tour-healthy", ...(await play("tour-healthy")));

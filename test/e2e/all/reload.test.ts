@@ -2,17 +2,10 @@
 import assert from "node:assert/strict";
 import { after, before, test } from "node:test";
 import { type Cluster, startCluster } from "../../../lab/cluster.ts";
-import {
-  type Exporter,
-  startExporter,
-  untilConfigured,
-} from "../../../lab/exporter.ts";
+import { type Exporter, startExporter, untilConfigured } from "../../../lab/exporter.ts";
 import { runCommand } from "../../../lab/launcher.ts";
 import { until } from "../../../lab/until.ts";
-import {
-  type Recorder,
-  startRecorder,
-} from "../../alerting/delivery/recorder.ts";
+import { type Recorder, startRecorder } from "../../alerting/delivery/recorder.ts";
 
 const FOLDER = "/etc/votequorum-exporter";
 const IS_LOADED = "votequorum_exporter_config_last_reload_successful";
@@ -35,10 +28,7 @@ after(async () => {
 function configure(...names: readonly string[]): Promise<void> {
   const entries = (prefix: string, kind: string) =>
     names.map((name) => ({ url: `${prefix}${recorder.url}/${kind}/${name}` }));
-  const file = {
-    notify: entries("gotify+", "phone"),
-    webhooks: entries("", "hook"),
-  };
+  const file = { notify: entries("gotify+", "phone"), webhooks: entries("", "hook") };
   return write(JSON.stringify(file));
 }
 
@@ -56,9 +46,7 @@ function received(name: string): readonly string[] {
     recorder.requests
       .filter(({ path }) => path?.startsWith(`/${kind}/${name}`))
       .map(({ body }) => (JSON.parse(body) as Record<string, string>)[field]);
-  return [...fieldOf("phone", "title"), ...fieldOf("hook", "status")].map(
-    String,
-  );
+  return [...fieldOf("phone", "title"), ...fieldOf("hook", "status")].map(String);
 }
 
 async function sentCounts(): Promise<readonly number[]> {
@@ -115,10 +103,7 @@ test("after a reload, a removed receiver gets nothing more, the others get the r
     300_000,
   );
   for (const name of ["added", "kept"]) {
-    assert.match(
-      received(name).join(),
-      new RegExp(`^${LOST},[^,]* back,firing,resolved$`),
-    );
+    assert.match(received(name).join(), new RegExp(`^${LOST},[^,]* back,firing,resolved$`));
   }
   assert.deepEqual(received("removed"), [LOST, "firing"]);
   const scrape = await exporter.scrape();
@@ -129,15 +114,11 @@ test("after a reload, a removed receiver gets nothing more, the others get the r
 test("doctor warns that a node is reached only over the ring, and following its advice ends the warning", async () => {
   const [node, peer] = [cluster.node(1), cluster.node(2)];
   await startExporter(peer);
-  const doctor = async () =>
-    (await runCommand(node, ["doctor"])).stdout.replace(/\s+/g, " ");
+  const doctor = async () => (await runCommand(node, ["doctor"])).stdout.replace(/\s+/g, " ");
   const warning = /WARN This node reaches node2 only over the cluster network/;
   assert.match(await doctor(), warning);
   await node.run(`echo ${peer.ringAddresses[0]} node2 >>/etc/hosts`);
   assert.match(await doctor(), warning);
-  await node.writeFile(
-    `${FOLDER}/client.yml`,
-    `peers: { node2: ${peer.address} }`,
-  );
+  await node.writeFile(`${FOLDER}/client.yml`, `peers: { node2: ${peer.address} }`);
   assert.doesNotMatch(await doctor(), warning);
 });

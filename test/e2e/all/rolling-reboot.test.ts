@@ -12,10 +12,7 @@ import { startExporters, untilConfigured } from "../../../lab/exporter.ts";
 import { launchCommand } from "../../../lab/launcher.ts";
 import { until } from "../../../lab/until.ts";
 
-const [, script = ""] =
-  /```sh\n(set -e\n.*?)```/s.exec(
-    readFileSync("docs/operate/maintenance.md", "utf8"),
-  ) ?? [];
+const [, script = ""] = /```sh\n(set -e\n.*?)```/s.exec(readFileSync("docs/operate/maintenance.md", "utf8")) ?? [];
 
 test("the manual's rolling upgrade script reboots each node without losing quorum, and aborts if a node does not rejoin", async (t) => {
   const folder = mkdtempSync(join(tmpdir(), "rolling-"));
@@ -63,11 +60,9 @@ test("the manual's rolling upgrade script reboots each node without losing quoru
   for (const { name } of cluster.nodes) rmSync(join(folder, `reboot-${name}`));
   const givesUp = assert.rejects(run(), {
     code: 1,
-    stderr:
-      /^Giving up: node1 is not a healthy member after 15 minutes.*not-a-member/,
+    stderr: /^Giving up: node1 is not a healthy member after 15 minutes.*not-a-member/,
   });
-  const appears = (name: string) =>
-    Promise.race([givesUp, until(name, () => existsSync(join(folder, name)))]);
+  const appears = (name: string) => Promise.race([givesUp, until(name, () => existsSync(join(folder, name)))]);
   await appears("reboot-node1");
   await cluster.node(1).corosync.stop();
   // Until all know it, the answer is UNKNOWN.
@@ -85,8 +80,5 @@ test("the manual's rolling upgrade script reboots each node without losing quoru
   assert.ok(!existsSync(join(folder, "reboot-node2")));
 
   const withoutNode1 = script.replace("in node1 ", "in ");
-  await assert.rejects(run(withoutNode1), {
-    code: 1,
-    stdout: /^NO: without node2/,
-  });
+  await assert.rejects(run(withoutNode1), { code: 1, stdout: /^NO: without node2/ });
 });

@@ -18,9 +18,7 @@ const COMMANDS = ["status --cluster", "why", "ok-to-stop", "doctor"];
 
 /** The YAML block of the manual that starts with these words. */
 function block(start: string): string {
-  const parts = readFileSync("docs/web-config.md", "utf8").split(
-    /```(?:yaml)?\n/,
-  );
+  const parts = readFileSync("docs/web-config.md", "utf8").split(/```(?:yaml)?\n/);
   return parts.find((part) => part.startsWith(start)) ?? assert.fail(start);
 }
 
@@ -29,18 +27,9 @@ function addTo(yaml: string, key: string, lines: string): string {
 }
 
 /** Resolves with the exit code and the output in one line, once that matches. */
-function says(
-  node: ClusterNode,
-  command: string,
-  pattern: RegExp,
-  options: LaunchOptions = {},
-) {
+function says(node: ClusterNode, command: string, pattern: RegExp, options: LaunchOptions = {}) {
   return until(`${command} says ${pattern}`, async () => {
-    const { exitCode, stdout, stderr } = await runCommand(
-      node,
-      command.split(" "),
-      options,
-    );
+    const { exitCode, stdout, stderr } = await runCommand(node, command.split(" "), options);
     const text = `${exitCode} ${stdout}${stderr}`.replace(/\s+/g, " ");
     assert.match(text, pattern);
     return text;
@@ -54,25 +43,18 @@ test("commands and molly-guard work on a secured cluster", async (t) => {
   const { ca, issue } = await createAuthority();
   const identity = await issue("commands", ["DNS:commands"]);
   const fqdn = ({ name }: ClusterNode) => `${name}.example.com`;
-  const write = (name: string, text: string, node = first) =>
-    node.writeFile(`${FOLDER}/${name}`, text);
+  const write = (name: string, text: string, node = first) => node.writeFile(`${FOLDER}/${name}`, text);
   for (const node of cluster.nodes) {
     await first.run(`echo ${node.address} ${fqdn(node)} >>/etc/hosts`);
     await write("ca.pem", ca, node);
   }
 
   let exporters: readonly Exporter[] = [];
-  async function serve(
-    webConfig: string,
-    { certifiesRing = false, isManagementOnly = false } = {},
-  ) {
+  async function serve(webConfig: string, { certifiesRing = false, isManagementOnly = false } = {}) {
     await Promise.all(exporters.map(({ service }) => service.stop()));
     const started = cluster.nodes.map(async (node) => {
       const ring = certifiesRing ? [`IP:${node.ringAddresses[0]}`] : [];
-      const { cert, key } = await issue(node.name, [
-        `DNS:${fqdn(node)}`,
-        ...ring,
-      ]);
+      const { cert, key } = await issue(node.name, [`DNS:${fqdn(node)}`, ...ring]);
       await write("server.pem", cert, node);
       await write("server.key", key, node);
       await write("web.yml", webConfig, node);
@@ -80,10 +62,7 @@ test("commands and molly-guard work on a secured cluster", async (t) => {
         `--web.config.file=${FOLDER}/web.yml`,
         `--web.listen-address=${isManagementOnly ? node.address : ""}:${PORT}`,
       ];
-      return startExporter(node, flags, {
-        port: PORT,
-        tls: { ca, ...identity, servername: fqdn(node) },
-      });
+      return startExporter(node, flags, { port: PORT, tls: { ca, ...identity, servername: fqdn(node) } });
     });
     exporters = await Promise.all(started);
   }
@@ -108,88 +87,56 @@ test("commands and molly-guard work on a secured cluster", async (t) => {
     await guardSays(/The host reboots/);
   }
 
-  const web = block(`# ${FOLDER}/web.yml`).replace("$2y$10$...", () =>
-    hashSync(PASSWORD, 4),
-  );
+  const web = block(`# ${FOLDER}/web.yml`).replace("$2y$10$...", () => hashSync(PASSWORD, 4));
   const client = block(`# ${FOLDER}/client.yml`);
   const peers = block("peers:");
   const certified = addTo(client, "tls_config", block("cert_file:"));
 
-  await t.test(
-    "commands work with a private CA, a password and another port",
-    async () => {
-      await serve(web, { certifiesRing: true });
-      await allName(
-        /Cannot query node2 and node3: unknown certificate authority.*ca_file/,
-      );
-      await write("client.yml", client.slice(client.indexOf("tls_config")));
-      await allName(/a login is required.*basic_auth/);
-      await write("client.yml", client);
-      await write("password", `${PASSWORD}\n`);
-      await allWork();
-    },
-  );
+  await t.test("commands work with a private CA, a password and another port", async () => {
+    await serve(web, { certifiesRing: true });
+    await allName(/Cannot query node2 and node3: unknown certificate authority.*ca_file/);
+    await write("client.yml", client.slice(client.indexOf("tls_config")));
+    await allName(/a login is required.*basic_auth/);
+    await write("client.yml", client);
+    await write("password", `${PASSWORD}\n`);
+    await allWork();
+  });
 
-  await t.test(
-    "commands work with certificates for the FQDN only",
-    async () => {
-      await serve(web);
-      await allName(/the certificate is for node2.example.com.*"peers"/);
-      await write("client.yml", client + peers);
-      await allWork();
-    },
-  );
+  await t.test("commands work with certificates for the FQDN only", async () => {
+    await serve(web);
+    await allName(/the certificate is for node2.example.com.*"peers"/);
+    await write("client.yml", client + peers);
+    await allWork();
+  });
 
-  await t.test(
-    "commands work over the management network only, with client certificates",
-    async () => {
-      await serve(addTo(web, "tls_server_config", block("client_auth_type:")), {
-        isManagementOnly: true,
-      });
-      await allName(/client certificate.*cert_file/);
-      await write("client.pem", identity.cert);
-      await write("client.key", identity.key);
-      await write("client.yml", certified);
-      await allName(/connection refused on port 9443.*"peers"/);
-      await write("client.yml", certified + peers);
-      await allWork();
-    },
-  );
+  await t.test("commands work over the management network only, with client certificates", async () => {
+    await serve(addTo(web, "tls_server_config", block("client_auth_type:")), { isManagementOnly: true });
+    await allName(/client certificate.*cert_file/);
+    await write("client.pem", identity.cert);
+    await write("client.key", identity.key);
+    await write("client.yml", certified);
+    await allName(/connection refused on port 9443.*"peers"/);
+    await write("client.yml", certified + peers);
+    await allWork();
+  });
 
-  await t.test(
-    "commands work without the control socket, as for users other than root",
-    async () => {
-      await write(
-        "client.yml",
-        certified + peers.replace("node1.example.com", `$&:${PORT}`),
-      );
-      await says(first, "ok-to-stop", /^0 YES/, {
-        env: { RUNTIME_DIRECTORY: "/run/none" },
-      });
-    },
-  );
+  await t.test("commands work without the control socket, as for users other than root", async () => {
+    await write("client.yml", certified + peers.replace("node1.example.com", `$&:${PORT}`));
+    await says(first, "ok-to-stop", /^0 YES/, { env: { RUNTIME_DIRECTORY: "/run/none" } });
+  });
 
-  await t.test(
-    "molly-guard stops a reboot that would lose quorum",
-    async () => {
-      await cluster.node(3).corosync.stop();
-      await guardSays(/NO: without node1, 1 of 3 votes.*exit code 1/);
-    },
-  );
+  await t.test("molly-guard stops a reboot that would lose quorum", async () => {
+    await cluster.node(3).corosync.stop();
+    await guardSays(/NO: without node1, 1 of 3 votes.*exit code 1/);
+  });
 
-  await t.test(
-    "an invalid client file gives a one-line error and exit code 3",
-    async () => {
-      await write("client.yml", client.replace(": password", `: ${PASSWORD}`));
-      for (const command of COMMANDS) {
-        const { exitCode, stdout, stderr } = await runCommand(
-          first,
-          command.split(" "),
-        );
-        assert.equal(exitCode, 3, command);
-        assert.match(stdout + stderr, /^.*client.yml:4: password_file: .*\n$/);
-        assert.ok(!(stdout + stderr).includes(PASSWORD));
-      }
-    },
-  );
+  await t.test("an invalid client file gives a one-line error and exit code 3", async () => {
+    await write("client.yml", client.replace(": password", `: ${PASSWORD}`));
+    for (const command of COMMANDS) {
+      const { exitCode, stdout, stderr } = await runCommand(first, command.split(" "));
+      assert.equal(exitCode, 3, command);
+      assert.match(stdout + stderr, /^.*client.yml:4: password_file: .*\n$/);
+      assert.ok(!(stdout + stderr).includes(PASSWORD));
+    }
+  });
 });

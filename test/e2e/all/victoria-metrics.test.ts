@@ -14,15 +14,10 @@ const counterOfRule = {
 };
 
 /** One value per minute, until now. */
-const valuesOfCluster = {
-  unchanged: [7, 7, 7, 7, 7],
-  rising: [0, 0, 7, 7, 7],
-};
+const valuesOfCluster = { unchanged: [7, 7, 7, 7, 7], rising: [0, 0, 7, 7, 7] };
 
 const answerSchema = v.object({
-  data: v.object({
-    result: v.array(v.object({ metric: v.record(v.string(), v.string()) })),
-  }),
+  data: v.object({ result: v.array(v.object({ metric: v.record(v.string(), v.string()) })) }),
 });
 
 test("VictoriaMetrics accepts all rules, and raises no ticket for a new series that starts above 0", async (t) => {
@@ -31,20 +26,13 @@ test("VictoriaMetrics accepts all rules, and raises no ticket for a new series t
   const url = `http://${hubAddress}:8428`;
   await createService(
     hub,
-    [
-      "victoria-metrics",
-      "-storageDataPath=/run/victoria-metrics",
-      "-httpListenAddr=:8428",
-    ],
+    ["victoria-metrics", "-storageDataPath=/run/victoria-metrics", "-httpListenAddr=:8428"],
     async () => (await fetch(`${url}/health`)).ok,
   ).start();
 
   async function clustersIn(query: string): Promise<readonly unknown[]> {
     const body = new URLSearchParams({ query, nocache: "1" });
-    const response = await fetch(`${url}/api/v1/query`, {
-      method: "POST",
-      body,
-    });
+    const response = await fetch(`${url}/api/v1/query`, { method: "POST", body });
     assert.equal(response.status, 200, query);
     const { data } = v.parse(answerSchema, await response.json());
     return data.result.map(({ metric }) => metric["cluster_name"]);

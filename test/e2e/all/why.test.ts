@@ -6,15 +6,10 @@ import { type Cluster, startCluster } from "../../../lab/cluster.ts";
 import { startExporter, startExporters } from "../../../lab/exporter.ts";
 import { runCommand } from "../../../lab/launcher.ts";
 import { until } from "../../../lab/until.ts";
-import {
-  type IncidentDocument,
-  incidentsSchema,
-} from "../../../src/api/incidents.ts";
+import { type IncidentDocument, incidentsSchema } from "../../../src/api/incidents.ts";
 import { statusSchema } from "../../../src/api/status.ts";
 
-async function incidentsOf({
-  node,
-}: Cluster): Promise<readonly IncidentDocument[]> {
+async function incidentsOf({ node }: Cluster): Promise<readonly IncidentDocument[]> {
   const { stdout } = await runCommand(node(1), ["why", "--json"]);
   return v.parse(incidentsSchema, JSON.parse(stdout));
 }
@@ -23,9 +18,7 @@ async function incidentsOf({
 async function why(cluster: Cluster): Promise<readonly string[]> {
   const incidents = await incidentsOf(cluster);
   return incidents.flatMap(({ faults }) =>
-    faults.map(({ cause, nodes, reset }) =>
-      [`${cause}:`, ...nodes, ...(reset.length > 0 ? ["reset"] : [])].join(" "),
-    ),
+    faults.map(({ cause, nodes, reset }) => [`${cause}:`, ...nodes, ...(reset.length > 0 ? ["reset"] : [])].join(" ")),
   );
 }
 
@@ -68,29 +61,16 @@ test("with udpu, why reports a blocked cluster if a pulled cable is reconnected 
   }
   const latest = async () => (await incidentsOf(cluster)).at(-1);
   await cluster.node(2).cut();
-  await until(
-    "it is going on",
-    async () => (await latest())?.isOngoing === true,
-  );
+  await until("it is going on", async () => (await latest())?.isOngoing === true);
   await cluster.node(2).heal();
   await until("it is over", async () => (await latest())?.isOngoing === false);
-  assert.match(
-    (await latest())?.headline ?? "",
-    /^The cluster was blocked for \d+ s, but kept quorum$/,
-  );
+  assert.match((await latest())?.headline ?? "", /^The cluster was blocked for \d+ s, but kept quorum$/);
   assert.match((await why(cluster)).join(), /^stalled: [^,]+$/);
 });
 
 test("with two_node, why reports a pulled cable as a split brain", async () => {
-  await using cluster = await startCluster({
-    nodes: 2,
-    quorum: { two_node: 1 },
-    resolveNames: true,
-  });
+  await using cluster = await startCluster({ nodes: 2, quorum: { two_node: 1 }, resolveNames: true });
   await startExporters(cluster);
   await cluster.node(2).cut();
-  await until(
-    "why knows it",
-    async () => (await incidentsOf(cluster)).at(-1)?.impact === "split-brain",
-  );
+  await until("why knows it", async () => (await incidentsOf(cluster)).at(-1)?.impact === "split-brain");
 });

@@ -6,10 +6,7 @@ import { hashSync } from "bcryptjs";
 import { folderOf, serve, until } from "./serve.ts";
 
 /** With a low cost, because many are compared here. */
-const hashes = {
-  carol: hashSync("carol123", 4),
-  dave: hashSync("dave123", 4),
-};
+const hashes = { carol: hashSync("carol123", 4), dave: hashSync("dave123", 4) };
 
 function usersFile(t: TestContext, users: Readonly<Record<string, string>>) {
   const text = JSON.stringify({ basic_auth_users: users });
@@ -42,9 +39,7 @@ test("100 valid and 100 invalid concurrent logins get the right answers", async 
   const { get } = await serve(t, { webConfigFile: usersFile(t, hashes) });
   const logins = Array.from({ length: 200 }, (_, index) => index % 2 === 0);
   const answers = await Promise.all(
-    logins.map((isRight) =>
-      get("/metrics", { auth: isRight ? "dave:dave123" : "dave:bad" }),
-    ),
+    logins.map((isRight) => get("/metrics", { auth: isRight ? "dave:dave123" : "dave:bad" })),
   );
   assert.deepEqual(
     answers.map(({ status }) => status),
@@ -89,9 +84,7 @@ test("a changed password is valid without a restart, and the old one is not", as
   assert.equal((await get("/metrics", { auth })).status, 200);
   const users = { dave: hashSync("new", 4) };
   writeFileSync(webConfigFile, JSON.stringify({ basic_auth_users: users }));
-  await until(
-    async () => (await get("/metrics", { auth: "dave:new" })).status === 200,
-  );
+  await until(async () => (await get("/metrics", { auth: "dave:new" })).status === 200);
   assert.equal((await get("/metrics", { auth })).status, 401);
 });
 

@@ -53,12 +53,7 @@ test("an invalid parameter is refused with its name, value and what is accepted"
 async function openStream(port: number, lastEventId?: string, query = "") {
   const path = `/api/v1/events/stream${query}`;
   const headers = lastEventId && { "Last-Event-ID": lastEventId };
-  const sent = request({
-    port,
-    path,
-    agent: false,
-    ...(headers && { headers }),
-  }).end();
+  const sent = request({ port, path, agent: false, ...(headers && { headers }) }).end();
   const [response] = (await once(sent, "response")) as [IncomingMessage];
   const stream = { text: "", isOpen: true };
   response.on("data", (chunk) => (stream.text += String(chunk)));
@@ -104,45 +99,25 @@ test("the stream sends missed events first, and then each new one", async (t) =>
     },
   );
   const stream = await openStream(port, "3");
-  const event: KnownEvent = {
-    id: 6,
-    time: "2026-02-03T02:20:00.000Z",
-    kind: "quorum-gained",
-  };
+  const event: KnownEvent = { id: 6, time: "2026-02-03T02:20:00.000Z", kind: "quorum-gained" };
   await until(() => listeners.size === 1);
   for (const listener of listeners) listener([event]);
   await until(() => stream.text.includes(JSON.stringify(event)));
-  assert.deepEqual(stream.text.match(/^id: .*$/gm), [
-    "id: 4",
-    "id: 5",
-    "id: 6",
-  ]);
-  assert.ok(
-    stream.text.startsWith(
-      `id: 4\nevent: total-votes-changed\ndata: ${JSON.stringify(events[3])}\n\n`,
-    ),
-  );
+  assert.deepEqual(stream.text.match(/^id: .*$/gm), ["id: 4", "id: 5", "id: 6"]);
+  assert.ok(stream.text.startsWith(`id: 4\nevent: total-votes-changed\ndata: ${JSON.stringify(events[3])}\n\n`));
 });
 
 test("event kinds that are newer than version 0.1.0 are served only if the kind parameter asks for them", async (t) => {
   const time = "2026-02-03T02:20:00.000Z";
   const history = () =>
-    ["token-lost", "of-a-newer-version", "quorum-lost"].map((kind, index) => ({
-      id: index + 1,
-      time,
-      kind,
-    }));
+    ["token-lost", "of-a-newer-version", "quorum-lost"].map((kind, index) => ({ id: index + 1, time, kind }));
   const { get, port } = await serve(t, {}, { events: history });
   const idsIn = (text: string) =>
     text
       .match(/(?<="id":)\d/g)
       ?.sort()
       .join();
-  for (const [query, ids] of Object.entries({
-    "": "3",
-    "?kind=token-lost,quorum-lost": "1,3",
-    "?kind=all": "1,2,3",
-  })) {
+  for (const [query, ids] of Object.entries({ "": "3", "?kind=token-lost,quorum-lost": "1,3", "?kind=all": "1,2,3" })) {
     assert.equal(idsIn((await get(`/api/v1/events${query}`)).body), ids);
     const stream = await openStream(port, "0", query);
     await until(() => stream.text.includes("quorum-lost"));

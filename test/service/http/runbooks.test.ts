@@ -21,8 +21,7 @@ test("every runbook_url, every link from earlier releases and every link between
   const links = new Set([...urls].map(([, url = ""]) => url));
   assert.ok(links.size > 10);
   for (const path of releasedLinks) links.add(`${root}${path}`);
-  for (const { path } of readPages())
-    if (path.startsWith("docs/")) links.add(`${root}/${path}`);
+  for (const { path } of readPages()) if (path.startsWith("docs/")) links.add(`${root}/${path}`);
   // A set also iterates over what is added meanwhile.
   for (const link of links) {
     const { pathname, hash } = new URL(link);

@@ -2,11 +2,7 @@
 import { execFileSync } from "node:child_process";
 import { once } from "node:events";
 import { mkdtempSync, rmSync, writeFileSync } from "node:fs";
-import {
-  type IncomingHttpHeaders,
-  type IncomingMessage,
-  request as requestHttp,
-} from "node:http";
+import { type IncomingHttpHeaders, type IncomingMessage, request as requestHttp } from "node:http";
 import { request as requestHttps, type RequestOptions } from "node:https";
 import { connect } from "node:net";
 import { tmpdir } from "node:os";
@@ -16,11 +12,7 @@ import type { TestContext } from "node:test";
 import { TLSSocket } from "node:tls";
 import { until as awaitResult } from "../../../lab/until.ts";
 import { addRoutes, type RouteDeps } from "../../../src/service/http/routes.ts";
-import {
-  type Server,
-  type ServerOptions,
-  startServer,
-} from "../../../src/service/http/server.ts";
+import { type Server, type ServerOptions, startServer } from "../../../src/service/http/server.ts";
 import { addTestAlertRoute } from "../../../src/service/http/test-alert.ts";
 import type { Pager } from "../../../src/alerting/delivery/pager.ts";
 import { events, quorate } from "../../api/statuses.ts";
@@ -57,8 +49,7 @@ export async function serve(
   { testAlert = () => Promise.resolve([]), ...deps }: Partial<ServeDeps> = {},
 ): Promise<Serving> {
   const log: string[] = [];
-  const write = (...args: readonly unknown[]) =>
-    log.push(`${String(args.at(-1))} ${JSON.stringify(args[0])}`);
+  const write = (...args: readonly unknown[]) => log.push(`${String(args.at(-1))} ${JSON.stringify(args[0])}`);
   const routeDeps: RouteDeps = {
     telemetryPath: "/metrics",
     metrics: () => Promise.resolve("votequorum_up 1\n"),
@@ -70,10 +61,7 @@ export async function serve(
     ...deps,
   };
   const server = await startServer(
-    {
-      listen: [{ kind: "tcp", host: "127.0.0.1", port: 0 }],
-      ...options,
-    },
+    { listen: [{ kind: "tcp", host: "127.0.0.1", port: 0 }], ...options },
     {
       addRoutes(app, appOptions) {
         addRoutes(app, appOptions, routeDeps);
@@ -84,12 +72,7 @@ export async function serve(
   );
   t.after(() => server.close());
   const port = Number(server.addresses[0]?.split(":").at(-1));
-  return {
-    server,
-    port,
-    log,
-    get: (path, more) => ask({ host: "127.0.0.1", port, path, ...more }),
-  };
+  return { server, port, log, get: (path, more) => ask({ host: "127.0.0.1", port, path, ...more }) };
 }
 
 /** Uses a new connection. */
@@ -120,17 +103,12 @@ export async function sendRaw(port: number, bytes: string): Promise<string> {
 }
 
 /** Waits for a condition, whose source code describes it. */
-export async function until(
-  isTrue: () => boolean | Promise<boolean>,
-): Promise<void> {
+export async function until(isTrue: () => boolean | Promise<boolean>): Promise<void> {
   await awaitResult(String(isTrue), isTrue);
 }
 
 /** Creates a folder with these files. */
-export function folderOf(
-  t: TestContext,
-  files: Readonly<Record<string, string>> = {},
-): string {
+export function folderOf(t: TestContext, files: Readonly<Record<string, string>> = {}): string {
   const folder = mkdtempSync(join(tmpdir(), "votequorum-http-"));
   t.after(() => {
     rmSync(folder, { recursive: true, force: true });
@@ -142,22 +120,13 @@ export function folderOf(
 }
 
 /** Creates a self-signed certificate, NAME.pem and NAME.key. */
-export function makeCertificate(
-  folder: string,
-  name: string,
-  subjectAltName = "DNS:localhost,IP:127.0.0.1",
-): void {
+export function makeCertificate(folder: string, name: string, subjectAltName = "DNS:localhost,IP:127.0.0.1"): void {
   execFileSync(
     "openssl",
     [
       ...["req", "-x509", "-newkey", "ec", "-pkeyopt"],
       ...["ec_paramgen_curve:P-256", "-nodes", "-days", "2"],
-      ...[
-        "-subj",
-        `/CN=${name}`,
-        "-addext",
-        `subjectAltName=${subjectAltName}`,
-      ],
+      ...["-subj", `/CN=${name}`, "-addext", `subjectAltName=${subjectAltName}`],
       ...["-out", join(folder, `${name}.pem`)],
       ...["-keyout", join(folder, `${name}.key`)],
     ],

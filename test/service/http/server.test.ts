@@ -14,10 +14,7 @@ test("a scrape has the content type that Prometheus 3 requires, also for HEAD", 
   const { get } = await serve(t);
   const { status, headers, body } = await get("/metrics");
   assert.equal(status, 200);
-  assert.equal(
-    headers["content-type"],
-    "text/plain; version=0.0.4; charset=utf-8",
-  );
+  assert.equal(headers["content-type"], "text/plain; version=0.0.4; charset=utf-8");
   assert.equal(body, "votequorum_up 1\n");
 
   const head = await get("/metrics", { method: "HEAD" });
@@ -41,10 +38,7 @@ test("the status page is served for any Host header", async (t) => {
 });
 
 test("after CS_ERR_LIBRARY, the status page says that corosync is not reachable, rather than stopped", async (t) => {
-  const summary = explainConnectionFailure({
-    call: "votequorum_initialize",
-    code: "CS_ERR_LIBRARY",
-  });
+  const summary = explainConnectionFailure({ call: "votequorum_initialize", code: "CS_ERR_LIBRARY" });
   const status = () => ({ ...noCorosync, summary });
   const { get } = await serve(t, {}, { status });
   const { body } = await get("/");
@@ -62,10 +56,7 @@ test("errors do not reveal internals to clients or write raw lines to standard e
   assert.ok(log.some((line) => line.startsWith("HTTP request failed")));
 
   const request = "GET http://[::1/metrics HTTP/1.1\r\nHost: a\r\n";
-  assert.match(
-    await sendRaw(port, `${request}Connection: close\r\n\r\n`),
-    /^HTTP\/1.1 4/,
-  );
+  assert.match(await sendRaw(port, `${request}Connection: close\r\n\r\n`), /^HTTP\/1.1 4/);
   assert.equal((await get("/nothing")).status, 404);
   assert.equal(printed.mock.callCount(), 0);
 });
@@ -86,10 +77,7 @@ test("only one of 2,000 pipelined requests is handled", async (t) => {
   assert.ok(handled <= 1, `${handled} were handled`);
   // Without Host, and with an unknown expectation, Node.js answers without the app.
   await sendRaw(port, "GET / HTTP/1.1\r\n\r\n".repeat(2_000));
-  await sendRaw(
-    port,
-    "GET / HTTP/1.1\r\nHost: a\r\nExpect: b\r\n\r\n".repeat(2_000),
-  );
+  await sendRaw(port, "GET / HTTP/1.1\r\nHost: a\r\nExpect: b\r\n\r\n".repeat(2_000));
   assert.equal((await get("/metrics")).status, 200);
 });
 
@@ -111,18 +99,9 @@ test("many open connections neither lock out Prometheus nor exhaust memory", asy
 });
 
 test("the control socket needs no login, is only for this user, and can send a test alert", async (t) => {
-  const folder = folderOf(t, {
-    "web.yml": `basic_auth_users: { carol: ${"$2y$10$" + "a".repeat(53)} }`,
-  });
+  const folder = folderOf(t, { "web.yml": `basic_auth_users: { carol: ${"$2y$10$" + "a".repeat(53)} }` });
   const socketPath = join(folder, "control.sock");
-  const results = [
-    {
-      url: "http://10.0.0.9:9093",
-      error: "refused",
-      kind: "alertmanager",
-      severity: "info",
-    },
-  ];
+  const results = [{ url: "http://10.0.0.9:9093", error: "refused", kind: "alertmanager", severity: "info" }];
   const { get } = await serve(
     t,
     { webConfigFile: join(folder, "web.yml"), controlSocket: socketPath },
@@ -183,8 +162,6 @@ test("an address in use is refused with a clear error", async (t) => {
   const listen = [{ kind: "tcp", host: "127.0.0.1", port }] as const;
   await assert.rejects(
     serve(t, { listen }),
-    new ListenError(
-      `Cannot listen on 127.0.0.1:${port}: another process uses this address`,
-    ),
+    new ListenError(`Cannot listen on 127.0.0.1:${port}: another process uses this address`),
   );
 });

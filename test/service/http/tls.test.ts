@@ -1,34 +1,17 @@
 // The cases of exporter-toolkit's tests (web/tls_config_test.go), and more.
 import assert from "node:assert/strict";
-import {
-  cpSync,
-  mkdtempSync,
-  readFileSync,
-  renameSync,
-  rmSync,
-  writeFileSync,
-} from "node:fs";
+import { cpSync, mkdtempSync, readFileSync, renameSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { after, before, test } from "node:test";
-import {
-  type AskOptions,
-  folderOf,
-  makeCertificate,
-  serve,
-  until,
-} from "./serve.ts";
+import { type AskOptions, folderOf, makeCertificate, serve, until } from "./serve.ts";
 
 let certificates = "";
 before(() => {
   certificates = mkdtempSync(join(tmpdir(), "votequorum-certificates-"));
   makeCertificate(certificates, "server");
   makeCertificate(certificates, "renewed");
-  makeCertificate(
-    certificates,
-    "client",
-    "DNS:test3,email:a@example.com,URI:spiffe://example.com/a,IP:192.0.2.7",
-  );
+  makeCertificate(certificates, "client", "DNS:test3,email:a@example.com,URI:spiffe://example.com/a,IP:192.0.2.7");
   makeCertificate(certificates, "stranger");
 });
 after(() => {
@@ -36,24 +19,12 @@ after(() => {
 });
 
 const pem = (name: string) => readFileSync(join(certificates, name), "utf8");
-const trusting = (server: string): AskOptions => ({
-  tls: true,
-  ca: pem(`${server}.pem`),
-});
-const as = (name: string): AskOptions => ({
-  cert: pem(`${name}.pem`),
-  key: pem(`${name}.key`),
-});
+const trusting = (server: string): AskOptions => ({ tls: true, ca: pem(`${server}.pem`) });
+const as = (name: string): AskOptions => ({ cert: pem(`${name}.pem`), key: pem(`${name}.key`) });
 
 type TlsKeys = Readonly<Record<string, unknown>>;
-const verified = {
-  client_auth_type: "RequireAndVerifyClientCert",
-  client_ca_file: "client.pem",
-};
-const someCiphers = [
-  "TLS_ECDHE_ECDSA_WITH_AES_128_GCM_SHA256",
-  "TLS_ECDHE_ECDSA_WITH_AES_256_GCM_SHA384",
-];
+const verified = { client_auth_type: "RequireAndVerifyClientCert", client_ca_file: "client.pem" };
+const someCiphers = ["TLS_ECDHE_ECDSA_WITH_AES_128_GCM_SHA256", "TLS_ECDHE_ECDSA_WITH_AES_256_GCM_SHA384"];
 const upToTls12 = { max_version: "TLS12" };
 
 const cases: readonly {
@@ -64,30 +35,17 @@ const cases: readonly {
   readonly error?: true;
 }[] = [
   { name: "a TLS client", keys: {} },
-  {
-    name: "a client without TLS",
-    keys: {},
-    client: () => ({ tls: false }),
-    error: true,
-  },
+  { name: "a client without TLS", keys: {}, client: () => ({ tls: false }), error: true },
   {
     name: "TLS 1.1",
     keys: {},
-    client: () => ({
-      minVersion: "TLSv1",
-      maxVersion: "TLSv1.1",
-      ciphers: "DEFAULT@SECLEVEL=0",
-    }),
+    client: () => ({ minVersion: "TLSv1", maxVersion: "TLSv1.1", ciphers: "DEFAULT@SECLEVEL=0" }),
     error: true,
   },
   {
     name: "TLS 1.1 where it is allowed",
     keys: { min_version: "TLS10" },
-    client: () => ({
-      minVersion: "TLSv1",
-      maxVersion: "TLSv1.1",
-      ciphers: "DEFAULT@SECLEVEL=0",
-    }),
+    client: () => ({ minVersion: "TLSv1", maxVersion: "TLSv1.1", ciphers: "DEFAULT@SECLEVEL=0" }),
   },
   {
     name: "TLS 1.2 where 1.3 is asked for",
@@ -111,11 +69,7 @@ const cases: readonly {
     keys: { cipher_suites: someCiphers },
     client: () => ({ minVersion: "TLSv1.3" }),
   },
-  {
-    name: "a curve in common",
-    keys: { curve_preferences: ["CurveP521"] },
-    client: () => ({ ecdhCurve: "P-521" }),
-  },
+  { name: "a curve in common", keys: { curve_preferences: ["CurveP521"] }, client: () => ({ ecdhCurve: "P-521" }) },
   {
     name: "no curve in common",
     keys: { curve_preferences: ["CurveP521"] },
@@ -127,27 +81,15 @@ const cases: readonly {
     keys: { client_auth_type: "RequireAnyClientCert" },
     client: () => as("stranger"),
   },
-  {
-    name: "RequireAnyClientCert, no certificate",
-    keys: { client_auth_type: "RequireAnyClientCert" },
-    error: true,
-  },
-  {
-    name: "RequireAndVerifyClientCert, the right certificate",
-    keys: verified,
-    client: () => as("client"),
-  },
+  { name: "RequireAnyClientCert, no certificate", keys: { client_auth_type: "RequireAnyClientCert" }, error: true },
+  { name: "RequireAndVerifyClientCert, the right certificate", keys: verified, client: () => as("client") },
   {
     name: "RequireAndVerifyClientCert, a stranger's certificate",
     keys: verified,
     client: () => as("stranger"),
     error: true,
   },
-  {
-    name: "RequireAndVerifyClientCert, no certificate",
-    keys: verified,
-    error: true,
-  },
+  { name: "RequireAndVerifyClientCert, no certificate", keys: verified, error: true },
   {
     name: "RequireAndVerifyClientCert without a client CA",
     keys: { client_auth_type: "RequireAndVerifyClientCert" },
@@ -164,13 +106,11 @@ const cases: readonly {
     client: () => as("stranger"),
     error: true,
   },
-  ...["test3", "a@example.com", "spiffe://example.com/a", "192.0.2.7"].map(
-    (san) => ({
-      name: `an allowed SAN: ${san}`,
-      keys: { ...verified, client_allowed_sans: ["other", san] },
-      client: () => as("client"),
-    }),
-  ),
+  ...["test3", "a@example.com", "spiffe://example.com/a", "192.0.2.7"].map((san) => ({
+    name: `an allowed SAN: ${san}`,
+    keys: { ...verified, client_allowed_sans: ["other", san] },
+    client: () => as("client"),
+  })),
   {
     name: "no allowed SAN",
     keys: { ...verified, client_allowed_sans: ["test", "example.com"] },
@@ -204,25 +144,15 @@ for (const { name, keys, client, error } of cases) {
 }
 
 test("prefer_server_cipher_suites decides whose order of cipher suites counts", async (t) => {
-  const [first, second] = [
-    "ECDHE-ECDSA-AES128-GCM-SHA256",
-    "ECDHE-ECDSA-AES256-GCM-SHA384",
-  ];
+  const [first, second] = ["ECDHE-ECDSA-AES128-GCM-SHA256", "ECDHE-ECDSA-AES256-GCM-SHA384"];
   for (const [isServers, cipher] of [
     [true, first],
     [false, second],
   ] as const) {
-    const keys = {
-      ...upToTls12,
-      cipher_suites: someCiphers,
-      prefer_server_cipher_suites: isServers,
-    };
+    const keys = { ...upToTls12, cipher_suites: someCiphers, prefer_server_cipher_suites: isServers };
     const webConfigFile = writeWebConfig(folderOf(t), keys);
     const { get } = await serve(t, { webConfigFile });
-    const answer = await get("/metrics", {
-      ...trusting("server"),
-      ciphers: `${second}:${first}`,
-    });
+    const answer = await get("/metrics", { ...trusting("server"), ciphers: `${second}:${first}` });
     assert.equal(answer.cipher, cipher);
   }
 });
@@ -230,40 +160,26 @@ test("prefer_server_cipher_suites decides whose order of cipher suites counts", 
 test("no scrape fails while certificate and key are replaced one after the other", async (t) => {
   const folder = folderOf(t);
   const webConfigFile = writeWebConfig(folder, {});
-  const { get, server, log } = await serve(t, {
-    webConfigFile,
-    webConfigIntervalMs: 20,
-  });
+  const { get, server, log } = await serve(t, { webConfigFile, webConfigIntervalMs: 20 });
   const scrape = async () => {
-    const answer = await get("/metrics", {
-      tls: true,
-      ca: [pem("server.pem"), pem("renewed.pem")],
-    });
+    const answer = await get("/metrics", { tls: true, ca: [pem("server.pem"), pem("renewed.pem")] });
     assert.equal(answer.status, 200);
     return answer.server;
   };
   assert.equal(await scrape(), "server");
   // Renamed, so that no partial file is read.
   renameSync(join(folder, "renewed.pem"), join(folder, "server.pem"));
-  await until(
-    async () => (await scrape()) === "server" && server.problems().length === 1,
-  );
+  await until(async () => (await scrape()) === "server" && server.problems().length === 1);
   renameSync(join(folder, "renewed.key"), join(folder, "server.key"));
   await until(async () => (await scrape()) === "renewed");
   assert.deepEqual(server.problems(), []);
-  assert.equal(
-    log.filter((line) => line.startsWith("Web config is invalid")).length,
-    1,
-  );
+  assert.equal(log.filter((line) => line.startsWith("Web config is invalid")).length, 1);
 });
 
 test("TLS can be enabled at runtime, and an invalid or empty file does not disable it", async (t) => {
   const folder = folderOf(t, { "web.yml": "{}" });
   const webConfigFile = join(folder, "web.yml");
-  const { get, server, log } = await serve(t, {
-    webConfigFile,
-    webConfigIntervalMs: 20,
-  });
+  const { get, server, log } = await serve(t, { webConfigFile, webConfigIntervalMs: 20 });
   assert.equal((await get("/metrics")).status, 200);
   writeWebConfig(folder, {});
   const isServed = () =>

@@ -2,24 +2,11 @@
 import assert from "node:assert/strict";
 import { readdirSync } from "node:fs";
 import { after, afterEach, before, test } from "node:test";
-import {
-  type Browser,
-  type BrowserContext,
-  type BrowserContextOptions,
-  chromium,
-  type Page,
-} from "playwright-core";
+import { type Browser, type BrowserContext, type BrowserContextOptions, chromium, type Page } from "playwright-core";
 import type { StatusDocument } from "../../../src/api/status.ts";
 import { serve } from "../http/serve.ts";
 import { noCorosync, partition, quorate } from "../../api/statuses.ts";
-import {
-  crowded,
-  event,
-  observing,
-  returns,
-  scene,
-  vanishes,
-} from "./scenes.ts";
+import { crowded, event, observing, returns, scene, vanishes } from "./scenes.ts";
 
 let browser: Browser;
 before(async () => {
@@ -38,11 +25,7 @@ function widthOf(page: Page): Promise<number> {
   return page.evaluate("document.documentElement.scrollWidth");
 }
 
-async function open(
-  port: number,
-  options: BrowserContextOptions = {},
-  context?: BrowserContext,
-): Promise<Page> {
+async function open(port: number, options: BrowserContextOptions = {}, context?: BrowserContext): Promise<Page> {
   const page = await (context ?? (await browser.newContext(options))).newPage();
   page.on("pageerror", (error) => complaints.push(error.message));
   page.on("console", (message) => {
@@ -109,13 +92,7 @@ test("the page works without JavaScript and is reloaded by the browser", async (
 });
 
 test("an update keeps the chosen range, an opened incident and selected text", async (t) => {
-  const events = [
-    observing(9000),
-    ...vanishes(8000, 2),
-    ...returns(7900, 2),
-    ...vanishes(600, 3),
-    ...returns(500, 3),
-  ];
+  const events = [observing(9000), ...vanishes(8000, 2), ...returns(7900, 2), ...vanishes(600, 3), ...returns(500, 3)];
   const shown = scene({ events });
   let status = shown.status();
   const { port } = await serve(t, {}, { ...shown, status: () => status });
@@ -137,11 +114,7 @@ test("an update keeps the chosen range, an opened incident and selected text", a
 
 test("a quorum loss of one second is visible at the right position in the one-week timeline", async (t) => {
   const day = 86_400;
-  const events = [
-    observing(8 * day),
-    event(day, { kind: "quorum-lost" }),
-    event(day - 1, { kind: "quorum-gained" }),
-  ];
+  const events = [observing(8 * day), event(day, { kind: "quorum-lost" }), event(day - 1, { kind: "quorum-gained" })];
   const { port } = await serve(t, {}, scene({ events }));
   const page = await open(port);
   await page.getByRole("link", { name: "Week" }).click();
@@ -155,24 +128,16 @@ test("a quorum loss of one second is visible at the right position in the one-we
 
 test("times are in the browser's zone, also after an update, and UTC is one click away", async (t) => {
   // It is 02:12:05 UTC on 3 February, and Newfoundland is three and a half hours behind.
-  const shown = scene({
-    events: [observing(4 * 3600), event(60, { kind: "quorum-lost" })],
-  });
+  const shown = scene({ events: [observing(4 * 3600), event(60, { kind: "quorum-lost" })] });
   let status = shown.status();
   const { port } = await serve(t, {}, { ...shown, status: () => status });
   const page = await open(port, { timezoneId: "America/St_Johns" });
-  await page
-    .locator("#who")
-    .getByText("2026-02-02 22:42:05 UTC-3:30")
-    .waitFor();
+  await page.locator("#who").getByText("2026-02-02 22:42:05 UTC-3:30").waitFor();
   // 12 min 5 s before the end of an hour.
   const tick = page.locator(".axis").getByText("22:30");
   assert.equal(await tick.getAttribute("x"), "79.9%");
   status = { ...status, time: observing(-1).time };
-  await page
-    .locator("#who")
-    .getByText("2026-02-02 22:42:06 UTC-3:30")
-    .waitFor();
+  await page.locator("#who").getByText("2026-02-02 22:42:06 UTC-3:30").waitFor();
   const days = () => page.locator("#events th:visible").allInnerTexts();
   assert.deepEqual(await days(), ["2026-02-02, UTC-3:30"]);
   const loss = page.locator("#events").getByText("22:41:05");
@@ -192,11 +157,7 @@ test("HTML in node and cluster names is shown as text, also in the timeline, and
   const name = `"></title></svg><img src=x onerror="document.title='broken'">`;
   const nameOf = (nodeId: number) => `${name}${nodeId}`;
   const events = [observing(900), ...vanishes(60, 2, nameOf(2))];
-  const { port } = await serve(
-    t,
-    {},
-    scene({ nameOf, events, missing: [2], status: { clusterName: name } }),
-  );
+  const { port } = await serve(t, {}, scene({ nameOf, events, missing: [2], status: { clusterName: name } }));
   const page = await open(port, PHONE);
   await page.getByText(name, { exact: true }).waitFor();
   await page.getByRole("img", { name: nameOf(2) }).waitFor();
@@ -211,9 +172,7 @@ test("HTML in node and cluster names is shown as text, also in the timeline, and
 test("32 nodes, older events and all runbooks fit a phone, without hiding a part of a command or table", async (t) => {
   const { port } = await serve(t, {}, crowded());
   const page = await open(port, PHONE);
-  const runbooks = readdirSync("docs/runbooks").map(
-    (name) => `runbooks/${name.replace(/(README)?\.md$/, "")}`,
-  );
+  const runbooks = readdirSync("docs/runbooks").map((name) => `runbooks/${name.replace(/(README)?\.md$/, "")}`);
   const clipped = `[...document.querySelectorAll("table, pre:has(.language-sh)")]
     .filter((each) => each.scrollWidth > each.clientWidth).length`;
   for (const path of ["?range=1w", "events", ...runbooks]) {

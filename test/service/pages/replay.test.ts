@@ -1,34 +1,17 @@
 // The timeline shows what was observed, and nothing else. Times are in seconds before now.
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import {
-  type TimeSpan,
-  replayJournal,
-  type TimelineSeriesKey,
-} from "../../../src/service/pages/replay.ts";
-import {
-  event,
-  NOW_MS,
-  observing,
-  returns,
-  scene,
-  type SceneOptions,
-  vanishes,
-} from "./scenes.ts";
+import { type TimeSpan, replayJournal, type TimelineSeriesKey } from "../../../src/service/pages/replay.ts";
+import { event, NOW_MS, observing, returns, scene, type SceneOptions, vanishes } from "./scenes.ts";
 
 const corosyncLost = { kind: "corosync-lost", call: "", code: "" } as const;
 
 async function replay(options: SceneOptions) {
   const { events: history, status } = scene(options);
-  const past = await replayJournal(history(), status(), {
-    startMs: NOW_MS - 1_000_000,
-    endMs: NOW_MS,
-  });
+  const past = await replayJournal(history(), status(), { startMs: NOW_MS - 1_000_000, endMs: NOW_MS });
   const ago = (ms: number) => (NOW_MS - ms) / 1000;
   const text = (periods: readonly TimeSpan[]) =>
-    periods
-      .map(({ startMs, endMs }) => `${ago(startMs)}-${ago(endMs)}`)
-      .join(" ");
+    periods.map(({ startMs, endMs }) => `${ago(startMs)}-${ago(endMs)}`).join(" ");
   return {
     up: (subject: TimelineSeriesKey) => text(past.periodsOf(subject).up),
     down: (subject: TimelineSeriesKey) => text(past.periodsOf(subject).down),
@@ -40,12 +23,7 @@ async function replay(options: SceneOptions) {
 test("outages of nodes and links keep their start and end, even if they began before the displayed range or are ongoing", async () => {
   const { up, down } = await replay({
     missing: [3],
-    events: [
-      observing(5000),
-      ...vanishes(2000, 2),
-      ...returns(800, 2),
-      ...vanishes(60, 3),
-    ],
+    events: [observing(5000), ...vanishes(2000, 2), ...returns(800, 2), ...vanishes(60, 3)],
   });
   assert.equal(down("node 2"), "2000-800");
   assert.equal(up("node 2"), "800-0");
@@ -115,11 +93,7 @@ test("a token loss is dated from the last token seen, and counts as a near miss 
   const { down, nearMisses, unobserved } = await replay({
     events: [
       observing(900),
-      event(
-        700,
-        { kind: "token-late", count: 2, gapSeconds: 2, tokenTimeoutSeconds: 3 },
-        750,
-      ),
+      event(700, { kind: "token-late", count: 2, gapSeconds: 2, tokenTimeoutSeconds: 3 }, 750),
       event(500, { kind: "token-lost" }, 503),
       event(490, { kind: "token-back", gapSeconds: 13 }),
       ...vanishes(400, 4),
@@ -136,11 +110,7 @@ test("a token loss is dated from the last token seen, and counts as a near miss 
 
 test("a quorum loss stays visible if the clock is set back during it", async () => {
   const { down } = await replay({
-    events: [
-      observing(900),
-      event(300, { kind: "quorum-lost" }),
-      event(600, { kind: "quorum-gained" }),
-    ],
+    events: [observing(900), event(300, { kind: "quorum-lost" }), event(600, { kind: "quorum-gained" })],
   });
   assert.equal(down("quorum"), "600-600");
 });
@@ -148,12 +118,7 @@ test("a quorum loss stays visible if the clock is set back during it", async () 
 test("a new node that reuses an ID does not inherit the former node's timeline", async () => {
   const added = { nodeId: 2, nodeName: "fresh", isMember: false };
   const { up, down } = await replay({
-    events: [
-      observing(900),
-      ...vanishes(800, 2),
-      event(100, { kind: "node-added", ...added }),
-      ...returns(90, 2),
-    ],
+    events: [observing(900), ...vanishes(800, 2), event(100, { kind: "node-added", ...added }), ...returns(90, 2)],
   });
   assert.deepEqual([down("node 2"), up("node 2")], ["100-90", "90-0"]);
 });

@@ -2,11 +2,7 @@
 import type { StatusDocument, StatusQuorum } from "../../../src/api/status.ts";
 import { upgradeStatus } from "../../../src/api/upgrade-status.ts";
 import type { PageDeps } from "../../../src/service/http/pages.ts";
-import type {
-  ChangePayload,
-  KnownEvent,
-  RecordedEvent,
-} from "../../../src/state/quorum/change.ts";
+import type { ChangePayload, KnownEvent, RecordedEvent } from "../../../src/state/quorum/change.ts";
 import { quorate } from "../../api/statuses.ts";
 import { config, healthy } from "../../state/quorum/events.ts";
 
@@ -77,39 +73,19 @@ export function scene(options: SceneOptions = {}): Scene {
 }
 
 /** Times are in seconds before now. */
-export function event(
-  ago: number,
-  facts: ChangePayload,
-  sinceAgo?: number,
-): KnownEvent {
-  const time = (seconds: number) =>
-    new Date(NOW_MS - seconds * 1000).toISOString();
-  return {
-    id: 0,
-    time: time(ago),
-    ...(sinceAgo !== undefined && { since: time(sinceAgo) }),
-    ...facts,
-  };
+export function event(ago: number, facts: ChangePayload, sinceAgo?: number): KnownEvent {
+  const time = (seconds: number) => new Date(NOW_MS - seconds * 1000).toISOString();
+  return { id: 0, time: time(ago), ...(sinceAgo !== undefined && { since: time(sinceAgo) }), ...facts };
 }
 
 /** With all nodes. */
 export function observing(ago: number, sinceAgo = ago, size = 5): KnownEvent {
-  return event(
-    ago,
-    { kind: "observation-started", quorate: true, members: idsUpTo(size) },
-    sinceAgo,
-  );
+  return event(ago, { kind: "observation-started", quorate: true, members: idsUpTo(size) }, sinceAgo);
 }
 
-export function vanishes(
-  ago: number,
-  nodeId: number,
-  nodeName = usualName(nodeId),
-): readonly KnownEvent[] {
+export function vanishes(ago: number, nodeId: number, nodeName = usualName(nodeId)): readonly KnownEvent[] {
   return [
-    ...[0, 1].map((link) =>
-      event(ago + 3, { kind: "link-down", nodeId, nodeName, link }),
-    ),
+    ...[0, 1].map((link) => event(ago + 3, { kind: "link-down", nodeId, nodeName, link })),
     event(ago, { kind: "node-left", nodeId, nodeName }),
   ];
 }
@@ -128,10 +104,7 @@ export function crowded(): Scene {
     .reverse()
     .flatMap((turn) => {
       const nodeId = 2 + ((turn * 7) % 31);
-      return [
-        ...vanishes(turn * 360, nodeId),
-        ...returns(turn * 360 - 90, nodeId),
-      ];
+      return [...vanishes(turn * 360, nodeId), ...returns(turn * 360 - 90, nodeId)];
     });
   return scene({ size: 32, events: events.slice(-10_000) });
 }

@@ -6,15 +6,7 @@ import { healthTable } from "../../../src/state/health/table.ts";
 import { shownNodes } from "../../../src/service/pages/nodes.ts";
 import { statusPageVerdict } from "../../../src/service/pages/verdict.ts";
 import { serve, until } from "../http/serve.ts";
-import {
-  crowded,
-  event,
-  observing,
-  returns,
-  scene,
-  type SceneOptions,
-  vanishes,
-} from "./scenes.ts";
+import { crowded, event, observing, returns, scene, type SceneOptions, vanishes } from "./scenes.ts";
 
 const late: Finding = {
   code: "token-late",
@@ -22,22 +14,11 @@ const late: Finding = {
   message: "The token was late.",
   nextSteps: ["Check the load."],
 };
-const webhook = {
-  kind: "webhook",
-  name: "https://ntfy.example.com",
-  pending: 0,
-  error: null,
-  sent: 0,
-  failed: 0,
-};
+const webhook = { kind: "webhook", name: "https://ntfy.example.com", pending: 0, error: null, sent: 0, failed: 0 };
 
 const verdicts: Readonly<Record<string, SceneOptions>> = {
-  "good: Quorate and healthy": {
-    status: { findings: [{ ...late, severity: "info" }] },
-  },
-  "warning: The exporter has a problem: #findings": {
-    status: { problems: ["The disk is full"] },
-  },
+  "good: Quorate and healthy": { status: { findings: [{ ...late, severity: "info" }] } },
+  "warning: The exporter has a problem: #findings": { status: { problems: ["The disk is full"] } },
   "warning: The token was late: runbooks/CorosyncTokenLate": {
     status: { findings: [late], problems: ["The disk is full"] },
   },
@@ -48,37 +29,22 @@ const verdicts: Readonly<Record<string, SceneOptions>> = {
     status: {
       links: scene({ missing: [2, 3] })
         .status()
-        .links.map((each) => ({
-          ...each,
-          connected: each.connected || each.link === 1,
-        })),
+        .links.map((each) => ({ ...each, connected: each.connected || each.link === 1 })),
     },
   },
-  "warning: A node is missing: runbooks/CorosyncNodeLost": {
-    size: 3,
-    missing: [2],
+  "warning: A node is missing: runbooks/CorosyncNodeLost": { size: 3, missing: [2] },
+  "warning: Quorum is at risk: runbooks/CorosyncQuorumAtRisk": { missing: [2, 3] },
+  "warning: The quorum device does not vote: runbooks/CorosyncQdeviceNotVoting": {
+    size: 2,
+    quorum: { qdevice: { votes: 1, voting: false } },
   },
-  "warning: Quorum is at risk: runbooks/CorosyncQuorumAtRisk": {
-    missing: [2, 3],
-  },
-  "warning: The quorum device does not vote: runbooks/CorosyncQdeviceNotVoting":
-    {
-      size: 2,
-      quorum: { qdevice: { votes: 1, voting: false } },
-    },
-  "warning: The next failure stops the cluster: docs/troubleshooting#headlines":
-    {
-      size: 2,
-    },
+  "warning: The next failure stops the cluster: docs/troubleshooting#headlines": { size: 2 },
   "warning: The token is overdue: runbooks/CorosyncTokenLate": {
     status: { findings: [{ ...late, code: "token-overdue" }] },
   },
-  "bad: The token is lost, and services are blocked: runbooks/CorosyncMembershipStuck":
-    {
-      status: {
-        findings: [{ ...late, code: "token-lost", severity: "critical" }],
-      },
-    },
+  "bad: The token is lost, and services are blocked: runbooks/CorosyncMembershipStuck": {
+    status: { findings: [{ ...late, code: "token-lost", severity: "critical" }] },
+  },
   "bad: No quorum: runbooks/CorosyncQuorumLost": { missing: [2, 3, 4] },
   "unknown: Quorum unknown: docs/troubleshooting": { status: { quorum: null } },
 };
@@ -95,28 +61,16 @@ test("the headline names the most severe current problem, and links to its runbo
 });
 
 test("every link to a runbook or to the manual is served", async (t) => {
-  const findings = Object.keys(healthTable).map((code) => ({
-    ...late,
-    code,
-  }));
+  const findings = Object.keys(healthTable).map((code) => ({ ...late, code }));
   const paths = new Set<string>();
-  for (const options of [
-    ...Object.values(verdicts),
-    { status: { findings } },
-  ]) {
+  for (const options of [...Object.values(verdicts), { status: { findings } }]) {
     const { body } = await (await serve(t, {}, scene(options))).get("/");
-    for (const [path] of body.matchAll(/(?<=href=")(?!http)[^"#]+/g))
-      paths.add(path);
+    for (const [path] of body.matchAll(/(?<=href=")(?!http)[^"#]+/g)) paths.add(path);
   }
   assert.ok(paths.has("runbooks/CorosyncRetransmitting"));
   const { port } = await serve(t);
   for (const path of paths) {
-    assert.equal(
-      (await fetch(`http://127.0.0.1:${port}/${path}`, { method: "HEAD" }))
-        .status,
-      200,
-      path,
-    );
+    assert.equal((await fetch(`http://127.0.0.1:${port}/${path}`, { method: "HEAD" })).status, 200, path);
   }
 });
 
@@ -124,20 +78,10 @@ test("the page shows findings, the health of each receiver, and incidents with t
   const receivers = [
     webhook,
     { ...webhook, kind: "heartbeat", name: "a", sent: 7 },
-    {
-      ...webhook,
-      kind: "alertmanager",
-      name: "b",
-      error: "HTTP 503",
-      pending: 2,
-    },
+    { ...webhook, kind: "alertmanager", name: "b", error: "HTTP 503", pending: 2 },
   ];
   const events = [observing(900), ...vanishes(600, 3), ...returns(500, 3)];
-  const { get } = await serve(
-    t,
-    {},
-    scene({ events, status: { findings: [late], receivers } }),
-  );
+  const { get } = await serve(t, {}, scene({ events, status: { findings: [late], receivers } }));
   const text = textOf((await get("/")).body);
   assert.match(text, /Warning The token was late. Check the load. Runbook/);
   assert.match(text, /ntfy.example.com Nothing sent yet/);
@@ -166,50 +110,28 @@ test("a recent quorum loss is shown when quorum is back, even after many smaller
 });
 
 test("a link that has flapped 1,000 times does not push an earlier failure off the page", async (t) => {
-  const events = [
-    observing(300_000),
-    ...vanishes(290_000, 3),
-    ...returns(289_000, 3),
-  ];
+  const events = [observing(300_000), ...vanishes(290_000, 3), ...returns(289_000, 3)];
   const link = { nodeId: 2, nodeName: "node2", link: 1 };
   for (let ago = 240_000; ago > 0; ago -= 240)
-    events.push(
-      event(ago, { kind: "link-down", ...link }),
-      event(ago - 5, { kind: "link-up", ...link }),
-    );
+    events.push(event(ago, { kind: "link-down", ...link }), event(ago - 5, { kind: "link-up", ...link }));
   const { get } = await serve(t, {}, scene({ events }));
-  assert.match(
-    textOf((await get("/")).body),
-    /Incidents .*Contact with node3 was lost/,
-  );
+  assert.match(textOf((await get("/")).body), /Incidents .*Contact with node3 was lost/);
 });
 
 test("the timeline shows a note if link events within its time range were evicted from the journal", async (t) => {
   for (const ago of [60, 100_000]) {
-    const events = [
-      observing(200_000),
-      event(ago, { kind: "events-evicted", scope: "noise" }),
-    ];
+    const events = [observing(200_000), event(ago, { kind: "events-evicted", scope: "noise" })];
     const { get } = await serve(t, {}, scene({ events }));
-    assert.equal(
-      textOf((await get("/")).body).includes("lacks link failures"),
-      ago === 60,
-    );
+    assert.equal(textOf((await get("/")).body).includes("lacks link failures"), ago === 60);
   }
 });
 
 test("a new event appears in the timeline and the incidents at the next request, despite the cache", async (t) => {
   let shown = scene({ events: [observing(900)] });
-  const { get } = await serve(
-    t,
-    {},
-    { ...shown, events: () => shown.events() },
-  );
+  const { get } = await serve(t, {}, { ...shown, events: () => shown.events() });
   const outage = /node3: [^"]*Missing 1×[^]*<details/;
   assert.doesNotMatch((await get("/")).body, outage);
-  shown = scene({
-    events: [observing(900), ...vanishes(9, 3), ...returns(1, 3)],
-  });
+  shown = scene({ events: [observing(900), ...vanishes(9, 3), ...returns(1, 3)] });
   assert.match((await get("/")).body, outage);
 });
 
@@ -231,13 +153,7 @@ test("the timeline of a node that was cut off shows that node in red, and not th
 });
 
 test("an event of an unknown kind is shown with its raw fields, truncated to 200 characters", async (t) => {
-  const newer = {
-    id: 1,
-    time: observing(5).time,
-    kind: "site-lost",
-    site: 2,
-    log: "x".repeat(10_000),
-  };
+  const newer = { id: 1, time: observing(5).time, kind: "site-lost", site: 2, log: "x".repeat(10_000) };
   const { get } = await serve(t, {}, scene({ events: [newer] }));
   for (const path of ["/", "/events"]) {
     assert.match((await get(path)).body, /site-lost site=2 log=&#34;x{1,200}…/);
@@ -246,9 +162,7 @@ test("an event of an unknown kind is shown with its raw fields, truncated to 200
 
 test("following the links to older events shows each event once", async (t) => {
   const votes = Array.from({ length: 250 }, (_, index) => index);
-  const events = votes.map((to) =>
-    event(1, { kind: "total-votes-changed", from: 0, to }),
-  );
+  const events = votes.map((to) => event(1, { kind: "total-votes-changed", from: 0, to }));
   const { get } = await serve(t, {}, scene({ events }));
   assert.equal((await get("/events?before=noon")).status, 400);
   const shown: string[] = [];
@@ -262,29 +176,19 @@ test("following the links to older events shows each event once", async (t) => {
 });
 
 test("links to other nodes use the same kind of host as the request: short name, FQDN or ring address", () => {
-  const link = (host: string, options?: SceneOptions) =>
-    shownNodes(scene(options).status(), host)[1]?.url;
+  const link = (host: string, options?: SceneOptions) => shownNodes(scene(options).status(), host)[1]?.url;
   assert.equal(link("node1"), "http://node2:10064/");
   assert.equal(link("localhost"), "http://node2:10064/");
   assert.equal(link("node1.example.com"), "http://node2.example.com:10064/");
   assert.equal(link("192.0.2.1"), "http://192.0.2.2:10064/");
   assert.equal(link("2001:db8::1"), "http://[2001:db8::2]:10064/");
-  assert.equal(
-    link("node1", { status: { quorum: null } }),
-    "http://node2:10064/",
-  );
+  assert.equal(link("node1", { status: { quorum: null } }), "http://node2:10064/");
   for (const nameOf of [String, (id: number) => `a@b/${id}`]) {
     assert.equal(link("localhost", { nameOf }), "http://192.0.2.2:10064/");
   }
   const tls = { scheme: "https", host: null, port: 443 } as const;
-  assert.equal(
-    link("node1", { status: { listeners: [tls] } }),
-    "https://node2:443/",
-  );
-  assert.equal(
-    link("node1", { status: { listeners: [{ ...tls, host: "::1" }] } }),
-    undefined,
-  );
+  assert.equal(link("node1", { status: { listeners: [tls] } }), "https://node2:443/");
+  assert.equal(link("node1", { status: { listeners: [{ ...tls, host: "::1" }] } }), undefined);
 });
 
 test("a scrape is answered while eight status pages are rendering, because they read a full journal in batches", async (t) => {
@@ -302,10 +206,7 @@ test("a scrape is answered while eight status pages are rendering, because they 
   const { get } = await serve(t, {}, { ...full, events: () => history });
   const pages = Promise.all(Array.from({ length: 8 }, () => get("/?range=1w")));
   await until(() => mostRead > 0);
-  const first = await Promise.race([
-    pages.then(() => "pages"),
-    get("/metrics").then(() => "scrape"),
-  ]);
+  const first = await Promise.race([pages.then(() => "pages"), get("/metrics").then(() => "scrape")]);
   assert.equal(first, "scrape");
   for (const { status, body } of await pages) {
     assert.equal(status, 200);
@@ -316,12 +217,7 @@ test("a scrape is answered while eight status pages are rendering, because they 
 
 test("some of 100 concurrent page requests get 503, and a later request is served", async (t) => {
   const { get } = await serve(t, {}, scene({ size: 32 }));
-  const answers = await Promise.all(
-    Array.from({ length: 100 }, () => get("/")),
-  );
-  assert.deepEqual(
-    new Set(answers.map(({ status }) => status)),
-    new Set([200, 503]),
-  );
+  const answers = await Promise.all(Array.from({ length: 100 }, () => get("/")));
+  assert.deepEqual(new Set(answers.map(({ status }) => status)), new Set([200, 503]));
   assert.equal((await get("/")).status, 200);
 });

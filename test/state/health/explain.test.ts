@@ -3,29 +3,11 @@ import assert from "node:assert/strict";
 import { test } from "node:test";
 import { currentQuorumState } from "../../../src/state/quorum/current.ts";
 import type { ClusterConfig } from "../../../src/state/cmap/cluster-config.ts";
-import type {
-  CmapStats,
-  KnetLink,
-} from "../../../src/state/cmap/cmap-stats.ts";
-import type {
-  CorosyncEvent,
-  NodeInfo,
-} from "../../../src/state/quorum/corosync-event.ts";
-import {
-  quorumFindingTexts,
-  nonMemberNames,
-  quorumSummaryText,
-} from "../../../src/state/health/explain.ts";
+import type { CmapStats, KnetLink } from "../../../src/state/cmap/cmap-stats.ts";
+import type { CorosyncEvent, NodeInfo } from "../../../src/state/quorum/corosync-event.ts";
+import { quorumFindingTexts, nonMemberNames, quorumSummaryText } from "../../../src/state/health/explain.ts";
 import { flagBits } from "../../../src/state/quorum/flags.ts";
-import {
-  at,
-  cmap,
-  config,
-  healthy,
-  membership,
-  poll,
-  run,
-} from "../quorum/events.ts";
+import { at, cmap, config, healthy, membership, poll, run } from "../quorum/events.ts";
 
 interface Facts {
   readonly members?: readonly number[];
@@ -44,18 +26,11 @@ function said(facts: Facts): string {
   const { members = [1, 2, 3], pauseMs } = facts;
   const read = cmap(LOST_MS + 1, facts.link);
   const conf = { ...read.config, ...facts.config };
-  const pauses =
-    pauseMs === undefined
-      ? []
-      : [{ realtimeMs: at(pauseMs).realtimeMs, delaySeconds: 4 }];
+  const pauses = pauseMs === undefined ? [] : [{ realtimeMs: at(pauseMs).realtimeMs, delaySeconds: 4 }];
   const later: CorosyncEvent = {
     ...read,
     config: { ...conf, quorum: { ...conf.quorum, ...facts.options } },
-    stats: read.stats && {
-      ...read.stats,
-      pauses,
-      totem: { ...read.stats.totem, ...facts.totem },
-    },
+    stats: read.stats && { ...read.stats, pauses, totem: { ...read.stats.totem, ...facts.totem } },
   };
   const polled = poll(LOST_MS, members, facts.own);
   const [own, ...peers] = polled.nodes;
@@ -63,10 +38,7 @@ function said(facts: Facts): string {
     [
       cmap(LOST_MS - 1),
       ...membership(LOST_MS, members),
-      {
-        ...polled,
-        nodes: [own, ...peers.map((peer) => ({ ...peer, flags: own.flags }))],
-      },
+      { ...polled, nodes: [own, ...peers.map((peer) => ({ ...peer, flags: own.flags }))] },
       later,
     ],
     healthy,
@@ -75,11 +47,7 @@ function said(facts: Facts): string {
   assert.ok(shown !== undefined);
   const absent = nonMemberNames(shown).join(", ");
   const known = quorumFindingTexts(state, shown, at(LOST_MS + 1));
-  return [
-    `${quorumSummaryText(shown)}.`,
-    absent && `Missing: ${absent}.`,
-    ...known,
-  ]
+  return [`${quorumSummaryText(shown)}.`, absent && `Missing: ${absent}.`, ...known]
     .filter((text) => text !== "")
     .join(" ");
 }
@@ -139,10 +107,7 @@ test("if a peer's higher expected votes raise the quorum, the status text gives 
   const shown = currentQuorumState(state, at(2000));
   assert.ok(shown !== undefined);
   assert.match(quorumSummaryText(shown), /2 of 3 votes, 3 needed/);
-  assert.match(
-    quorumFindingTexts(state, shown, at(2000)).join(),
-    /another node expected 4/,
-  );
+  assert.match(quorumFindingTexts(state, shown, at(2000)).join(), /another node expected 4/);
 });
 
 test("an expected_votes that differs from the node list is reported, with a split brain warning if two halves could both get quorum", () => {
@@ -151,8 +116,7 @@ test("an expected_votes that differs from the node list is reported, with a spli
     const expectedVotes = Math.max(3, expected ?? 3);
     return said({ options, own: { flags, expectedVotes } });
   };
-  const isRisk = (...given: Parameters<typeof saidOf>) =>
-    saidOf(...given).includes("two halves");
+  const isRisk = (...given: Parameters<typeof saidOf>) => saidOf(...given).includes("two halves");
   assert.match(saidOf(5), /lists 3 votes, but sets expected_votes: 5\.$/);
   assert.doesNotMatch(saidOf(3), /expected_votes/);
   assert.equal(isRisk(1), true);
@@ -168,11 +132,7 @@ test("the quorum device is mentioned when it does not vote, or when quorum depen
   const lms = { flags, qdeviceVotes: 2, totalVotes: 4, quorum: 3 };
   const options = { "quorum.device.net.algorithm": "lms" };
   assert.match(
-    said({
-      own: { ...lms, totalVotes: 5, flags: flags | flagBits.wait_for_all },
-      config: hasQdevice,
-      options,
-    }),
+    said({ own: { ...lms, totalVotes: 5, flags: flags | flagBits.wait_for_all }, config: hasQdevice, options }),
     /tolerates no failure\..*keeps its last vote/,
   );
   assert.match(
@@ -193,40 +153,24 @@ test("the status text reports a failure to agree on members, a refused reload, a
 
 test("two_node with more than two nodes is reported, because two partitions can have quorum", () => {
   const own = { flags: flagBits.quorate | flagBits.two_node };
-  const isTold = (nodeIds: readonly number[]) =>
-    said({ own, config: config(nodeIds) }).includes("two partitions");
+  const isTold = (nodeIds: readonly number[]) => said({ own, config: config(nodeIds) }).includes("two partitions");
   assert.equal(isTold([1, 2, 3]), true);
   assert.equal(isTold([1, 2]), false);
 });
 
 test("an unregistered quorum device is reported as not running, and a registered one without a vote points to the qnetd host", () => {
-  const facts = {
-    config: { hasQdevice: true },
-    options: { "quorum.device.net.host": "arbiter" },
-  };
+  const facts = { config: { hasQdevice: true }, options: { "quorum.device.net.host": "arbiter" } };
   assert.match(said(facts), /corosync-qdevice is not running/);
   const flags = flagBits.quorate | flagBits.qdevice_registered;
-  assert.match(
-    said({ ...facts, own: { flags } }),
-    /not connected.*on arbiter, TCP port 5403/,
-  );
+  assert.match(said({ ...facts, own: { flags } }), /not connected.*on arbiter, TCP port 5403/);
 });
 
 test("the advice for a node that cannot join mentions the authkey only if one is used, and loopback only if a lone node is bound to it", () => {
   const unnamed = { nodeId: 4, name: "4", votes: 1, addresses: ["db4"] };
   const nodes = [...config([1, 2, 3]).nodes, unnamed];
-  assert.doesNotMatch(
-    said({ config: { nodes, boundAddresses: ["10.0.0.1"] } }),
-    /authkey|loopback/,
-  );
-  assert.match(
-    said({ config: { nodes, isAuthenticated: true } }),
-    /db4 never joined.*authkey/,
-  );
+  assert.doesNotMatch(said({ config: { nodes, boundAddresses: ["10.0.0.1"] } }), /authkey|loopback/);
+  assert.match(said({ config: { nodes, isAuthenticated: true } }), /db4 never joined.*authkey/);
   const onLoopback = { boundAddresses: ["127.0.1.1"] };
   assert.doesNotMatch(said({ config: onLoopback }), /loopback/);
-  assert.match(
-    said({ config: onLoopback, members: [1] }),
-    /loopback address 127\.0\.1\.1/,
-  );
+  assert.match(said({ config: onLoopback, members: [1] }), /loopback address 127\.0\.1\.1/);
 });

@@ -2,29 +2,11 @@
 import assert from "node:assert/strict";
 import type { StatusDocument } from "../../../src/api/status.ts";
 import type { ClusterConfig } from "../../../src/state/cmap/cluster-config.ts";
-import type {
-  CmapStats,
-  KnetLink,
-} from "../../../src/state/cmap/cmap-stats.ts";
-import {
-  type CorosyncEvent,
-  DEAD,
-  MEMBER,
-  type NodeInfo,
-} from "../../../src/state/quorum/corosync-event.ts";
+import type { CmapStats, KnetLink } from "../../../src/state/cmap/cmap-stats.ts";
+import { type CorosyncEvent, DEAD, MEMBER, type NodeInfo } from "../../../src/state/quorum/corosync-event.ts";
 import { flagBits } from "../../../src/state/quorum/flags.ts";
 import { statusDocument } from "../../../src/service/status-document.ts";
-import {
-  at,
-  cmap,
-  config,
-  connected,
-  nodelist,
-  poll,
-  quorum,
-  run,
-  tokenArrived,
-} from "../quorum/events.ts";
+import { at, cmap, config, connected, nodelist, poll, quorum, run, tokenArrived } from "../quorum/events.ts";
 
 export interface Situation {
   /** Default: 5 */
@@ -59,13 +41,9 @@ export function statusIn(situation: Situation): StatusDocument {
     totalVotes: members.length,
     quorum: needed,
   });
-  const nodes = [
-    { ...info(1), ...situation.own },
-    ...ids.slice(1).map(info),
-  ] as const;
+  const nodes = [{ ...info(1), ...situation.own }, ...ids.slice(1).map(info)] as const;
   const events = [connected(0), nodelist(0, members), quorum(0, isQuorate)];
-  for (let ms = 0; ms <= END_MS; ms += 5000)
-    events.push({ ...poll(ms, members), nodes }, read(situation, ids, ms));
+  for (let ms = 0; ms <= END_MS; ms += 5000) events.push({ ...poll(ms, members), nodes }, read(situation, ids, ms));
   events.push(tokenArrived(END_MS, END_MS), ...last);
   return statusDocument(
     {
@@ -86,11 +64,7 @@ export function statusIn(situation: Situation): StatusDocument {
   );
 }
 
-function read(
-  situation: Situation,
-  ids: readonly number[],
-  ms: number,
-): CorosyncEvent {
+function read(situation: Situation, ids: readonly number[], ms: number): CorosyncEvent {
   const { missing = [], rings = [] } = situation;
   const { stats, ...event } = cmap(ms);
   const usual = stats?.links[0];
@@ -105,9 +79,5 @@ function read(
     })),
   );
   const totem = { ...stats.totem, ...situation.totem?.(ms / 1e3) };
-  return {
-    ...event,
-    config: { ...config(ids), ...situation.config },
-    stats: { ...stats, links, rings, totem },
-  };
+  return { ...event, config: { ...config(ids), ...situation.config }, stats: { ...stats, links, rings, totem } };
 }

@@ -20,40 +20,19 @@ interface Case extends Situation {
 
 const cases: Readonly<Record<string, Case>> = {
   "a healthy cluster": { results: "OK OK passed good" },
-  "no answer from corosync": {
-    results: "UNKNOWN UNKNOWN failed unknown",
-    last: [disconnected(END_MS)],
-  },
+  "no answer from corosync": { results: "UNKNOWN UNKNOWN failed unknown", last: [disconnected(END_MS)] },
   "no quorum": { results: "CRITICAL CRITICAL failed bad", missing: [3, 4, 5] },
-  "a lost token": {
-    results: "CRITICAL CRITICAL failed bad",
-    last: [tokenAway(END_MS + 1100, END_MS)],
-  },
+  "a lost token": { results: "CRITICAL CRITICAL failed bad", last: [tokenAway(END_MS + 1100, END_MS)] },
   "too few votes during a membership change": {
     results: "CRITICAL CRITICAL failed bad",
     size: 3,
     last: [nodelist(END_MS, [1]), poll(END_MS + 1, [1])],
   },
-  "an overdue token": {
-    results: "WARNING WARNING warning warning",
-    last: [tokenAway(END_MS + 700, END_MS)],
-  },
-  "an unreachable member": {
-    results: "WARNING WARNING failed warning",
-    link: () => ({ connected: false }),
-  },
-  "one of five nodes missing": {
-    results: "WARNING WARNING warning warning",
-    missing: [5],
-  },
-  "two of five nodes missing": {
-    results: "WARNING WARNING warning warning",
-    missing: [4, 5],
-  },
-  "a two-node cluster without two_node": {
-    results: "WARNING WARNING warning warning",
-    size: 2,
-  },
+  "an overdue token": { results: "WARNING WARNING warning warning", last: [tokenAway(END_MS + 700, END_MS)] },
+  "an unreachable member": { results: "WARNING WARNING failed warning", link: () => ({ connected: false }) },
+  "one of five nodes missing": { results: "WARNING WARNING warning warning", missing: [5] },
+  "two of five nodes missing": { results: "WARNING WARNING warning warning", missing: [4, 5] },
+  "a two-node cluster without two_node": { results: "WARNING WARNING warning warning", size: 2 },
   "two nodes with two_node": {
     results: "OK OK passed good",
     size: 2,
@@ -71,22 +50,10 @@ const cases: Readonly<Record<string, Case>> = {
     results: "OK OK warning good",
     config: { quorum: { "quorum.expected_votes": 4 } },
   },
-  "a quorum that another node has raised": {
-    results: "WARNING WARNING warning warning",
-    own: { quorum: 4 },
-  },
-  "no consensus": {
-    results: "WARNING WARNING warning warning",
-    totem: () => ({ firewallEnabledOrNicFailure: true }),
-  },
-  "a refused reload": {
-    results: "WARNING WARNING failed warning",
-    config: { isReloadFailed: true },
-  },
-  "a quorum device that is not running": {
-    results: "WARNING WARNING failed warning",
-    config: { hasQdevice: true },
-  },
+  "a quorum that another node has raised": { results: "WARNING WARNING warning warning", own: { quorum: 4 } },
+  "no consensus": { results: "WARNING WARNING warning warning", totem: () => ({ firewallEnabledOrNicFailure: true }) },
+  "a refused reload": { results: "WARNING WARNING failed warning", config: { isReloadFailed: true } },
+  "a quorum device that is not running": { results: "WARNING WARNING failed warning", config: { hasQdevice: true } },
   "a quorum device that does not vote": {
     results: "WARNING WARNING failed warning",
     config: { hasQdevice: true },
@@ -95,38 +62,19 @@ const cases: Readonly<Record<string, Case>> = {
   "a qnetd that votes only for this node": {
     results: "WARNING WARNING failed warning",
     config: { hasQdevice: true },
-    own: {
-      flags:
-        flagBits.quorate |
-        flagBits.qdevice_registered |
-        flagBits.qdevice_cast_vote,
-    },
+    own: { flags: flagBits.quorate | flagBits.qdevice_registered | flagBits.qdevice_cast_vote },
   },
-  "a dead redundant link": {
-    results: "WARNING WARNING warning warning",
-    link: (link) => ({ connected: link === 0 }),
-  },
-  "a faulty ring": {
-    results: "WARNING WARNING warning warning",
-    rings: [{ ring: 1, isFaulty: true }],
-  },
+  "a dead redundant link": { results: "WARNING WARNING warning warning", link: (link) => ({ connected: link === 0 }) },
+  "a faulty ring": { results: "WARNING WARNING warning warning", rings: [{ ring: 1, isFaulty: true }] },
   "a lossy link": {
     results: "WARNING WARNING warning warning",
-    link: (_, seconds) => ({
-      pings: { sent: seconds, answered: 0.8 * seconds },
-    }),
+    link: (_, seconds) => ({ pings: { sent: seconds, answered: 0.8 * seconds } }),
   },
   "constant retransmits": {
     results: "WARNING WARNING warning warning",
-    totem: (seconds) => ({
-      retransmits: seconds,
-      messagesReceived: 20 * seconds,
-    }),
+    totem: (seconds) => ({ retransmits: seconds, messagesReceived: 20 * seconds }),
   },
-  "a smaller MTU on one path": {
-    results: "OK OK warning good",
-    link: () => ({ mtuBytes: 1146 }),
-  },
+  "a smaller MTU on one path": { results: "OK OK warning good", link: () => ({ mtuBytes: 1146 }) },
 };
 
 for (const [name, { results, ...situation }] of Object.entries(cases)) {
@@ -136,41 +84,24 @@ for (const [name, { results, ...situation }] of Object.entries(cases)) {
 }
 
 test("a status from an older exporter, which lacks some or all findings, gets the same health results after upgradeStatus()", () => {
-  const addedCodes = [
-    "no-quorum",
-    "quorum-at-risk",
-    "no-margin",
-    "node-missing",
-    "link-down",
-  ];
+  const addedCodes = ["no-quorum", "quorum-at-risk", "no-margin", "node-missing", "link-down"];
   for (const [name, { results, ...situation }] of Object.entries(cases)) {
     const status = statusIn(situation);
     assert.deepEqual(upgradeStatus(status), status, name);
     const { findings, ...first } = status;
-    const second = {
-      ...first,
-      findings: findings.filter(({ code }) => !addedCodes.includes(code)),
-    };
+    const second = { ...first, findings: findings.filter(({ code }) => !addedCodes.includes(code)) };
     assert.equal(resultsOf(upgradeStatus(second)), results, name);
     if (/missing|no quorum|device|reload|unreachable|dead/.test(name))
       assert.equal(resultsOf(upgradeStatus(first)), results, name);
   }
   const note = findingOf("node-missing", "info");
-  assert.equal(
-    healthOf(
-      upgradeStatus({ ...statusIn({ missing: [5] }), findings: [note] }),
-    ),
-    "WARNING",
-  );
+  assert.equal(healthOf(upgradeStatus({ ...statusIn({ missing: [5] }), findings: [note] })), "WARNING");
 });
 
 test("a finding with an unknown code, as from a newer exporter, sets the health result by its severity", () => {
   for (const code of ["ring-on-fire", "constructor"]) {
     const results = severities.map((severity) =>
-      resultsOf({
-        ...statusIn({}),
-        findings: [{ code, severity, message: "It is new.", nextSteps: [] }],
-      }),
+      resultsOf({ ...statusIn({}), findings: [{ code, severity, message: "It is new.", nextSteps: [] }] }),
     );
     assert.deepEqual(results, [
       "CRITICAL CRITICAL failed bad",
@@ -181,8 +112,7 @@ test("a finding with an unknown code, as from a newer exporter, sets the health 
 });
 
 test("the status page says that quorum is at risk only if no further failure is tolerated and two voters are missing", () => {
-  const isAtRisk = (situation: Situation) =>
-    statusPageVerdict(statusIn(situation)).headline.includes("at risk");
+  const isAtRisk = (situation: Situation) => statusPageVerdict(statusIn(situation)).headline.includes("at risk");
   assert.ok(isAtRisk({ missing: [4, 5] }));
   assert.ok(isAtRisk({ size: 3, missing: [3], config: { hasQdevice: true } }));
   assert.ok(!isAtRisk({ size: 3, missing: [3] }));
@@ -190,25 +120,18 @@ test("the status page says that quorum is at risk only if no further failure is 
 });
 
 test("a failed redundant link to a member is reported, but links to a missing node are not", () => {
-  const { findings } = statusIn({
-    missing: [5],
-    link: (link) => ({ connected: link === 0 }),
-  });
+  const { findings } = statusIn({ missing: [5], link: (link) => ({ connected: link === 0 }) });
   assert.deepEqual(
     findings.map(({ message }) => message),
-    [
-      "node5 is missing.",
-      "Link 1 to node2 is down, while another link still works.",
-    ],
+    ["node5 is missing.", "Link 1 to node2 is down, while another link still works."],
   );
 });
 
 test("multicast is among the things to check only if the transport uses it", () => {
   const advised = ["udp", "udpu", "knet"].filter((transport) =>
-    statusIn({
-      ...cases["constant retransmits"],
-      config: { transport },
-    }).findings.some(({ nextSteps }) => nextSteps.join().includes("multicast")),
+    statusIn({ ...cases["constant retransmits"], config: { transport } }).findings.some(({ nextSteps }) =>
+      nextSteps.join().includes("multicast"),
+    ),
   );
   assert.deepEqual(advised, ["udp"]);
 });
@@ -223,9 +146,7 @@ function resultsOf(status: StatusDocument): string {
   return [
     healthOf(status),
     compareViews(nodes, status).health,
-    ["failed", "warning", "passed"].find((worst) =>
-      checks.some(({ outcome }) => outcome === worst),
-    ),
+    ["failed", "warning", "passed"].find((worst) => checks.some(({ outcome }) => outcome === worst)),
     statusPageVerdict(status).tone,
   ].join(" ");
 }

@@ -6,14 +6,7 @@ import { toJournalEvent } from "../../../src/state/quorum/change.ts";
 import type { CorosyncEvent } from "../../../src/state/quorum/corosync-event.ts";
 import { ownClusterAndNodeName } from "../../../src/state/quorum/names.ts";
 import { recorded } from "../../why/journals.ts";
-import {
-  cmap,
-  config,
-  connected,
-  disconnected,
-  membership,
-  run,
-} from "../quorum/events.ts";
+import { cmap, config, connected, disconnected, membership, run } from "../quorum/events.ts";
 
 const prod = config([1, 2, 3]);
 const debian = config([1], "debian");
@@ -32,10 +25,7 @@ function runWith(...configs: readonly ClusterConfig[]) {
   });
   const { state, changes } = run(events);
   const own = eventsOfCurrentIdentity(changes.map(toJournalEvent), undefined);
-  const secondsOf = (wanted: string) =>
-    own
-      .filter(({ kind }) => kind === wanted)
-      .map((each) => each.monotonicSeconds);
+  const secondsOf = (wanted: string) => own.filter(({ kind }) => kind === wanted).map((each) => each.monotonicSeconds);
   return { state, secondsOf };
 }
 
@@ -50,10 +40,7 @@ test("events from under another cluster name or node ID are left out of the node
 });
 
 test("a renamed node keeps its events and counters", () => {
-  const nodes = prod.nodes.map((node) => ({
-    ...node,
-    name: `new-${node.name}`,
-  }));
+  const nodes = prod.nodes.map((node) => ({ ...node, name: `new-${node.name}` }));
   const { state, secondsOf } = runWith(prod, { ...prod, nodes });
   assert.deepEqual(secondsOf("quorum-lost"), [11, 21]);
   assert.equal(state.counters.quorumLost, 2);
@@ -68,10 +55,7 @@ test("after one run with another cluster's corosync.conf, the earlier events are
 test("corosync restarts with another cluster name and without node IDs: the new configuration is shown", () => {
   const { state } = runWith(prod, config([], "other"));
   assert.equal(state.isUnlisted, false);
-  assert.deepEqual(ownClusterAndNodeName(state), {
-    clusterName: "other",
-    nodeName: "1",
-  });
+  assert.deepEqual(ownClusterAndNodeName(state), { clusterName: "other", nodeName: "1" });
 });
 
 test("in the journal of an older version, a time under another node ID is recognized by the recorded members", () => {

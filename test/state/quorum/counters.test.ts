@@ -1,23 +1,14 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import {
-  zeroCounters,
-  rebaseCounters,
-} from "../../../src/state/quorum/counters.ts";
+import { zeroCounters, rebaseCounters } from "../../../src/state/quorum/counters.ts";
 import { healthy, membership, poll, restarted, run } from "./events.ts";
 
 test("increases and decreases of expected and total votes are counted separately", () => {
   const polls = [5, 7, 6].map((votes, index) =>
-    poll(2_000 + index, [1, 2, 3], {
-      expectedVotes: votes,
-      totalVotes: 7 - votes,
-    }),
+    poll(2_000 + index, [1, 2, 3], { expectedVotes: votes, totalVotes: 7 - votes }),
   );
   const { counters } = run(polls, healthy).state;
-  assert.deepEqual(
-    [counters.expectedVotesUp, counters.expectedVotesDown],
-    [2, 1],
-  );
+  assert.deepEqual([counters.expectedVotesUp, counters.expectedVotesDown], [2, 1]);
   assert.deepEqual([counters.totalVotesUp, counters.totalVotesDown], [1, 2]);
 });
 

@@ -4,24 +4,11 @@ import { applyCorosyncEvent } from "../../../src/state/quorum/apply.ts";
 import type { Change } from "../../../src/state/quorum/change.ts";
 import { unobservedMs } from "../../../src/state/quorum/current.ts";
 import type { ClusterConfig } from "../../../src/state/cmap/cluster-config.ts";
-import type {
-  CmapStats,
-  KnetLink,
-} from "../../../src/state/cmap/cmap-stats.ts";
+import type { CmapStats, KnetLink } from "../../../src/state/cmap/cmap-stats.ts";
 import type { Instant } from "../../../src/instant.ts";
-import {
-  type CorosyncEvent,
-  DEAD,
-  MEMBER,
-  type NodeInfo,
-} from "../../../src/state/quorum/corosync-event.ts";
+import { type CorosyncEvent, DEAD, MEMBER, type NodeInfo } from "../../../src/state/quorum/corosync-event.ts";
 import { flagBits } from "../../../src/state/quorum/flags.ts";
-import {
-  initialState,
-  resumeFromSavedState,
-  toSavedState,
-  type State,
-} from "../../../src/state/quorum/state.ts";
+import { initialState, resumeFromSavedState, toSavedState, type State } from "../../../src/state/quorum/state.ts";
 import type { TokenSample } from "../../../src/state/cmap/token-sample.ts";
 
 /** Poll interval plus timeout. */
@@ -37,12 +24,7 @@ export function connected(ms: number, life = "boot/1") {
 
 export function disconnected(ms: number) {
   const call = "votequorum_dispatch";
-  return {
-    kind: "disconnected",
-    at: at(ms),
-    call,
-    code: "CS_ERR_LIBRARY",
-  } satisfies CorosyncEvent;
+  return { kind: "disconnected", at: at(ms), call, code: "CS_ERR_LIBRARY" } satisfies CorosyncEvent;
 }
 
 export function nodelist(ms: number, members: readonly number[]) {
@@ -76,30 +58,19 @@ export function poll(
 }
 
 /** The events of a membership change: a sync, and a poll. */
-export function membership(
-  ms: number,
-  members: readonly number[],
-): readonly CorosyncEvent[] {
+export function membership(ms: number, members: readonly number[]): readonly CorosyncEvent[] {
   const isQuorate = members.length >= 2;
   return [nodelist(ms, members), quorum(ms, isQuorate), poll(ms, members)];
 }
 
-export function config(
-  nodeIds: readonly number[],
-  clusterName = "prod",
-): ClusterConfig {
+export function config(nodeIds: readonly number[], clusterName = "prod"): ClusterConfig {
   return {
     clusterName,
     configVersion: 1,
     tokenTimeoutSeconds: 1,
     consensusTimeoutSeconds: 3.6,
     ownNodeId: 1,
-    nodes: nodeIds.map((nodeId) => ({
-      nodeId,
-      name: `node${nodeId}`,
-      votes: 1,
-      addresses: [],
-    })),
+    nodes: nodeIds.map((nodeId) => ({ nodeId, name: `node${nodeId}`, votes: 1, addresses: [] })),
     hasQdevice: false,
     isWaitingForAll: false,
     isReloadFailed: false,
@@ -108,10 +79,7 @@ export function config(
 }
 
 /** A read of cmap with one link to node 2. */
-export function cmap(
-  ms: number,
-  link: Partial<KnetLink> = {},
-): CorosyncEvent & { readonly kind: "cmap" } {
+export function cmap(ms: number, link: Partial<KnetLink> = {}): CorosyncEvent & { readonly kind: "cmap" } {
   const stats: CmapStats = {
     links: [
       {
@@ -146,11 +114,7 @@ export function cmap(
 }
 
 /** A sample with a new token. The one before was seen at `seenMs`. */
-export function tokenArrived(
-  ms: number,
-  seenMs: number,
-  fields: Partial<TokenSample> = {},
-): CorosyncEvent {
+export function tokenArrived(ms: number, seenMs: number, fields: Partial<TokenSample> = {}): CorosyncEvent {
   const sample: TokenSample = {
     hasArrived: true,
     seenAt: at(seenMs),
@@ -165,16 +129,8 @@ export function tokenArrived(
 }
 
 /** A sample without a token since `seenMs`. */
-export function tokenAway(
-  ms: number,
-  seenMs: number,
-  fields: Partial<TokenSample> = {},
-): CorosyncEvent {
-  return tokenArrived(ms, seenMs, {
-    hasArrived: false,
-    awayMs: ms - seenMs,
-    ...fields,
-  });
+export function tokenAway(ms: number, seenMs: number, fields: Partial<TokenSample> = {}): CorosyncEvent {
+  return tokenArrived(ms, seenMs, { hasArrived: false, awayMs: ms - seenMs, ...fields });
 }
 
 /** The state of a process that starts at `ms`. */
@@ -189,10 +145,7 @@ export function saved(state: State, ms = 0, isStopping = false) {
 }
 
 /** A process that started at 0, with three nodes and quorum since 1000. */
-export const healthy = run([
-  connected(1000),
-  ...membership(1000, [1, 2, 3]),
-]).state;
+export const healthy = run([connected(1000), ...membership(1000, [1, 2, 3])]).state;
 
 export function run(
   events: readonly CorosyncEvent[],
@@ -217,28 +170,17 @@ export function kinds(changes: readonly Change[]): readonly string[] {
 }
 
 /** The values of all counters in a scrape. */
-export function shownCounters(
-  state: State,
-  now: Instant,
-): ReadonlyMap<string, number> {
-  const { nodes, lastQuorumLossMs, lastQuorumGainMs, ...counts } =
-    state.counters;
+export function shownCounters(state: State, now: Instant): ReadonlyMap<string, number> {
+  const { nodes, lastQuorumLossMs, lastQuorumGainMs, ...counts } = state.counters;
   assert.ok(lastQuorumLossMs >= 0 && lastQuorumGainMs >= 0);
   const ofNodes = Object.entries(nodes).flatMap(([nodeId, node]) => [
     [`joins of ${nodeId}`, node.joins] as const,
     [`leaves of ${nodeId}`, node.leaves] as const,
   ]);
-  return new Map([
-    ...Object.entries(counts),
-    ...ofNodes,
-    ["unobservedMs", unobservedMs(state, now)],
-  ]);
+  return new Map([...Object.entries(counts), ...ofNodes, ["unobservedMs", unobservedMs(state, now)]]);
 }
 
-export function assertNeverLess(
-  before: ReadonlyMap<string, number>,
-  after: ReadonlyMap<string, number>,
-): void {
+export function assertNeverLess(before: ReadonlyMap<string, number>, after: ReadonlyMap<string, number>): void {
   for (const [name, value] of before) {
     const now = after.get(name) ?? NaN;
     assert.ok(now >= value, `${name} went from ${value} to ${now}`);

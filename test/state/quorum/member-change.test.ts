@@ -5,27 +5,14 @@ import { currentQuorumState } from "../../../src/state/quorum/current.ts";
 import type { CorosyncEvent } from "../../../src/state/quorum/corosync-event.ts";
 import { quorumSummaryText } from "../../../src/state/health/explain.ts";
 import type { State } from "../../../src/state/quorum/state.ts";
-import {
-  at,
-  cmap,
-  config,
-  healthy,
-  nodelist,
-  poll,
-  quorum,
-  run,
-} from "./events.ts";
+import { at, cmap, config, healthy, nodelist, poll, quorum, run } from "./events.ts";
 
 const members = [1, 2, 3];
 
 /** A read of cmap after totem has begun to gather members so often. */
 function gathered(ms: number, gathers: number, lagMs = 0): CorosyncEvent {
   const read = cmap(ms);
-  const stats = read.stats && {
-    ...read.stats,
-    lagMs,
-    totem: { ...read.stats.totem, gathers },
-  };
+  const stats = read.stats && { ...read.stats, lagMs, totem: { ...read.stats.totem, gathers } };
   return { ...read, stats };
 }
 
@@ -62,35 +49,23 @@ test("a sync that lasts over 10 s is reported as blocking services, although cor
 test("too few votes during a sync are shown as undecided quorum, but not yet counted as a quorum loss", () => {
   const { state } = run([nodelist(2000, [1]), poll(2500, [1])], healthy);
   const shown = currentQuorumState(state, at(2500)) ?? assert.fail();
-  assert.match(
-    quorumSummaryText(shown),
-    /^quorum is undecided and services are blocked/,
-  );
+  assert.match(quorumSummaryText(shown), /^quorum is undecided and services are blocked/);
   assert.equal(state.counters.quorumLost, 0);
 });
 
 test("a lost token stays lost while cmap does not answer", () => {
   const token = { ...healthy.token, loss: { seenAt: at(1000), gapMs: 3000 } };
   const timers = { tokenTimeoutSeconds: 3, consensusTimeoutSeconds: 3.6 };
-  const state = {
-    ...healthy,
-    token,
-    config: { ...config(members), ...timers },
-    isCmapSilent: true,
-  };
+  const state = { ...healthy, token, config: { ...config(members), ...timers }, isCmapSilent: true };
   assert.equal(currentQuorumState(state, at(1500))?.token?.state, "lost");
 });
 
 test("endless membership changes are reported as stuck membership, although corosync sends no callback", () => {
   // Nodes 1 and 3 cannot reach each other, as measured: a change each 5 s, and once in a while a sync that ends.
-  const state = watched(
-    run([gathered(1500, 1)], healthy).state,
-    [2000, 50_000],
-    (ms) => [
-      ...(ms === 20_000 ? [quorum(ms - 1, true)] : []),
-      ...(ms % 5000 === 0 ? [gathered(ms, ms / 1000)] : []),
-    ],
-  );
+  const state = watched(run([gathered(1500, 1)], healthy).state, [2000, 50_000], (ms) => [
+    ...(ms === 20_000 ? [quorum(ms - 1, true)] : []),
+    ...(ms % 5000 === 0 ? [gathered(ms, ms / 1000)] : []),
+  ]);
   assert.equal(blockedSinceMs(state, 50_000), 5000);
 });
 
@@ -117,11 +92,7 @@ test("with a quorum device, a sync is reported as stuck only after the device's 
   const read = cmap(1500);
   const withDevice = (timeout?: number): CorosyncEvent => ({
     ...read,
-    config: {
-      ...config(members),
-      hasQdevice: true,
-      quorum: timeout ? { "quorum.device.sync_timeout": timeout } : {},
-    },
+    config: { ...config(members), hasQdevice: true, quorum: timeout ? { "quorum.device.sync_timeout": timeout } : {} },
   });
   const after = (ms: number, event: CorosyncEvent) => {
     const begun = [event, nodelist(2000, members)];
@@ -138,32 +109,19 @@ test("with a quorum device, a sync is reported as stuck only after the device's 
 
 test("short membership changes every 4 s are not reported as stuck membership", () => {
   const state = watched(healthy, [2000, 120_000], (ms) =>
-    ms % 4000 === 0
-      ? [
-          nodelist(ms, members),
-          quorum(ms + 10, true),
-          gathered(ms + 20, ms / 1000),
-        ]
-      : [],
+    ms % 4000 === 0 ? [nodelist(ms, members), quorum(ms + 10, true), gathered(ms + 20, ms / 1000)] : [],
   );
   assert.equal(blockedSinceMs(state, 120_000), undefined);
 });
 
 test("clearing corosync's statistics is not mistaken for a stuck membership change", () => {
-  const state = watched(healthy, [2000, 60_000], (ms) =>
-    ms % 5000 === 0 ? [gathered(ms, ms < 15_000 ? 7 : 0)] : [],
-  );
+  const state = watched(healthy, [2000, 60_000], (ms) => (ms % 5000 === 0 ? [gathered(ms, ms < 15_000 ? 7 : 0)] : []));
   assert.equal(blockedSinceMs(state, 60_000), undefined);
 });
 
 test("a gather counter that rises only after the membership change, as in corosync 2, is not reported as stuck membership", () => {
-  const ended = run(
-    [nodelist(1500, members), quorum(1510, true), gathered(1520, 1, 2000)],
-    healthy,
-  ).state;
-  const state = watched(ended, [2000, 60_000], (ms) =>
-    ms % 5000 === 0 ? [gathered(ms, 2, 2000)] : [],
-  );
+  const ended = run([nodelist(1500, members), quorum(1510, true), gathered(1520, 1, 2000)], healthy).state;
+  const state = watched(ended, [2000, 60_000], (ms) => (ms % 5000 === 0 ? [gathered(ms, 2, 2000)] : []));
   assert.equal(blockedSinceMs(state, 60_000), undefined);
 });
 

@@ -2,10 +2,7 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import { parseSamples } from "../../../lab/samples.ts";
-import type {
-  ClusterConfig,
-  ConfiguredNode,
-} from "../../../src/state/cmap/cluster-config.ts";
+import type { ClusterConfig, ConfiguredNode } from "../../../src/state/cmap/cluster-config.ts";
 import { detectAllFindings } from "../../../src/state/health/explain.ts";
 import type { CorosyncEvent } from "../../../src/state/quorum/corosync-event.ts";
 import { currentQuorumState } from "../../../src/state/quorum/current.ts";
@@ -32,11 +29,7 @@ function node(nodeId: number, name: string, host = nodeId): ConfiguredNode {
 
 const [one, two, three] = [node(1, "a"), node(2, "b"), node(3, "c")];
 
-function read(
-  ms: number,
-  nodes: readonly ConfiguredNode[],
-  more: Partial<ClusterConfig> = {},
-): CorosyncEvent {
+function read(ms: number, nodes: readonly ConfiguredNode[], more: Partial<ClusterConfig> = {}): CorosyncEvent {
   return { ...cmap(ms), config: { ...config([]), nodes, ...more } };
 }
 
@@ -65,11 +58,7 @@ test("a new node does not inherit the counters of the removed node whose ID it g
 
 test("a node that reuses a removed node's ID and joins before the node list is reread counts one join, and never gets the old name", () => {
   const { state, changes } = run(
-    [
-      read(3000, [one, three]),
-      ...membership(3500, [1, 2, 3]),
-      read(3600, [one, node(2, "fresh", 9), three]),
-    ],
+    [read(3000, [one, three]), ...membership(3500, [1, 2, 3]), read(3600, [one, node(2, "fresh", 9), three])],
     withoutTwo,
   );
   assert.deepEqual(state.counters.nodes[2], { joins: 1, leaves: 0 });
@@ -81,10 +70,7 @@ test("a node that reuses a removed node's ID and joins before the node list is r
 
 test("a node that is renamed or gets another address keeps its counters, and is not recorded as added", () => {
   for (const same of [node(2, "renamed"), node(2, "b", 9)]) {
-    const { state, changes } = run(
-      [read(3000, [one, same, three])],
-      withoutTwo,
-    );
+    const { state, changes } = run([read(3000, [one, same, three])], withoutTwo);
     assert.deepEqual(changes, []);
     assert.equal(state.counters.nodes[2]?.leaves, 1);
   }
@@ -92,11 +78,7 @@ test("a node that is renamed or gets another address keeps its counters, and is 
 
 test("the exporter keeps the settings that a refused reload deletes from cmap, also across its own restart", () => {
   const remainder = [{ ...two, name: "2", addresses: [] }, three];
-  const refused = read(3000, remainder, {
-    isReloadFailed: true,
-    configVersion: undefined,
-    quorum: {},
-  });
+  const refused = read(3000, remainder, { isReloadFailed: true, configVersion: undefined, quorum: {} });
   for (const before of [listed, restarted(listed, 2000)]) {
     const { state } = run([refused], before);
     assert.deepEqual(state.config?.nodes, [one, two, three]);
@@ -134,8 +116,7 @@ test("without a node list, a node that corosync has not seen counts as missing",
 
 test("lowered expected votes are reported while they last, unless corosync or a reload has lowered them", () => {
   const lowered = { expectedVotes: 2 };
-  const after = (...events: CorosyncEvent[]) =>
-    findingsOf(run(events, withoutTwo).state);
+  const after = (...events: CorosyncEvent[]) => findingsOf(run(events, withoutTwo).state);
   const reread = read(2200, [one, two, three]);
   const forced = [poll(2100, [1, 3], lowered), reread];
   assert.match(after(...forced), /^expected-votes-lowered: .* 2 .* 3 /);
@@ -144,13 +125,7 @@ test("lowered expected votes are reported while they last, unless corosync or a 
     // A reload has removed a node: before and after the list is read.
     [poll(2100, [1, 3], lowered)],
     [poll(2100, [1, 3], lowered), read(2200, [one, three])],
-    [
-      poll(2100, [1, 3], {
-        ...lowered,
-        flags: flagBits.quorate | flagBits.last_man_standing,
-      }),
-      reread,
-    ],
+    [poll(2100, [1, 3], { ...lowered, flags: flagBits.quorate | flagBits.last_man_standing }), reread],
   ]) {
     assert.doesNotMatch(after(...events), /lowered/);
   }
@@ -158,21 +133,12 @@ test("lowered expected votes are reported while they last, unless corosync or a 
 
 test("after a restart of corosync, a node that was stopped earlier is not reported as never having joined", () => {
   const five = [one, two, three, node(4, "d"), node(5, "e")];
-  const { state } = run(
-    [poll(1000, [1, 2, 3], { expectedVotes: 5 }), read(1000, five)],
-    healthy,
-  );
+  const { state } = run([poll(1000, [1, 2, 3], { expectedVotes: 5 }), read(1000, five)], healthy);
   const seen = currentQuorumState(state, state.countedUntil);
   assert.ok(seen);
   const absence = { nodeIds: [4], message: "d left.", isStopped: true };
   assert.deepEqual(
-    detectAllFindings(state, seen, state.countedUntil, [absence]).map(
-      ({ message }) => message,
-    ),
-    [
-      "d left.",
-      "e is missing.",
-      "e never joined since corosync started on this node.",
-    ],
+    detectAllFindings(state, seen, state.countedUntil, [absence]).map(({ message }) => message),
+    ["d left.", "e is missing.", "e never joined since corosync started on this node."],
   );
 });

@@ -5,10 +5,7 @@ import fc from "fast-check";
 import { parseEvent } from "../../../src/api/events.ts";
 import { toJournalEvent } from "../../../src/state/quorum/change.ts";
 import { applyCorosyncEvent } from "../../../src/state/quorum/apply.ts";
-import {
-  currentQuorumState,
-  unobservedMs,
-} from "../../../src/state/quorum/current.ts";
+import { currentQuorumState, unobservedMs } from "../../../src/state/quorum/current.ts";
 import type { CorosyncEvent } from "../../../src/state/quorum/corosync-event.ts";
 import {
   assertNeverLess,
@@ -38,18 +35,11 @@ function eventAt(ms: number): fc.Arbitrary<CorosyncEvent> {
     fc.boolean().map((quorate) => quorum(ms, quorate)),
     members.map((nodeIds) => nodelist(ms, nodeIds)),
     fc
-      .record({
-        flags: fc.nat(2047),
-        expectedVotes: number,
-        totalVotes: number,
-        quorum: number,
-        qdeviceVotes: number,
-      })
+      .record({ flags: fc.nat(2047), expectedVotes: number, totalVotes: number, quorum: number, qdeviceVotes: number })
       .chain((own) =>
-        fc.tuple(members, waitedMs).map(([nodeIds, waited]) => ({
-          ...poll(ms, nodeIds, own),
-          askedAt: at(Math.max(0, ms - waited)),
-        })),
+        fc
+          .tuple(members, waitedMs)
+          .map(([nodeIds, waited]) => ({ ...poll(ms, nodeIds, own), askedAt: at(Math.max(0, ms - waited)) })),
       ),
     fc.constantFrom(
       disconnected(ms),
@@ -57,21 +47,13 @@ function eventAt(ms: number): fc.Arbitrary<CorosyncEvent> {
       { kind: "cmap-timeout", at: at(ms) } as const,
     ),
     fc
-      .record({
-        connected: fc.boolean(),
-        downCount: number,
-        pings: fc.record({ sent: number, answered: number }),
-      })
+      .record({ connected: fc.boolean(), downCount: number, pings: fc.record({ sent: number, answered: number }) })
       .map((link) => cmap(ms, link)),
     fc
       .record({
         sample: fc.constantFrom(tokenArrived, tokenAway),
         awayMs: fc.nat(2000),
-        counters: fc.record({
-          memberships: number,
-          gathers: number,
-          timeouts: number,
-        }),
+        counters: fc.record({ memberships: number, gathers: number, timeouts: number }),
       })
       .map(({ sample, awayMs, counters }) => sample(ms, ms - awayMs, counters)),
   );
@@ -79,10 +61,7 @@ function eventAt(ms: number): fc.Arbitrary<CorosyncEvent> {
 
 /** Short and long gaps, and gaps around `freshForMs`. */
 const events = fc
-  .array(
-    fc.oneof(fc.nat(1000), fc.constantFrom(0, FRESH_MS, FRESH_MS + 1, 60_000)),
-    { maxLength: 30, size: "max" },
-  )
+  .array(fc.oneof(fc.nat(1000), fc.constantFrom(0, FRESH_MS, FRESH_MS + 1, 60_000)), { maxLength: 30, size: "max" })
   .chain((gaps) => {
     let ms = 0;
     return fc.tuple(...gaps.map((gap) => eventAt((ms += gap))));
@@ -97,8 +76,7 @@ test("any event is valid in any state, and counters never decrease", () => {
       given.forEach((event, index) => {
         const applied = applyCorosyncEvent(state, event);
         state = applied.state;
-        for (const change of applied.changes)
-          assert.ok(parseEvent(toJournalEvent(change, 1)).isValid, change.kind);
+        for (const change of applied.changes) assert.ok(parseEvent(toJournalEvent(change, 1)).isValid, change.kind);
         reported.push(...kinds(applied.changes));
         const nextMs = given[index + 1]?.at.monotonicMs ?? Infinity;
         for (const laterMs of [0, 1, FRESH_MS, FRESH_MS + 1, 30_000]) {
@@ -112,14 +90,11 @@ test("any event is valid in any state, and counters never decrease", () => {
           assert.ok(inquorateMs + unobserved <= now.monotonicMs);
         }
       });
-      const count = (kind: string) =>
-        reported.filter((it) => it === kind).length;
+      const count = (kind: string) => reported.filter((it) => it === kind).length;
       const { counters } = state;
       assert.equal(counters.quorumLost, count("quorum-lost"));
       assert.equal(counters.quorumGained, count("quorum-gained"));
-      const outages = reported.filter((kind) =>
-        /^corosync-(lost|back)$/.test(kind),
-      );
+      const outages = reported.filter((kind) => /^corosync-(lost|back)$/.test(kind));
       assert.equal(outages.at(-1) === "corosync-lost", state.isLost);
       assert.doesNotMatch(outages.join(), /(^|back,)corosync-back/);
     }),

@@ -3,32 +3,14 @@ import assert from "node:assert/strict";
 import { test } from "node:test";
 import { toJournalEvent } from "../../../src/state/quorum/change.ts";
 import type { CorosyncEvent } from "../../../src/state/quorum/corosync-event.ts";
-import {
-  at,
-  cmap,
-  connected,
-  disconnected,
-  healthy,
-  nodelist,
-  poll,
-  run,
-  tokenArrived,
-  tokenAway,
-} from "./events.ts";
+import { at, cmap, connected, disconnected, healthy, nodelist, poll, run, tokenArrived, tokenAway } from "./events.ts";
 
 const sampled = run([cmap(1000), tokenArrived(1100, 1000)], healthy).state;
 const lost = tokenAway(2200, 1100);
 const back = tokenArrived(2400, 1100, { memberships: 2 });
 
-function departure(
-  events: readonly CorosyncEvent[],
-  from = sampled,
-  ms = 3000,
-) {
-  const { changes } = run(
-    [...events, { ...nodelist(ms, [1, 2]), ringSequence: 44 }],
-    from,
-  );
+function departure(events: readonly CorosyncEvent[], from = sampled, ms = 3000) {
+  const { changes } = run([...events, { ...nodelist(ms, [1, 2]), ringSequence: 44 }], from);
   return changes.find((change) => change.kind === "node-left") ?? assert.fail();
 }
 
@@ -39,10 +21,7 @@ test("node-left has isTokenLost set whether the token's return or the new member
 
 test("node-left has isTokenLost false after a clean stop, even just after a token loss in which no node left", () => {
   assert.equal(departure([]).isTokenLost, false);
-  assert.equal(
-    departure([lost, back, poll(2500, [1, 2, 3])]).isTokenLost,
-    false,
-  );
+  assert.equal(departure([lost, back, poll(2500, [1, 2, 3])]).isTokenLost, false);
 });
 
 test("a departure does not record whether the token was lost if the token was overdue, not sampled or not watched", () => {
@@ -72,21 +51,15 @@ test("observation-started has a ring ID only if corosync has just started", () =
   assert.equal(ringId([disconnected(2000), connected(3000)], 3000), undefined);
   // It may have run for a while.
   assert.equal(ringId([disconnected(2000), restarted(9000)], 9000), undefined);
-  assert.equal(
-    ringId([disconnected(2000), refused, restarted(9250)], 9250),
-    undefined,
-  );
+  assert.equal(ringId([disconnected(2000), refused, restarted(9250)], 9250), undefined);
 });
 
 test("a new ring with the same members is recorded, because others may have dropped the node meanwhile", () => {
   const renewals = (ms: number) =>
-    run(
-      [{ ...nodelist(ms, [1, 2, 3]), ringSequence: 44 }],
-      sampled,
-    ).changes.filter((change) => change.kind === "ring-renewed");
-  assert.deepEqual(renewals(3000), [
-    { kind: "ring-renewed", at: at(3000), ringId: "1.2c" },
-  ]);
+    run([{ ...nodelist(ms, [1, 2, 3]), ringSequence: 44 }], sampled).changes.filter(
+      (change) => change.kind === "ring-renewed",
+    );
+  assert.deepEqual(renewals(3000), [{ kind: "ring-renewed", at: at(3000), ringId: "1.2c" }]);
   assert.deepEqual(renewals(60_000), []);
 });
 
@@ -103,17 +76,9 @@ test("a wall clock step between an event's `since` and its `time` does not chang
 
 test("a PID file that stays after corosync's exit is recorded as a crash, one that is soon removed as a clean stop, and other cases as neither", () => {
   /** @param pidFile whether it is there at the exit, and then every 4 s */
-  function verdicts(
-    ...pidFile: readonly boolean[]
-  ): readonly (boolean | undefined)[] {
-    const attempts = pidFile.map((hasPidFile, index) => ({
-      ...disconnected(2000 + 4000 * index),
-      hasPidFile,
-    }));
-    return run(
-      [...attempts, connected(60_000, "boot/2"), poll(60_000, [1])],
-      healthy,
-    )
+  function verdicts(...pidFile: readonly boolean[]): readonly (boolean | undefined)[] {
+    const attempts = pidFile.map((hasPidFile, index) => ({ ...disconnected(2000 + 4000 * index), hasPidFile }));
+    return run([...attempts, connected(60_000, "boot/2"), poll(60_000, [1])], healthy)
       .changes.filter((change) => change.kind === "corosync-exited")
       .map(({ hasCrashed }) => hasCrashed);
   }
@@ -126,11 +91,7 @@ test("a PID file that stays after corosync's exit is recorded as a crash, one th
 
 test("a PID file that is already gone at the exit shows a clean stop, if it was there before", () => {
   const verdicts = (hasPidFile: boolean) =>
-    run([
-      { ...connected(0), hasPidFile },
-      poll(0, [1]),
-      { ...disconnected(2000), hasPidFile: false },
-    ])
+    run([{ ...connected(0), hasPidFile }, poll(0, [1]), { ...disconnected(2000), hasPidFile: false }])
       .changes.filter((change) => change.kind === "corosync-exited")
       .map(({ hasCrashed }) => hasCrashed);
   assert.deepEqual(verdicts(true), [false]);

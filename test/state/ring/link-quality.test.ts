@@ -25,14 +25,8 @@ function said(state: State): string {
     .join(" ");
 }
 
-async function linkMetric(
-  state: State,
-  name: string,
-): Promise<number | undefined> {
-  const text = await metricsOf(
-    () => state,
-    state.countedUntil.monotonicMs,
-  ).render();
+async function linkMetric(state: State, name: string): Promise<number | undefined> {
+  const text = await metricsOf(() => state, state.countedUntil.monotonicMs).render();
   return parseSamples(text).value(`corosync_knet_link_${name}`);
 }
 
@@ -45,27 +39,15 @@ async function lostPings(state: State): Promise<number> {
 function signsAtLoss(state: State): readonly string[] {
   const ms = state.countedUntil.monotonicMs;
   const { changes } = run([tokenAway(ms + 1000, ms)], state);
-  assert.deepEqual(changes.at(-1), {
-    kind: "token-lost",
-    since: at(ms),
-    at: at(ms + 1000),
-  });
-  return changes.flatMap((change) =>
-    change.kind === "ring-degraded" ? change.signs : [],
-  );
+  assert.deepEqual(changes.at(-1), { kind: "token-lost", since: at(ms), at: at(ms + 1000) });
+  return changes.flatMap((change) => (change.kind === "ring-degraded" ? change.signs : []));
 }
 
 test("lost pings are counted in the metrics, and reported as a finding until five minutes after the loss ends", async () => {
   const lossy = { seconds: 310, losesEvery: 10 };
   assert.equal(await lostPings(play(lossy)), 30);
-  assert.equal(
-    said(play(lossy)),
-    "Link 0 to node2 lost 10% of its recent pings.",
-  );
-  assert.equal(
-    said(play({ seconds: 610, losesEvery: 50 })),
-    "Link 0 to node2 lost 2% of its recent pings.",
-  );
+  assert.equal(said(play(lossy)), "Link 0 to node2 lost 10% of its recent pings.");
+  assert.equal(said(play({ seconds: 610, losesEvery: 50 })), "Link 0 to node2 lost 2% of its recent pings.");
   assert.equal(said(play(lossy, { seconds: 300 })), "");
 });
 
@@ -75,26 +57,19 @@ test("pings to a crashed node, or over a link that is down for long, are not cou
     { ...CUT, seconds: 5, members: [1, 3] },
   ];
   for (const outage of [crash, [{ ...CUT, seconds: 303 }]]) {
-    assert.equal(
-      await lostPings(play({ seconds: 62 }, ...outage, { seconds: 60 })),
-      0,
-    );
+    assert.equal(await lostPings(play({ seconds: 62 }, ...outage, { seconds: 60 })), 0);
   }
 });
 
 test("one short outage is not called packet loss", () => {
-  assert.equal(
-    said(play({ seconds: 62 }, { ...CUT, seconds: 6 }, { seconds: 32 })),
-    "",
-  );
+  assert.equal(said(play({ seconds: 62 }, { ...CUT, seconds: 6 }, { seconds: 32 })), "");
 });
 
 test("the recent latency metric is within 2 ms of a changed round-trip time after 80 s, however long the link has been up", async () => {
   for (const before of [{ seconds: 60 }, WARM, { ...WARM, roundTripMs: 30 }]) {
     for (const roundTripMs of [0.2, 10, 50]) {
       const state = play(before, { seconds: 80, roundTripMs });
-      const ms =
-        1e3 * Number(await linkMetric(state, "recent_latency_seconds"));
+      const ms = 1e3 * Number(await linkMetric(state, "recent_latency_seconds"));
       assert.ok(Math.abs(ms - roundTripMs) <= 2.05, `${ms} for ${roundTripMs}`);
     }
   }
@@ -106,20 +81,13 @@ test("a link is reported as slow if its latency rises above its usual level, but
     /^Link 0 to node2 has slowed to a round trip of 1[89] ms\.$/,
   );
   assert.equal(said(play({ ...WARM, roundTripMs: 20 })), "");
-  assert.equal(
-    said(play(WARM, { seconds: 1, roundTripMs: 1500 }, { seconds: 19 })),
-    "",
-  );
+  assert.equal(said(play(WARM, { seconds: 1, roundTripMs: 1500 }, { seconds: 19 })), "");
   assert.equal(said(play(WARM, { seconds: 7 * 3600, roundTripMs: 20 })), "");
 });
 
 test("a drop in MTU is reported, and no longer after ten minutes in which no link had a higher one", () => {
-  const after = (seconds: number) =>
-    said(play({ seconds: 60 }, { seconds, mtuBytes: 1146 }));
-  assert.equal(
-    after(60),
-    "Link 0 to node2 has an MTU of 1146 instead of 1446 bytes.",
-  );
+  const after = (seconds: number) => said(play({ seconds: 60 }, { seconds, mtuBytes: 1146 }));
+  assert.equal(after(60), "Link 0 to node2 has an MTU of 1146 instead of 1446 bytes.");
   assert.equal(after(700), "");
 });
 
@@ -127,61 +95,30 @@ test("a smaller MTU is reported only relative to links with the same link number
   const beside = (link: number) => {
     const { stats, ...event } = cmap(1000);
     assert.ok(stats !== undefined);
-    const other = stats.links.map((each) => ({
-      ...each,
-      nodeId: 3,
-      link,
-      mtuBytes: 8946,
-    }));
-    return said(
-      run(
-        [{ ...event, stats: { ...stats, links: [...stats.links, ...other] } }],
-        healthy,
-      ).state,
-    );
+    const other = stats.links.map((each) => ({ ...each, nodeId: 3, link, mtuBytes: 8946 }));
+    return said(run([{ ...event, stats: { ...stats, links: [...stats.links, ...other] } }], healthy).state);
   };
-  assert.equal(
-    beside(0),
-    "Link 0 to node2 has an MTU of 1446 instead of 8946 bytes.",
-  );
+  assert.equal(beside(0), "Link 0 to node2 has an MTU of 1446 instead of 8946 bytes.");
   assert.equal(beside(1), "");
 });
 
 test("constant retransmits are reported as a finding, but a short burst is not", () => {
-  assert.match(
-    said(play({ seconds: 120, retransmitsPerSecond: 2 })),
-    /retransmitted 120 messages in the last minute/,
-  );
-  assert.equal(
-    said(play({ seconds: 60 }, { seconds: 5, retransmitsPerSecond: 8 })),
-    "",
-  );
+  assert.match(said(play({ seconds: 120, retransmitsPerSecond: 2 })), /retransmitted 120 messages in the last minute/);
+  assert.equal(said(play({ seconds: 60 }, { seconds: 5, retransmitsPerSecond: 8 })), "");
 });
 
 test("clearing corosync's statistics causes no false packet loss, latency or retransmits", async () => {
-  const state = play(
-    { seconds: 600, losesEvery: 10, retransmitsPerSecond: 2 },
-    WARM,
-    { seconds: 20, isCleared: true },
-  );
+  const state = play({ seconds: 600, losesEvery: 10, retransmitsPerSecond: 2 }, WARM, { seconds: 20, isCleared: true });
   assert.equal(await lostPings(state), 60);
   assert.equal(await linkMetric(state, "recent_latency_seconds"), 0.0002);
   assert.equal(said(state), "");
 });
 
 test("link metrics are omitted if corosync does not provide their statistics", async () => {
-  const lacking = {
-    pings: undefined,
-    latencySamples: undefined,
-    mtuBytes: undefined,
-  };
+  const lacking = { pings: undefined, latencySamples: undefined, mtuBytes: undefined };
   const { state } = run([cmap(900, lacking), cmap(1000, lacking)], healthy);
   assert.equal(await linkMetric(state, "connected"), 1);
-  for (const name of [
-    "pings_sent_total",
-    "recent_latency_seconds",
-    "mtu_bytes",
-  ]) {
+  for (const name of ["pings_sent_total", "recent_latency_seconds", "mtu_bytes"]) {
     assert.equal(await linkMetric(state, name), undefined, name);
   }
 });
@@ -189,12 +126,6 @@ test("link metrics are omitted if corosync does not provide their statistics", a
 test("a token loss is recorded with signs of degradation after congestion or a wrong MTU, and with none after a cut cable", () => {
   const signs = (phase: Phase) => signsAtLoss(play({ seconds: 122 }, phase));
   assert.deepEqual(signs({ ...CUT, seconds: 8 }), []);
-  assert.deepEqual(signs({ seconds: 63, losesEvery: 4, roundTripMs: 80 }), [
-    "loss",
-    "latency",
-  ]);
-  assert.deepEqual(
-    signs({ seconds: 8, mtuBytes: 1146, retransmitsPerSecond: 500 }),
-    ["mtu", "retransmits"],
-  );
+  assert.deepEqual(signs({ seconds: 63, losesEvery: 4, roundTripMs: 80 }), ["loss", "latency"]);
+  assert.deepEqual(signs({ seconds: 8, mtuBytes: 1146, retransmitsPerSecond: 500 }), ["mtu", "retransmits"]);
 });

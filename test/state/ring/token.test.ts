@@ -4,10 +4,7 @@ import { test } from "node:test";
 import type { Change } from "../../../src/state/quorum/change.ts";
 import type { CorosyncEvent } from "../../../src/state/quorum/corosync-event.ts";
 import { currentQuorumState } from "../../../src/state/quorum/current.ts";
-import {
-  detectAllFindings,
-  quorumSummaryText,
-} from "../../../src/state/health/explain.ts";
+import { detectAllFindings, quorumSummaryText } from "../../../src/state/health/explain.ts";
 import type { State } from "../../../src/state/quorum/state.ts";
 import { longestGapMs } from "../../../src/state/ring/token-gaps.ts";
 import {
@@ -30,10 +27,7 @@ const sampled = run([cmap(1000), tokenArrived(1100, 1000)], healthy).state;
 const timedOut = { gathers: 2, timeouts: 1 };
 
 function stall(fromMs: number, gapMs: number): readonly CorosyncEvent[] {
-  return [
-    tokenAway(fromMs + gapMs, fromMs),
-    tokenArrived(fromMs + gapMs + 50, fromMs),
-  ];
+  return [tokenAway(fromMs + gapMs, fromMs), tokenArrived(fromMs + gapMs + 50, fromMs)];
 }
 
 /** Over 25%, 50%, 75% and 100% of the timeout. */
@@ -50,17 +44,12 @@ function said(before: State, ms: number): string {
   const { state } = run([poll(ms, ALL)], before);
   const quorum = currentQuorumState(state, at(ms));
   assert.ok(quorum !== undefined);
-  const found = detectAllFindings(state, quorum, at(ms)).map(
-    ({ severity, message }) => `${severity}: ${message}`,
-  );
+  const found = detectAllFindings(state, quorum, at(ms)).map(({ severity, message }) => `${severity}: ${message}`);
   return [quorumSummaryText(quorum), ...found].join("\n");
 }
 
 test("token delays are counted in buckets by their share of the token timeout, and the longest is shown for five minutes", () => {
-  const { state } = run(
-    [...stall(2000, 300), ...stall(3000, 800), ...stall(4000, 600)],
-    sampled,
-  );
+  const { state } = run([...stall(2000, 300), ...stall(3000, 800), ...stall(4000, 600)], sampled);
   assert.deepEqual(gapCounts(state), [3, 2, 1, 0]);
   assert.equal(longestGapMs(state.tokenGaps, at(300_000)), 800);
   assert.equal(longestGapMs(state.tokenGaps, at(310_000)), 0);
@@ -68,22 +57,14 @@ test("token delays are counted in buckets by their share of the token timeout, a
 
 test("late tokens are reported for an hour: as info at first, and as a warning from the third on", () => {
   const once = run(stall(2000, 600), sampled).state;
-  assert.match(
-    said(once, 3000),
-    /^info: The token was late once in the last hour: 0\.6 of 1\.0 s\.$/m,
-  );
+  assert.match(said(once, 3000), /^info: The token was late once in the last hour: 0\.6 of 1\.0 s\.$/m);
   const { state } = run([...stall(3000, 800), ...stall(4000, 700)], once);
-  assert.match(
-    said(state, 5000),
-    /^warning: The token was late 3 times in the last hour, at worst 0\.8 of 1\.0 s\.$/m,
-  );
+  assert.match(said(state, 5000), /^warning: The token was late 3 times in the last hour, at worst 0\.8 of 1\.0 s\.$/m);
   assert.doesNotMatch(said(state, HOUR_MS + 5000), /token/);
 });
 
 test("a late token every minute for a day is batched into 30 journal events that count all 1,440", () => {
-  const day = Array.from({ length: 1440 }, (_, minute) =>
-    stall(2000 + minute * 60_000, 600),
-  );
+  const day = Array.from({ length: 1440 }, (_, minute) => stall(2000 + minute * 60_000, 600));
   const { changes } = run([...day.flat(), poll(26 * HOUR_MS, ALL)], sampled);
   const reports = changes.filter((change) => change.kind === "token-late");
   assert.deepEqual(reports[0]?.at, at(2650));
@@ -95,34 +76,21 @@ test("a late token every minute for a day is batched into 30 journal events that
 });
 
 test("late tokens that are waiting to be batched are recorded just before a token-lost event", () => {
-  const { changes } = run(
-    [...stall(2000, 600), ...stall(3000, 700), tokenAway(5000, 4000)],
-    sampled,
-  );
+  const { changes } = run([...stall(2000, 600), ...stall(3000, 700), tokenAway(5000, 4000)], sampled);
   assert.deepEqual(kinds(changes), ["token-late", "token-late", "token-lost"]);
 });
 
 test("the summary says when the token is overdue or lost, although corosync still reports quorum", () => {
-  const after = (awayMs: number) =>
-    said(run([tokenAway(2000 + awayMs, 2000)], sampled).state, 2000 + awayMs);
+  const after = (awayMs: number) => said(run([tokenAway(2000 + awayMs, 2000)], sampled).state, 2000 + awayMs);
   assert.equal(after(400), "quorate, 3 of 3 votes, tolerates 1 failure");
   assert.match(after(600), /^quorate, but the token is overdue\nwarning:/);
-  assert.match(
-    after(1000),
-    /^quorate, but services are blocked: the token is lost\ncritical:/,
-  );
+  assert.match(after(1000), /^quorate, but services are blocked: the token is lost\ncritical:/);
 });
 
 test("the summary says when all links to a member are down, but not those to a node that has just joined", () => {
   const { state } = run([cmap(2000, { connected: false })], sampled);
-  assert.match(
-    said(state, 2000),
-    /^quorate, but all links to node2 are down\nwarning:/,
-  );
-  const joined = run(
-    [...membership(2100, [1, 3]), ...membership(2200, ALL)],
-    state,
-  );
+  assert.match(said(state, 2000), /^quorate, but all links to node2 are down\nwarning:/);
+  const joined = run([...membership(2100, [1, 3]), ...membership(2200, ALL)], state);
   assert.doesNotMatch(said(joined.state, 2200), /links/);
 });
 
@@ -137,25 +105,15 @@ test("a token loss in which a node leaves is dated from the last token, and is n
     ],
     sampled,
   );
-  assert.deepEqual(kinds(changes), [
-    "token-lost",
-    "token-back",
-    "node-left",
-    "total-votes-changed",
-  ]);
+  assert.deepEqual(kinds(changes), ["token-lost", "token-back", "node-left", "total-votes-changed"]);
   assert.deepEqual(changes[0]?.since, at(1950));
   assert.deepEqual(gapCounts(state), [0, 0, 0, 0]);
 });
 
 test("on a node that kept receiving resent tokens, token-lost is dated one token timeout before totem began to gather members", () => {
   const gathering = { gathers: 2 };
-  const { changes } = run(
-    [tokenArrived(3000, 2800, gathering), tokenAway(4000, 3000, gathering)],
-    sampled,
-  );
-  assert.deepEqual(changes, [
-    { kind: "token-lost", since: at(2000), at: at(4000) },
-  ]);
+  const { changes } = run([tokenArrived(3000, 2800, gathering), tokenAway(4000, 3000, gathering)], sampled);
+  assert.deepEqual(changes, [{ kind: "token-lost", since: at(2000), at: at(4000) }]);
 });
 
 test("a token loss after which no node left is counted once, in whatever order samples and callbacks arrive", () => {
@@ -171,10 +129,7 @@ test("a token loss after which no node left is counted once, in whatever order s
     const { state, changes } = run([...events, poll(4000, ALL)], sampled);
     assert.deepEqual(kinds(changes), ["token-lost", "token-back"]);
     assert.deepEqual(gapCounts(state), [1, 1, 1, 1]);
-    assert.match(
-      said(state, 4000),
-      /^warning: .* beyond its timeout of 1\.0 s, but the cluster recovered\.$/m,
-    );
+    assert.match(said(state, 4000), /^warning: .* beyond its timeout of 1\.0 s, but the cluster recovered\.$/m);
   }
 });
 
@@ -216,22 +171,15 @@ test("cleared statistics, a restart of corosync and a paused exporter do not cou
 test("the state of the token is unknown without samples, and while cmap does not answer", () => {
   const silent = run([{ kind: "cmap-timeout", at: at(2000) }], sampled).state;
   const unsampled = run([cmap(1000)], healthy).state;
-  const states = [sampled, silent, unsampled].map(
-    (state) => currentQuorumState(state, at(2000))?.token?.state,
-  );
+  const states = [sampled, silent, unsampled].map((state) => currentQuorumState(state, at(2000))?.token?.state);
   assert.deepEqual(states, ["circulating", undefined, undefined]);
 });
 
 test("with corosync 2's lagging counters, a token loss is recorded if the new membership took seconds to form while the exporter watched", () => {
   const gathering = tokenArrived(3000, 1500, { gathers: 2, lagMs: 2000 });
   const after = (...events: readonly CorosyncEvent[]) =>
-    kinds(
-      aboutToken(run([poll(3000, ALL), gathering, ...events], sampled).changes),
-    );
-  assert.deepEqual(after(...membership(5200, [1, 2])), [
-    "token-lost",
-    "token-back",
-  ]);
+    kinds(aboutToken(run([poll(3000, ALL), gathering, ...events], sampled).changes));
+  assert.deepEqual(after(...membership(5200, [1, 2])), ["token-lost", "token-back"]);
   assert.deepEqual(after(...membership(3100, [1, 2])), []);
   // The exporter was paused.
   assert.deepEqual(after(...membership(60_000, [1, 2])), []);
@@ -239,25 +187,14 @@ test("with corosync 2's lagging counters, a token loss is recorded if the new me
 
 test("token-lost is recorded when gathering members takes most of the consensus timeout, even if stray tokens arrive", () => {
   const after = (ms: number) =>
-    kinds(
-      run(
-        [
-          tokenArrived(3000, 2800, { gathers: 2 }),
-          tokenArrived(ms, ms - 200, { gathers: 2 }),
-        ],
-        sampled,
-      ).changes,
-    );
+    kinds(run([tokenArrived(3000, 2800, { gathers: 2 }), tokenArrived(ms, ms - 200, { gathers: 2 })], sampled).changes);
   assert.deepEqual(after(5600), []);
   assert.deepEqual(after(5700), ["token-lost"]);
 });
 
 test("token losses are not recorded while the node is the only member", () => {
   const alone = run(membership(2000, [1]), sampled).state;
-  const { state, changes } = run(
-    [tokenAway(4000, 3000, timedOut), ...membership(4200, [1])],
-    alone,
-  );
+  const { state, changes } = run([tokenAway(4000, 3000, timedOut), ...membership(4200, [1])], alone);
   assert.deepEqual(changes, []);
   assert.deepEqual(gapCounts(state), [0, 0, 0, 0]);
 });

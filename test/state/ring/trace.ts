@@ -33,11 +33,7 @@ export function traceOf(phases: readonly Phase[]): readonly CorosyncEvent[] {
   let knet = { ...cleared, upCount: 1 };
   let ms = 5000;
   for (const phase of phases) {
-    const {
-      roundTripMs = 0.2,
-      losesEvery = Infinity,
-      members = [1, 2, 3],
-    } = phase;
+    const { roundTripMs = 0.2, losesEvery = Infinity, members = [1, 2, 3] } = phase;
     if (phase.isCleared === true) knet = { ...cleared };
     events.push(...membership(ms, members));
     for (let second = 0; second < phase.seconds; second += 1) {
@@ -48,22 +44,15 @@ export function traceOf(phases: readonly Phase[]): readonly CorosyncEvent[] {
       if (knet.sent % losesEvery !== 0) {
         knet.answered += 1;
         knet.latencySamples = Math.min(knet.latencySamples + 1, 2048);
-        knet.microseconds += Math.floor(
-          (roundTripMs * 1e3 - knet.microseconds) / knet.latencySamples,
-        );
+        knet.microseconds += Math.floor((roundTripMs * 1e3 - knet.microseconds) / knet.latencySamples);
       }
-      if (ms % 5000 === 0)
-        events.push(poll(ms, members), read(ms, knet, phase));
+      if (ms % 5000 === 0) events.push(poll(ms, members), read(ms, knet, phase));
     }
   }
   return events;
 }
 
-function read(
-  ms: number,
-  knet: typeof cleared,
-  { losesEvery, mtuBytes = 1446 }: Phase,
-): CorosyncEvent {
+function read(ms: number, knet: typeof cleared, { losesEvery, mtuBytes = 1446 }: Phase): CorosyncEvent {
   const { sent, answered, latencySamples, upCount, retransmits } = knet;
   const connected = losesEvery !== 1;
   const { stats, ...event } = cmap(ms, {
@@ -75,10 +64,6 @@ function read(
     pings: { sent, answered },
   });
   assert.ok(stats !== undefined);
-  const totem = {
-    ...stats.totem,
-    retransmits: Math.floor(retransmits),
-    messagesReceived: knet.messagesReceived,
-  };
+  const totem = { ...stats.totem, retransmits: Math.floor(retransmits), messagesReceived: knet.messagesReceived };
   return { ...event, stats: { ...stats, totem } };
 }
