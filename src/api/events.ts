@@ -188,7 +188,7 @@ const anyEventSchema = v.looseObject({
   kind: v.pipe(v.string(), v.regex(/^[a-z][a-z0-9-]{0,63}$/)),
 });
 
-/** Also accepts the kinds of events that only a newer version knows. Use `isKnownChange` to filter them out. */
+/** Also accepts the kinds of events that only a newer version knows. Use `isKnownEvent` to filter them out. */
 export function parseEvent(input: unknown): ParseResult<RecordedEvent> {
   const hasKind = input instanceof Object && "kind" in input;
   const kind = hasKind && typeof input.kind === "string" ? input.kind : "";

@@ -10,10 +10,12 @@ export interface Page {
 
 export const ROOT = fileURLToPath(new URL("../..", import.meta.url));
 
-/** The Markdown files of the manual, and those beside the README. */
+/** The Markdown files of the manual, and those beside the README, the code and the tests. */
 export function readPages(): readonly Page[] {
-  const docs = readdirSync(join(ROOT, "docs"), { recursive: true, encoding: "utf8" });
-  return [...readdirSync(ROOT), ...docs.map((path) => join("docs", path))]
+  const below = ["docs", "src", "test"].flatMap((folder) =>
+    readdirSync(join(ROOT, folder), { recursive: true, encoding: "utf8" }).map((path) => join(folder, path)),
+  );
+  return [...readdirSync(ROOT), ...below]
     .filter((path) => path.endsWith(".md"))
     .map((path) => ({ path, markdown: readFileSync(join(ROOT, path), "utf8") }));
 }
