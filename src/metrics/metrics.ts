@@ -4,6 +4,7 @@ import { ownClusterAndNodeName } from "../state/quorum/names.ts";
 import { cmapSection } from "./context.ts";
 import { countersSection } from "./counters.ts";
 import { createMetricsRenderer } from "./exposition.ts";
+import { findingsSection } from "./findings.ts";
 import { nodesSection } from "./nodes.ts";
 import { exporterSection } from "./process.ts";
 import { quorumSection } from "./quorum.ts";
@@ -17,6 +18,7 @@ export const metricSections: readonly MetricSection[] = [
   countersSection,
   cmapSection,
   earlyWarningsSection,
+  findingsSection,
   exporterSection,
   receiversSection,
 ];

@@ -7,6 +7,7 @@ import type { Counters } from "../state/quorum/counters.ts";
 import type { CurrentQuorum } from "../state/quorum/current.ts";
 import type { State } from "../state/quorum/state.ts";
 import type { Certificate } from "../state/health/exporter-findings.ts";
+import type { Finding } from "../state/health/finding.ts";
 import type { Store } from "../state/store.ts";
 
 export interface MetricsSources extends Pick<Store, "state" | "isRestored"> {
@@ -21,6 +22,8 @@ export interface MetricsSources extends Pick<Store, "state" | "isRestored"> {
   /** Whether the last attempt to load the web configuration succeeded, or undefined without one. */
   readonly isWebConfigLoaded: () => boolean | undefined;
   readonly certificates: () => readonly Certificate[];
+  /** The findings about exporters, as opposed to the cluster. */
+  readonly exporterFindings: () => readonly Finding[];
   readonly build: { readonly version: string; readonly revision: string };
 }
 

@@ -134,6 +134,7 @@ export async function startExporter(config: Config, deps: ExporterDeps): Promise
     isWebConfigLoaded: () =>
       config.webConfigFile === undefined ? undefined : (server?.configProblems() ?? []).length === 0,
     certificates,
+    exporterFindings: pager.findings,
     build,
   });
 

@@ -16,6 +16,7 @@ export function metricsOf(state: () => State, ms: number, sources: Partial<Metri
     isConfigLoaded: () => true,
     isWebConfigLoaded: () => undefined,
     certificates: () => [],
+    exporterFindings: () => [],
     build: { version: "1.2.3", revision: "abc" },
     ...sources,
   });

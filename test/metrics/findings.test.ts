@@ -1,0 +1,50 @@
+// Prometheus knows what `status` knows: each finding is a series for as long as it holds.
+import assert from "node:assert/strict";
+import { test } from "node:test";
+import type { MetricsSources } from "../../src/metrics/section.ts";
+import { configFindings } from "../../src/state/health/exporter-findings.ts";
+import type { CorosyncEvent } from "../../src/state/quorum/corosync-event.ts";
+import { flagBits } from "../../src/state/quorum/flags.ts";
+import { cmap, config, disconnected, healthy, membership, poll, run } from "../state/quorum/events.ts";
+import { metricsOf } from "./metrics-of.ts";
+
+/** The series after these events, each as "CODE SEVERITY VALUE". */
+async function findingsAfter(events: readonly CorosyncEvent[], sources?: Partial<MetricsSources>): Promise<string[]> {
+  const { state } = run(events, healthy);
+  const text = await metricsOf(() => state, events.at(-1)?.at.monotonicMs ?? 1000, sources).render();
+  const series = text.matchAll(/^votequorum_finding\{code="(.*?)",severity="(.*?)",.*\} (.*)$/gm);
+  return [...series].map((match) => match.slice(1).join(" "));
+}
+
+const alone = [cmap(1100), ...membership(1200, [1])];
+const forcedVotes = { flags: flagBits.quorate, expectedVotes: 1, highestExpected: 1, quorum: 1 };
+const forced = [...alone, poll(1300, [1], forcedVotes), cmap(1400)];
+
+test("a healthy cluster has no series of votequorum_finding", async () => {
+  assert.deepEqual(await findingsAfter([cmap(1100)]), []);
+});
+
+test("votequorum_finding shows a quorum loss, then forced quorum, and nothing once the nodes are back", async () => {
+  assert.deepEqual(await findingsAfter(alone), ["no-quorum critical 1", "node-missing warning 1"]);
+  assert.deepEqual(await findingsAfter(forced), [
+    "expected-votes-lowered warning 1",
+    "quorum-at-risk warning 1",
+    "node-missing warning 1",
+  ]);
+  assert.deepEqual(await findingsAfter([...forced, ...membership(1500, [1, 2, 3])]), []);
+});
+
+test("expected_votes in corosync.conf is a warning only if it allows a split brain", async () => {
+  const withExpected = (votes: number) => {
+    const read = { ...config([1, 2, 3]), quorum: { "quorum.expected_votes": String(votes) } };
+    return findingsAfter([{ ...cmap(1100), config: read }]);
+  };
+  assert.deepEqual(await withExpected(1), ["expected-votes-overridden warning 1"]);
+  assert.deepEqual(await withExpected(2), ["expected-votes-overridden info 1"]);
+});
+
+test("without corosync only the exporter's findings remain, and a code that holds twice is one series of 1", async () => {
+  const exporterFindings = () => configFindings(["One file is invalid.", "So is another."]);
+  const series = await findingsAfter([...forced, disconnected(1500)], { exporterFindings });
+  assert.deepEqual(series, ["config-invalid warning 1"]);
+});
