@@ -1,9 +1,10 @@
 // The HTTP client of receivers and commands: TLS, login, redirects, and limits on time and size.
 import type { IncomingMessage } from "node:http";
 import { type HttpClient, authHeaderFromUrl } from "../config/client/http-client.ts";
+import type { ConnectionListener } from "./connection.ts";
 import { withDeadline } from "./deadline.ts";
 import { type PreparedRequest, sendPreparedRequest, type ConnectionRoute } from "./exchange.ts";
-import { lowPriorityLookup } from "./lookup.ts";
+import { lowPriorityLookup, uncachedNames } from "./lookup.ts";
 import { createNetwork, type Network } from "./network.ts";
 import { RequestError, toRequestError } from "./request-error.ts";
 
@@ -33,6 +34,8 @@ export interface HttpRequest {
    */
   readonly isLowPriority?: boolean | undefined;
   readonly signal?: AbortSignal | undefined;
+  /** Called for each TCP connection, of which a redirect opens another. */
+  readonly onConnected?: ConnectionListener | undefined;
   /** Called when the request has left this host: it may arrive from then on, even if no response does. */
   readonly onSent?: (() => void) | undefined;
 }
@@ -79,13 +82,14 @@ async function sendRequest(request: HttpRequest, client: HttpClient, network: Ne
   return withDeadline(timeoutMs, request.signal, async (signal) => {
     const response = await followRedirects({
       client: { ...client, headers },
-      network: request.isLowPriority ? { ...network, lookup: lowPriorityLookup } : network,
+      network: request.isLowPriority ? { ...network, names: uncachedNames(lowPriorityLookup) } : network,
       method,
       url: withoutLogin(url),
       route,
       headers: request.headers,
       body,
       signal,
+      onConnected: request.onConnected,
       onSent: request.onSent,
     });
     return readResponse(response, request);

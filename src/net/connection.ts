@@ -4,7 +4,7 @@
 import { connect, isIP, type Socket } from "node:net";
 import { errorCodeOf } from "../text.ts";
 import { unlessAborted } from "./deadline.ts";
-import type { HostLookup } from "./lookup.ts";
+import type { ConnectedHost, HostLookup } from "./lookup.ts";
 import { RequestError } from "./request-error.ts";
 
 interface HostAndPort {
@@ -13,6 +13,8 @@ interface HostAndPort {
   readonly port: number;
 }
 
+export type ConnectionListener = (connection: ConnectedHost) => void;
+
 /** How long to wait before also trying the next address, as RFC 8305 recommends. */
 const ATTEMPT_DELAY_MS = 250;
 
@@ -20,10 +22,13 @@ export async function openConnection(
   { host, port }: HostAndPort,
   lookup: HostLookup,
   signal: AbortSignal,
+  onConnected?: ConnectionListener,
 ): Promise<Socket> {
   const addresses = isIP(host) ? [host] : await resolveHostname(host, lookup, signal);
   signal.throwIfAborted();
-  return connectToFastestAddress(interleaveIpFamilies(addresses), port, signal);
+  const socket = await connectToFastestAddress(interleaveIpFamilies(addresses), port, signal);
+  if (socket.remoteAddress !== undefined) onConnected?.({ host, address: socket.remoteAddress });
+  return socket;
 }
 
 export function hostOf({ hostname }: URL): string {

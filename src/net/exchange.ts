@@ -7,8 +7,8 @@ import { connect } from "node:net";
 import type { Duplex } from "node:stream";
 import type { ConnectionOptions } from "node:tls";
 import type { HttpClient, HttpProxy } from "../config/client/http-client.ts";
-import { hostOf, openConnection } from "./connection.ts";
-import { type Network, loadSecureContext } from "./network.ts";
+import { type ConnectionListener, hostOf, openConnection } from "./connection.ts";
+import { type Network, loadTlsOptions } from "./network.ts";
 import { RequestError } from "./request-error.ts";
 
 /** Where to connect if a URL cannot express it. No proxy is used then. */
@@ -27,6 +27,7 @@ export interface PreparedRequest {
   readonly headers: Readonly<Record<string, string>> | undefined;
   readonly body: string | undefined;
   readonly signal: AbortSignal;
+  readonly onConnected: ConnectionListener | undefined;
   readonly onSent: (() => void) | undefined;
 }
 
@@ -44,9 +45,7 @@ export async function sendPreparedRequest(what: PreparedRequest): Promise<Incomi
       ...(body !== undefined && { "Content-Type": "application/json" }),
       ...what.headers,
     },
-    servername: tls.servername,
-    rejectUnauthorized: tls.rejectUnauthorized,
-    secureContext: isTls ? await loadSecureContext(network, tls, signal) : undefined,
+    ...(isTls && (await loadTlsOptions(network, tls, signal))),
   };
   if (proxy === undefined || route !== undefined) {
     return requestOverSocket(url, options, await openSocket(url, what), what);
@@ -58,14 +57,14 @@ export async function sendPreparedRequest(what: PreparedRequest): Promise<Incomi
   return requestOverSocket(url, { ...options, path, headers }, socket, what);
 }
 
-async function openSocket(url: URL, { route, network, signal }: PreparedRequest): Promise<Duplex> {
+async function openSocket(url: URL, { route, network, signal, onConnected }: PreparedRequest): Promise<Duplex> {
   if (route !== undefined && "socketPath" in route) {
     const socket = connect({ path: route.socketPath, signal });
     await once(socket, "connect");
     return socket;
   }
   const host = route?.hostname ?? hostOf(url);
-  return openConnection({ host, port: portOf(url) }, network.lookup, signal);
+  return openConnection({ host, port: portOf(url) }, network.names.lookup, signal, onConnected);
 }
 
 function portOf({ protocol, port }: URL): number {

@@ -1,9 +1,24 @@
 // Asks the system's resolver for the addresses of a name, without letting a dead name server occupy all threads.
 import dns from "node:dns";
-import { errorCodeOf } from "../text.ts";
 
 /** Resolves with at least one IP address, the preferred one first. */
 export type HostLookup = (hostname: string) => Promise<readonly string[]>;
+
+export interface ConnectedHost {
+  /** The name or IP address that was asked for. */
+  readonly host: string;
+  readonly address: string;
+}
+
+export interface HostNames {
+  /** The addresses to try. Always asks the name servers, so that a receiver that has moved is found at once. */
+  readonly lookup: HostLookup;
+  /** What the name servers answer now, however long they take. */
+  readonly resolve: HostLookup;
+  readonly recordDelivery: (connection: ConnectedHost) => void;
+  /** Returns whether the next attempt goes to an earlier address, so that this failure may not be the receiver's. */
+  readonly recordFailure: (connection: ConnectedHost) => boolean;
+}
 
 /** packaging/start.sh provides 8 threads for lookups, and half of them are kept for the receivers. */
 const MAX_LOW_PRIORITY_LOOKUPS = 4;
@@ -13,22 +28,9 @@ export const systemLookup = createDeduplicatedLookup(Infinity);
 /** The lookup for requests to many hosts, which must leave threads to the receivers. */
 export const lowPriorityLookup = createDeduplicatedLookup(MAX_LOW_PRIORITY_LOOKUPS);
 
-/**
- * The resolver is created at startup, because that reads /etc/resolv.conf on the main thread, which must not delay a
- * page. The cost: if those name servers go away, a deleted host name goes unnoticed until its cached addresses expire.
- */
-const resolver = new dns.promises.Resolver({ tries: 1 });
-
-/**
- * Whether a lookup failed because a name server said that the name does not exist. If another source follows `dns` in
- * nsswitch.conf, such as `myhostname`, getaddrinfo(3) reports the same error while all name servers are down. So they
- * are asked directly.
- */
-export async function isNonexistentHostname(hostname: string, lookupError: unknown): Promise<boolean> {
-  if (errorCodeOf(lookupError) !== dns.NOTFOUND) return false;
-  const denials: readonly string[] = [dns.NOTFOUND, dns.NODATA];
-  const answers = await Promise.allSettled([resolver.resolve4(hostname), resolver.resolve6(hostname)]);
-  return answers.every((answer) => answer.status === "rejected" && denials.includes(errorCodeOf(answer.reason)));
+/** For a process that is too short-lived to remember addresses. */
+export function uncachedNames(lookup: HostLookup = systemLookup): HostNames {
+  return { lookup, resolve: lookup, recordDelivery: () => undefined, recordFailure: () => false };
 }
 
 /**

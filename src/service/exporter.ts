@@ -16,7 +16,7 @@ import type { Journal } from "../journal/journal.ts";
 import { type Log, logChange } from "../runtime/log.ts";
 import { createMetrics } from "../metrics/metrics.ts";
 import { createHttpClient } from "../net/client.ts";
-import { isNonexistentHostname, systemLookup } from "../net/lookup.ts";
+import { systemLookup } from "../net/lookup.ts";
 import { createDnsCache } from "../net/names.ts";
 import { createNetwork } from "../net/network.ts";
 import type { PeerClient } from "../peers/reports.ts";
@@ -67,8 +67,8 @@ interface RunningExporter {
 export async function startExporter(config: Config, deps: ExporterDeps): Promise<RunningExporter> {
   const { build, journal, log, now } = deps;
   const freshForMs = config.pollIntervalMs + config.timeoutMs;
-  const names = createDnsCache({ lookup: systemLookup, isNoSuchName: isNonexistentHostname, log, now });
-  const network = createNetwork(names.lookup);
+  const names = createDnsCache({ lookup: systemLookup, log, now });
+  const network = createNetwork(names);
   let peers: PeerClient | undefined;
   await loadPeersFor(config);
   const store = createStore(initialState(now(), { freshForMs, bootId: deps.bootId }));

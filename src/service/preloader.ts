@@ -10,12 +10,12 @@ const PRELOAD_INTERVAL_MS = 5 * 60_000;
  */
 const LOOKUP_FAILURE_THRESHOLD = 2;
 const UNRESOLVED_HOST_MESSAGE =
-  "the host name cannot be resolved: check the host in the URL or of the proxy, and this node's name servers";
+  "the host name cannot be resolved, so only its addresses of the last 7 days can be used: check the host in the URL or of the proxy, and this node's name servers";
 
 interface DeliveryPreloader {
   /** Preloads everything again in the background. Call it when the receivers have changed. */
   readonly renew: () => void;
-  /** Why the next message to this receiver is bound to fail, if that is known without sending one. */
+  /** Why the next message to this receiver may fail, if that is known without sending one. */
   readonly whyUnreachable: (target: ReceiverTarget) => string | undefined;
   readonly close: () => void;
 }
@@ -36,8 +36,8 @@ export function startDeliveryPreloader({
   let failures: ReadonlyMap<string, number> = new Map();
 
   async function prepareOne({ url, client }: ReceiverTarget): Promise<readonly [string, number]> {
-    const { hasAddress } = await prepareConnection(network, new URL(url), client);
-    return [url, hasAddress ? 0 : (failures.get(url) ?? 0) + 1];
+    const { isResolved } = await prepareConnection(network, new URL(url), client);
+    return [url, isResolved ? 0 : (failures.get(url) ?? 0) + 1];
   }
 
   async function prepare(): Promise<void> {

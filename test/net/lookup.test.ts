@@ -5,7 +5,6 @@ import { test } from "node:test";
 import { setImmediate as settled } from "node:timers/promises";
 import { defaultClient } from "../../src/config/client/http-client.ts";
 import { createHttpClient } from "../../src/net/client.ts";
-import { isNonexistentHostname } from "../../src/net/lookup.ts";
 
 test("while DNS is down, retries share one lookup, and at most four lookups run for peers", async (t) => {
   const asked: string[] = [];
@@ -26,21 +25,3 @@ test("while DNS is down, retries share one lookup, and at most four lookups run 
   await giveUp("ping", false);
   assert.deepEqual(asked, ["e", "ping"]);
 });
-
-for (const { system, nameServer, isBelieved } of [
-  { system: "ENOTFOUND", nameServer: "ENOTFOUND", isBelieved: true },
-  { system: "ENOTFOUND", nameServer: "ENODATA", isBelieved: true },
-  // These three occur with "hosts: files dns myhostname" in nsswitch.conf.
-  { system: "ENOTFOUND", nameServer: "ETIMEOUT", isBelieved: false },
-  { system: "ENOTFOUND", nameServer: "ECONNREFUSED", isBelieved: false },
-  { system: "ENOTFOUND", nameServer: "ESERVFAIL", isBelieved: false },
-  { system: "EAI_AGAIN", nameServer: "ENOTFOUND", isBelieved: false },
-]) {
-  test(`${system} from the system with ${nameServer} from the name server is ${isBelieved ? '"no such name"' : "no answer"}`, async (t) => {
-    const errorOf = (code: string) => Object.assign(new Error(), { code });
-    const fail = () => Promise.reject(errorOf(nameServer));
-    t.mock.method(dns.promises.Resolver.prototype, "resolve4", fail);
-    t.mock.method(dns.promises.Resolver.prototype, "resolve6", fail);
-    assert.equal(await isNonexistentHostname("phone.test", errorOf(system)), isBelieved);
-  });
-}

@@ -8,8 +8,9 @@ import { at } from "../state/quorum/events.ts";
 
 const OLD = ["192.0.2.1"];
 const NEW = ["192.0.2.2"];
+const connectionTo = ([address = ""]: readonly string[]) => ({ host: "phone.test", address });
 const DAY_MS = 86_400_000;
-const noSuchName = new Error("no such name");
+const noSuchName = Object.assign(new Error("no such name"), { code: "ENOTFOUND" });
 
 const answers =
   (addresses: readonly string[], afterMs = 1): HostLookup =>
@@ -27,7 +28,6 @@ function start(t: TestContext) {
   let nameServer = hangs;
   const names = createDnsCache({
     lookup: (hostname) => nameServer(hostname),
-    isNoSuchName: (_, error) => Promise.resolve(error === noSuchName),
     now: () => at(clock.nowMs()),
     log: { debug: logs("debug"), info: logs("info"), warn: logs("warn"), error: logs("error") },
   });
@@ -49,7 +49,7 @@ function start(t: TestContext) {
 
 function savedAt(ms: number, addresses: unknown = OLD) {
   const resolvedAtMs = at(ms).realtimeMs;
-  return { addresses: [{ hostname: "phone.test", addresses, resolvedAtMs }] };
+  return { addresses: [{ hostname: "phone.test", addresses, resolvedAtMs, earlier: [] }] };
 }
 
 test("the last addresses are used at once if the name server fails, and after 200 ms if it is silent", async (t) => {
@@ -64,19 +64,75 @@ test("a name without known addresses waits for a slow name server", async (t) =>
   assert.deepEqual(await start(t).lookUp(answers(OLD, 8_000), 8_000), OLD);
 });
 
-test("a changed DNS address is used at once if the answer is fast, and from the next lookup on if it is slow", async (t) => {
+test("a changed DNS address comes first at once if the answer is fast, and from the next lookup on if it is slow", async (t) => {
   const { lookUp } = start(t);
   await lookUp(answers(OLD));
-  assert.deepEqual(await lookUp(answers(NEW, 150)), NEW);
-  assert.deepEqual(await lookUp(answers(OLD, 5_000), 5_000), NEW);
-  assert.deepEqual(await lookUp(hangs), OLD);
+  assert.deepEqual(await lookUp(answers(NEW, 150)), [...NEW, ...OLD]);
+  assert.deepEqual(await lookUp(answers(OLD, 5_000), 5_000), [...NEW, ...OLD]);
+  assert.deepEqual(await lookUp(hangs), [...OLD, ...NEW]);
 });
 
-test('"no such name" deletes the cached addresses, so that a later DNS failure cannot fall back on them', async (t) => {
-  const { lookUp } = start(t);
+test('"no such name" keeps the known addresses, but is reported to whoever checks the name', async (t) => {
+  const { names, lookUp, levels } = start(t);
   await lookUp(answers(OLD));
-  assert.equal(await lookUp(denies), "failed");
-  assert.equal(await lookUp(fails), "failed");
+  assert.deepEqual(await lookUp(denies), OLD);
+  await assert.rejects(names.resolve("phone.test"), noSuchName);
+  assert.deepEqual(levels, ["warn"]);
+});
+
+test("an earlier address stays a candidate until a newer one has delivered", async (t) => {
+  const { names, lookUp, levels } = start(t);
+  await lookUp(answers(OLD));
+  await lookUp(answers(NEW));
+  names.recordDelivery(connectionTo(OLD));
+  names.recordDelivery(connectionTo(OLD));
+  assert.deepEqual(levels, ["warn"]);
+  assert.deepEqual(await lookUp(answers(NEW)), [...NEW, ...OLD]);
+  names.recordDelivery(connectionTo(NEW));
+  assert.deepEqual(await lookUp(answers(NEW)), NEW);
+});
+
+test("an earlier address survives a restart, and expires 7 days after the last answer that had it", async (t) => {
+  const { names, lookUp, wait } = start(t);
+  await lookUp(answers(OLD));
+  await wait(7 * DAY_MS - 1_000);
+  await lookUp(answers(NEW));
+  const saved: unknown = JSON.parse(JSON.stringify(names.saved()));
+  names.recordDelivery(connectionTo(NEW));
+  names.restore(saved);
+  assert.deepEqual(await lookUp(answers(NEW)), [...NEW, ...OLD]);
+  await wait(1_000);
+  assert.deepEqual(await lookUp(answers(NEW)), NEW);
+});
+
+test("the address that has delivered outlasts any number of other answers", async (t) => {
+  const { names, lookUp } = start(t);
+  await lookUp(answers(OLD));
+  for (let index = 0; index < 20; index += 1) await lookUp(answers([`198.51.100.${index}`]));
+  const { addresses, earlier } = names.saved().addresses[0] ?? assert.fail();
+  assert.deepEqual([addresses, earlier.length, earlier[0]?.address], [["198.51.100.19"], 8, OLD[0]]);
+});
+
+test("after a failure at the latest address, the earlier one comes first for 5 minutes", async (t) => {
+  const { names, lookUp, wait } = start(t);
+  await lookUp(answers(OLD));
+  assert.equal(names.recordFailure(connectionTo(OLD)), false);
+  await lookUp(answers(NEW));
+  assert.equal(names.recordFailure(connectionTo(NEW)), true);
+  assert.deepEqual(await lookUp(answers(NEW)), [...OLD, ...NEW]);
+  // The earlier address has had its turn, so this failure is the receiver's.
+  assert.equal(names.recordFailure(connectionTo(NEW)), false);
+  await wait(300_000);
+  assert.deepEqual(await lookUp(answers(NEW)), [...NEW, ...OLD]);
+});
+
+test("after a failure at an earlier address, one attempt goes to the latest alone", async (t) => {
+  const { names, lookUp } = start(t);
+  await lookUp(answers(OLD));
+  await lookUp(answers(NEW));
+  assert.equal(names.recordFailure(connectionTo(OLD)), false);
+  assert.deepEqual(await lookUp(answers(NEW)), NEW);
+  assert.deepEqual(await lookUp(answers(NEW)), [...NEW, ...OLD]);
 });
 
 test("cached addresses from the journal are used until 7 days after the last DNS answer", async (t) => {
@@ -96,11 +152,11 @@ test("a host that boots with its clock years behind still uses the saved address
   assert.deepEqual(await lookUp(fails), OLD);
 });
 
-test("addresses restored from the journal do not replace those of a newer DNS answer", async (t) => {
+test("addresses restored from the journal come after those of a newer DNS answer", async (t) => {
   const { names, lookUp } = start(t);
   await lookUp(answers(NEW));
   names.restore(savedAt(0));
-  assert.deepEqual(await lookUp(fails), NEW);
+  assert.deepEqual(await lookUp(fails), [...NEW, ...OLD]);
 });
 
 test("a journal without addresses, or with damaged ones, is ignored", async (t) => {

@@ -8,6 +8,7 @@ import { setImmediate as settled } from "node:timers/promises";
 import { createAuthority } from "../../lab/certificates.ts";
 import { defaultClient } from "../../src/config/client/http-client.ts";
 import { createHttpClient, type HttpRequest } from "../../src/net/client.ts";
+import { uncachedNames } from "../../src/net/lookup.ts";
 import { prepareConnection } from "../../src/net/network.ts";
 import { createSecureContextCache } from "../../src/net/secure-context.ts";
 import { needs } from "../needs.ts";
@@ -25,10 +26,10 @@ function networkOf(t: TestContext, firstRead: Read) {
   const read = t.mock.fn(firstRead);
   const resolved: string[] = [];
   const network = {
-    lookup(hostname: string) {
+    names: uncachedNames((hostname) => {
       resolved.push(hostname);
       return Promise.resolve(["127.0.0.1"]);
-    },
+    }),
     secureContexts: createSecureContextCache(read),
   };
   const get = (url: string, options: Partial<HttpRequest> = {}) =>
@@ -40,10 +41,12 @@ async function startReceiver(t: TestContext) {
   const { ca, issue } = await createAuthority();
   const keyPair = await issue("phone", ["DNS:phone.test", "IP:127.0.0.1"]);
   const server = createServer(keyPair, (_, response) => response.end());
+  const serverNames: unknown[] = [];
+  server.on("secureConnection", ({ servername }) => serverNames.push(servername));
   await once(server.listen(0, "127.0.0.1"), "listening");
   t.after(() => server.close());
   const { port } = server.address() as AddressInfo;
-  return { ca, url: `https://phone.test:${port}` };
+  return { ca, serverNames, url: `https://phone.test:${port}` };
 }
 
 test("the system's CA certificates are read once, and clients with equal TLS settings share one context", async (t) => {
@@ -90,6 +93,20 @@ test(
     const onSent = t.mock.fn();
     await assert.rejects(get(url.replace("phone", "other"), { onSent }), { code: "wrong-name" });
     assert.equal(onSent.mock.callCount(), 0);
+  },
+);
+
+test(
+  "an IP address as server_name is checked against the certificate, but not sent as SNI",
+  needs("openssl"),
+  async (t) => {
+    const { ca, url, serverNames } = await startReceiver(t);
+    const { network } = networkOf(t, finds(ca));
+    const get = (servername: string, to: string) =>
+      createHttpClient({ client: { ...defaultClient, tls: { servername } } }, network)({ method: "GET", url: to });
+    assert.equal((await get("127.0.0.1", url.replace("phone", "other"))).status, 200);
+    assert.deepEqual(serverNames, ["other.test"]);
+    await assert.rejects(get("192.0.2.1", url), { code: "wrong-name" });
   },
 );
 

@@ -2,6 +2,7 @@ import assert from "node:assert/strict";
 import { test } from "node:test";
 import { setImmediate as settled } from "node:timers/promises";
 import { defaultClient } from "../../src/config/client/http-client.ts";
+import { uncachedNames } from "../../src/net/lookup.ts";
 import { createNetwork } from "../../src/net/network.ts";
 import { startDeliveryPreloader } from "../../src/service/preloader.ts";
 
@@ -9,10 +10,12 @@ test("receivers' files are read and their host names resolved at startup and eve
   t.mock.timers.enable({ apis: ["setInterval"] });
   let hosts = ["a.test", "b.test"];
   const resolved: string[] = [];
-  const network = createNetwork((hostname) => {
-    resolved.push(hostname);
-    return new Promise(() => undefined);
-  });
+  const network = createNetwork(
+    uncachedNames((hostname) => {
+      resolved.push(hostname);
+      return new Promise(() => undefined);
+    }),
+  );
   const refresh = t.mock.method(network.secureContexts, "refresh");
   const preparePeers = t.mock.fn();
   const targetOf = (name: string) => ({ name, url: `http://${name}`, client: defaultClient });
@@ -34,8 +37,8 @@ test("a receiver counts as unreachable after two failed DNS lookups in a row, un
   let isKnown = false;
   const target = { name: "a", url: "http://a.test", client: defaultClient };
   const { renew, whyUnreachable, close } = startDeliveryPreloader({
-    network: createNetwork(() =>
-      isKnown ? Promise.resolve(["192.0.2.1"]) : Promise.reject(new Error("no such name")),
+    network: createNetwork(
+      uncachedNames(() => (isKnown ? Promise.resolve(["192.0.2.1"]) : Promise.reject(new Error("no such name")))),
     ),
     reloadTargets: () => Promise.resolve([target]),
     preparePeers: () => undefined,

@@ -19,6 +19,7 @@ import {
   createReceiverEndpoint,
   type ReceiverEndpoint,
   type DeliveryOutcome,
+  recordingAddresses,
 } from "./endpoint.ts";
 import type { Receiver, ReceiverDeps } from "./receiver.ts";
 import type { MailOptions } from "./smtp.ts";
@@ -70,7 +71,9 @@ export function createNotifyTransport(config: NotifierConfig, deps: ReceiverDeps
     const outcome = await endpoint.deliver(async (target): Promise<DeliveryWarning> => {
       if (target.service === "mail") {
         const { sendMail } = await loadSmtp();
-        const receipt = await sendMail(target, formatMail(message), deps.network, options);
+        const receipt = await recordingAddresses(deps.network.names, (onConnected) =>
+          sendMail(target, formatMail(message), deps.network, { ...options, onConnected }),
+        );
         deferred = receipt.deferred;
         return receipt.caveat;
       }

@@ -6,9 +6,9 @@ import MailComposer from "nodemailer/lib/mail-composer";
 import SMTPConnection from "nodemailer/lib/smtp-connection";
 import { authHeaderFromUrl } from "../../config/client/http-client.ts";
 import type { MailTarget } from "../../config/receivers/notify-config.ts";
-import { hostOf, openConnection } from "../../net/connection.ts";
+import { type ConnectionListener, hostOf, openConnection } from "../../net/connection.ts";
 import { withDeadline } from "../../net/deadline.ts";
-import { type Network, loadSecureContext } from "../../net/network.ts";
+import { type Network, loadTlsOptions } from "../../net/network.ts";
 import type { Mail } from "../formats/mail.ts";
 import { type MailReceipt, mailReceipt, toDeliveryError, type SmtpStage } from "./smtp-answer.ts";
 
@@ -20,6 +20,7 @@ const QUIT_TIMEOUT_MS = 250;
 const IMPLICIT_TLS_PORT = 465;
 
 export interface MailOptions {
+  readonly onConnected?: ConnectionListener | undefined;
   /** Called once the connection is open. */
   readonly onSent?: (() => void) | undefined;
   /** By default, the mail goes to all recipients of the target. The header `To` names all of them either way. */
@@ -47,7 +48,7 @@ export async function sendMail(
   target: MailTarget,
   mail: Mail,
   network: Network,
-  { onSent, recipients = target.to, timeoutMs = SESSION_TIMEOUT_MS }: MailOptions = {},
+  { onConnected, onSent, recipients = target.to, timeoutMs = SESSION_TIMEOUT_MS }: MailOptions = {},
 ): Promise<MailReceipt> {
   const { client } = target;
   const login = smtpLogin(target);
@@ -72,16 +73,14 @@ export async function sendMail(
   }
 
   async function tlsOptions(signal: AbortSignal): Promise<ConnectionOptions> {
-    if (!server.secure && server.ignoreTLS) return {};
-    const secureContext = await loadSecureContext(network, client.tls, signal);
-    return { ...client.tls, secureContext };
+    return !server.secure && server.ignoreTLS ? {} : loadTlsOptions(network, client.tls, signal);
   }
 
   async function submit(signal: AbortSignal): Promise<MailReceipt> {
     const tls = await withDeadline(client.timeoutMs, signal, tlsOptions);
     // Open the connection here, because nodemailer asks DNS before /etc/hosts and would not use the last known addresses.
     const connection = await withDeadline(client.timeoutMs, signal, (stop) =>
-      openConnection(server, network.lookup, stop),
+      openConnection(server, network.names.lookup, stop, onConnected),
     );
     onSent?.();
     stage = "greeting";
