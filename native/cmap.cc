@@ -255,9 +255,9 @@ void Run(Thread& thread, Orders& orders) {
   std::optional<Sampler> sampler;
   const auto close = [&maps, &sampler] {
     sampler.reset();
-    const auto folders = ShmFolders("cmap");
+    const auto files = ShmFiles("cmap");
     for (auto& map : maps) map.reset();
-    RemoveShmFolders(folders);
+    RemoveShmFiles(files);
   };
   while (!thread.IsStopping()) {
     // corosync sends nothing here, so any event means that it has ended.

@@ -15,14 +15,12 @@
 #include <cstdint>
 #include <ctime>
 #include <deque>
-#include <filesystem>
 #include <fstream>
 #include <functional>
 #include <memory>
 #include <mutex>
 #include <set>
 #include <string>
-#include <system_error>
 #include <thread>
 #include <utility>
 
@@ -221,28 +219,31 @@ class Thread {
   napi_threadsafe_function notify_ = nullptr;
 };
 
-constexpr char kShmPrefix[] = "/dev/shm/qb-";
-
-// Returns the shared memory folders of this process' connections to a service of corosync. Their names contain the
-// process IDs of corosync and of this process: /dev/shm/qb-731-820-28-mhvHKz.
-inline std::set<std::string> ShmFolders(const std::string& service) {
-  std::set<std::string> folders;
+// Returns the shared memory files that this process has mapped for its connections to a service of corosync. The first
+// number in a path is the process ID of corosync:
+//   /dev/shm/qb-731-820-28-mhvHKz/qb-request-votequorum-data    libqb 1.0.4 and newer
+//   /dev/shm/qb-votequorum-request-731-820-28-data              older versions, without a folder for each connection
+inline std::set<std::string> ShmFiles(const std::string& service) {
+  std::set<std::string> files;
   std::ifstream maps("/proc/self/maps");
   for (std::string line; std::getline(maps, line);) {
-    const auto start = line.find(kShmPrefix);
-    const auto end = line.rfind('/');
-    if (start != std::string::npos && line.find(service, end) != std::string::npos) {
-      folders.insert(line.substr(start, end - start));
+    const auto start = line.find('/');
+    if (start == std::string::npos) continue;
+    const std::string path = line.substr(start);
+    if (path.starts_with("/dev/shm/qb-") && path.find(service, path.rfind('/')) != std::string::npos) {
+      files.insert(path);
     }
   }
-  return folders;
+  return files;
 }
 
-// libqb does not remove them, with several MiB, if corosync was killed.
-inline void RemoveShmFolders(const std::set<std::string>& folders) {
-  std::error_code ignored;
-  for (const auto& folder : folders) {
-    std::filesystem::remove_all(folder, ignored);
+// libqb does not remove them, with several MiB, if corosync was killed. /dev/shm belongs to all programs of the host, so
+// nothing is removed recursively, and a connection's folder goes only once it is empty.
+inline void RemoveShmFiles(const std::set<std::string>& files) {
+  for (const auto& file : files) {
+    unlink(file.c_str());
+    const std::string folder = file.substr(0, file.rfind('/'));
+    if (folder != "/dev/shm") rmdir(folder.c_str());
   }
 }
 

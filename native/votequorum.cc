@@ -126,8 +126,10 @@ class Connection {
 
   // Boot ID and process ID of corosync. Also works in a container, which cannot see the process.
   std::string Life() const {
-    const auto folders = ShmFolders("votequorum");
-    const int process_id = folders.empty() ? 0 : std::atoi(folders.begin()->c_str() + sizeof kShmPrefix - 1);
+    const auto files = ShmFiles("votequorum");
+    const std::string path = files.empty() ? "" : *files.begin();
+    const auto number = path.find_first_of("0123456789");
+    const int process_id = number == std::string::npos ? 0 : std::atoi(path.c_str() + number);
     return options_.boot_id + "/" + std::to_string(process_id);
   }
 
@@ -269,7 +271,7 @@ void Run(Thread& thread, const Options& options) {
   cs_error_t code = CS_OK;
   double since_ms = 0;
   while (!thread.IsStopping()) {
-    std::set<std::string> folders;
+    std::set<std::string> files;
     std::optional<Failure> failure;
     {
       Connection connection(thread, options);
@@ -281,9 +283,9 @@ void Run(Thread& thread, const Options& options) {
         code = failure->code;
         since_ms = Now().monotonic_ms;
       }
-      folders = ShmFolders("votequorum");
+      files = ShmFiles("votequorum");
     }
-    RemoveShmFolders(folders);
+    RemoveShmFiles(files);
     thread.Wait(-1, 0, RetryMs(code, Now().monotonic_ms - since_ms));
   }
 }
