@@ -76,11 +76,21 @@ async function* splitIntoLines(chunks: AsyncIterable<string>): AsyncGenerator<st
     const [end = "", ...starts] = chunk.split("\n");
     if (line.length < MAX_LINE_LENGTH) line += end;
     for (const start of starts) {
-      if (line !== "") yield line;
+      yield* splitAtZeroes(line);
       line = start;
     }
   }
-  if (line !== "") yield line;
+  yield* splitAtZeroes(line);
+}
+
+/**
+ * After a power failure, a line that was not synced can read as zeroes, including the line break that it begins with. The
+ * zeroes become a damaged line of their own, so that the line before them stays intact.
+ */
+function splitAtZeroes(line: string): readonly string[] {
+  const start = line.indexOf("\0");
+  const pieces = start === -1 ? [line] : [line.slice(0, start), line.slice(start)];
+  return pieces.filter((piece) => piece !== "");
 }
 
 function parseLine(line: string, whole: unknown): v.InferOutput<typeof entrySchema> | undefined {

@@ -83,9 +83,9 @@ export async function markJournalStale(file: FileHandle): Promise<void> {
 export async function replaceJournal(path: string, entry: JournalFileEntry, lock: FileLocker): Promise<FileHandle> {
   await mkdir(dirname(path), { recursive: true, mode: 0o750 });
   const temporary = `${path}.tmp`;
-  const file = await open(temporary, "w", 0o640);
+  const file = await openLocked(temporary, lock);
   try {
-    if (!lock(file.fd)) throw new Error(IN_USE_ERROR);
+    await file.truncate();
     await file.appendFile(`${HEADER_PREFIX}}`);
     for (let start = 0; start < entry.events.length; start += EVENTS_PER_LINE) {
       const events = entry.events.slice(start, start + EVENTS_PER_LINE);
@@ -101,6 +101,21 @@ export async function replaceJournal(path: string, entry: JournalFileEntry, lock
     await file.close();
     // A temporary file that is left behind would keep a full disk full.
     await rm(temporary, { force: true });
+    throw error;
+  }
+}
+
+/**
+ * Opens or creates a file without changing it, because another exporter may be writing it. A symbolic link is refused,
+ * because it can lead to any file.
+ */
+async function openLocked(path: string, lock: FileLocker): Promise<FileHandle> {
+  const file = await open(path, constants.O_WRONLY | constants.O_CREAT | constants.O_NOFOLLOW, 0o640);
+  try {
+    if (!lock(file.fd)) throw new Error(IN_USE_ERROR);
+    return file;
+  } catch (error) {
+    await file.close();
     throw error;
   }
 }

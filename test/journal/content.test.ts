@@ -33,3 +33,11 @@ test("a line that is no JSON or has a million values counts as damaged, but an e
   const { damaged, saved } = await parse(['{"saved":1}', "", "?", huge]);
   assert.deepEqual([damaged, saved === 1], [2, true]);
 });
+
+test("if an unsynced line reads as zeroes, including its line break, the synced line before it is kept", async () => {
+  const synced = JSON.stringify({ events: [{ id: 1, time, kind: "quorum-lost" }], saved: 1 });
+  for (const unsynced of ["\0".repeat(120), `${"\0".repeat(120)}"saved":2}`]) {
+    const { events, saved, damaged, isStale } = await parse([synced + unsynced]);
+    assert.deepEqual([events.length, saved, damaged, isStale], [1, 1, 1, false]);
+  }
+});

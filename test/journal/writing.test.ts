@@ -1,9 +1,10 @@
 // What reaches the file and the subscribers, on a clock that the test sets.
 import assert from "node:assert/strict";
-import { readdirSync, rmSync, statSync } from "node:fs";
+import { readdirSync, readFileSync, rmSync, statSync, symlinkSync } from "node:fs";
 import { type FileHandle, open } from "node:fs/promises";
 import { dirname } from "node:path";
 import { test, type TestContext } from "node:test";
+import { replaceJournal } from "../../src/journal/file.ts";
 import { openJournal } from "../../src/journal/journal.ts";
 import { folderOf } from "../service/http/serve.ts";
 import { at } from "../state/quorum/events.ts";
@@ -104,4 +105,20 @@ test("a journal that is deleted while the exporter runs is written anew, with al
     await journal.flushed();
   }
   assert.equal((await opened(t, path)).events().length, 2);
+});
+
+test("rewriting the journal changes neither the temporary file of another exporter nor the target of a link", async (t) => {
+  const folder = folderOf(t, { "locked.tmp": "of another exporter", other: "of another program" });
+  symlinkSync(`${folder}/other`, `${folder}/linked.tmp`);
+  const entry = { events: [], saved: 1 };
+  await assert.rejects(
+    replaceJournal(`${folder}/locked`, entry, () => false),
+    /another exporter/,
+  );
+  await assert.rejects(
+    replaceJournal(`${folder}/linked`, entry, () => true),
+    /ELOOP/,
+  );
+  assert.equal(readFileSync(`${folder}/locked.tmp`, "utf8"), "of another exporter");
+  assert.equal(readFileSync(`${folder}/other`, "utf8"), "of another program");
 });
