@@ -17,6 +17,8 @@ type EventFilter = (event: RecordedEvent) => boolean;
 const QUERY_PARAMETERS = ["since", "until", "before", "kind", "limit"];
 const DEFAULT_LIMIT = 100;
 const MAX_LIMIT = 1000;
+/** A later time is written with a leading "+", and would sort before all others. */
+const LATEST_TIME_MS = Date.parse("9999-12-31T23:59:59.999Z");
 
 /** Lists events, newest first. */
 export function listEvents({ events }: EventFeed): RequestHandler {
@@ -83,9 +85,7 @@ function readTime(query: URLSearchParams, name: string): string | undefined {
   const isUnix = /^\d{1,12}(\.\d+)?$/.test(text);
   const isDate = /^\d{4}-\d\d-\d\dT\d\d:\d\d.*(Z|[+-]\d\d:\d\d)$/.test(text);
   const time = isUnix ? Number(text) * 1000 : Date.parse(text);
-  if ((isUnix || isDate) && !Number.isNaN(time)) {
-    return new Date(time).toISOString();
-  }
+  if ((isUnix || isDate) && !Number.isNaN(time)) return new Date(Math.min(time, LATEST_TIME_MS)).toISOString();
   throw invalidParameterError(name, text, "2026-01-31T12:00:00Z, or Unix time in seconds");
 }
 

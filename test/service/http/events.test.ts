@@ -18,6 +18,9 @@ test("/api/v1/events lists events newest first, and filters by since, until, bef
     ["?since=2026-02-03T02:10:31Z", [5, 4, 3]],
     ["?since=2026-02-03T03:10:31%2B01:00&until=1770084631", [5, 4, 3]],
     ["?until=2026-02-03T01:30:00Z", [1]],
+    ["?until=999999999999", [5, 4, 3, 2, 1]],
+    ["?until=9999-12-31T23:00:00-10:00", [5, 4, 3, 2, 1]],
+    ["?since=999999999999", []],
   ] as const;
   for (const [query, ids] of cases) {
     const { body } = await get(`/api/v1/events${query}`);
