@@ -14,7 +14,7 @@ import { UsageError } from "../config/usage-error.ts";
 import { readWebConfig } from "../config/web/web-config.ts";
 import { now } from "../runtime/clock.ts";
 import { loadAddon, type ProcessAddon } from "../corosync/addon.ts";
-import { type AddRoutes, METRICS_CONTENT_TYPE, sendText } from "../service/http/app.ts";
+import { type AddRoutes, sendMetrics, sendText } from "../service/http/app.ts";
 import { addDocsAndAssetRoutes } from "../service/http/runbooks.ts";
 import { startServer } from "../service/http/server.ts";
 import { openJournal } from "../journal/journal.ts";
@@ -122,9 +122,8 @@ async function startQnetdExporter(
 
 function createQnetdRoutes(device: QnetdMonitor, telemetryPath: string): AddRoutes {
   return (app, { isControl }) => {
-    app.get(telemetryPath, async (_request, response) => {
-      const metrics = await renderQnetdMetrics(device.clusters());
-      response.set("Content-Type", METRICS_CONTENT_TYPE).end(metrics);
+    app.get(telemetryPath, async (request, response) => {
+      sendMetrics(request, response, await renderQnetdMetrics(device.clusters()));
     });
     app.get("/", (_request, response) => {
       sendText(response, 200, `${device.summary()}. See ${telemetryPath}`);

@@ -1,5 +1,6 @@
 // What all HTTP services of this program have in common: headers, login, rate limit, health check and errors.
 import type { RequestListener } from "node:http";
+import { gzipSync } from "node:zlib";
 import express, { type Express, type Request, type Response } from "express";
 import type { WebConfig } from "../../config/web/web-config.ts";
 import { errorText } from "../../text.ts";
@@ -16,7 +17,9 @@ export interface AppOptions {
 export type AddRoutes = (app: Express, options: AppOptions) => void;
 
 /** This content type is required by Prometheus 3. */
-export const METRICS_CONTENT_TYPE = "text/plain; version=0.0.4; charset=utf-8";
+const METRICS_CONTENT_TYPE = "text/plain; version=0.0.4; charset=utf-8";
+/** The scrape of a small cluster is shorter, and is not worth the processor time of compressing it. */
+const MIN_COMPRESSED_LENGTH = 32 * 1024;
 
 /** The web config can override these headers. */
 const securityHeaders = {
@@ -58,6 +61,14 @@ export function createApp(options: AppOptions, warn: Warn, addRoutes: AddRoutes)
 
 export function sendText(response: Response, status: number, text: string): void {
   response.status(status).type("text").send(`${text}\n`);
+}
+
+/** Compresses in this thread, because a stuck disk or name server can occupy all threads of the pool. */
+export function sendMetrics(request: Request, response: Response, metrics: string): void {
+  response.set({ "Content-Type": METRICS_CONTENT_TYPE, Vary: "Accept-Encoding" });
+  const isCompressed = metrics.length >= MIN_COMPRESSED_LENGTH && request.acceptsEncodings("gzip") === "gzip";
+  if (isCompressed) response.set("Content-Encoding", "gzip").end(gzipSync(metrics));
+  else response.end(metrics);
 }
 
 /** @param error undefined if no route matched */

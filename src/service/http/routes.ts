@@ -2,7 +2,7 @@
 import type { Express } from "express";
 import type { ReceiverReport } from "../../api/messages.ts";
 import { nodeIdentity } from "../identity.ts";
-import { type AppOptions, METRICS_CONTENT_TYPE, sendText } from "./app.ts";
+import { type AppOptions, sendMetrics, sendText } from "./app.ts";
 import { listEvents, queryOf, streamEvents } from "./events.ts";
 import { addPageRoutes, type PageDeps } from "./pages.ts";
 import { addDocsAndAssetRoutes } from "./runbooks.ts";
@@ -24,9 +24,8 @@ export function addRoutes(app: Express, { web }: AppOptions, deps: RouteDeps): v
     if (deps.isReady()) sendText(response, 200, "votequorum-exporter is ready.");
     else sendText(response, 503, "corosync has not answered yet.");
   });
-  app.get(telemetryPath, async (_request, response) => {
-    const metrics = await deps.metrics();
-    response.set("Content-Type", METRICS_CONTENT_TYPE).end(metrics);
+  app.get(telemetryPath, async (request, response) => {
+    sendMetrics(request, response, await deps.metrics());
   });
   app.get("/api/v1/status", (request, response) => {
     const isForPeer = queryOf(request).get("view") === "messages";

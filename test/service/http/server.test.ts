@@ -22,6 +22,20 @@ test("a scrape has the content type that Prometheus 3 requires, also for HEAD", 
   assert.equal(head.body, "");
 });
 
+test("a large scrape is compressed if the client accepts gzip, and a small one never is", async (t) => {
+  const large = "votequorum_up 1\n".repeat(10_000);
+  let metrics = large;
+  const { port, get } = await serve(t, {}, { metrics: () => Promise.resolve(metrics) });
+  const compressed = await fetch(`http://127.0.0.1:${port}/metrics`, { headers: { "Accept-Encoding": "gzip" } });
+  assert.equal(compressed.headers.get("Content-Encoding"), "gzip");
+  assert.equal(await compressed.text(), large);
+  for (const headers of [{}, { "Accept-Encoding": "gzip;q=0" }, { "Accept-Encoding": "zstd" }]) {
+    assert.equal((await get("/metrics", { headers })).body, large);
+  }
+  metrics = "votequorum_up 1\n";
+  assert.equal((await get("/metrics", { headers: { "Accept-Encoding": "gzip" } })).body, metrics);
+});
+
 test("/-/healthy always returns 200, and /-/ready only once corosync has answered", async (t) => {
   let isReady = false;
   const { get } = await serve(t, {}, { isReady: () => isReady });
