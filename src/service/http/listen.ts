@@ -17,6 +17,11 @@ export interface BoundListener {
 /** An address cannot be bound. This is not a `UsageError`, because the address may be available a moment later. */
 export class ListenError extends Error {}
 
+/** The host does not have the address, or cannot resolve its name. Both are common while it boots. */
+export class MissingAddressError extends ListenError {}
+
+const missingAddressCodes = ["EADDRNOTAVAIL", "ENOTFOUND", "EAI_AGAIN"];
+
 /** Each connection takes about 60 KB with TLS. */
 const MAX_CONNECTIONS = 256;
 
@@ -25,6 +30,7 @@ const reasonByErrorCode: Readonly<Record<string, string>> = {
   EACCES: "permission denied",
   EADDRNOTAVAIL: "no network interface has this address",
   ENOTFOUND: "there is no such host name",
+  EAI_AGAIN: "the name server does not answer",
   ENOENT: "its directory does not exist",
   EINVAL: "not a listening stream socket",
 };
@@ -96,8 +102,9 @@ export async function listen(
 }
 
 function toListenError(address: ListenAddress, error: unknown): ListenError {
-  const reason = reasonByErrorCode[errorCodeOf(error)] ?? errorText(error);
-  return new ListenError(`Cannot listen on ${formatListenAddress(address)}: ${reason}`);
+  const code = errorCodeOf(error);
+  const message = `Cannot listen on ${formatListenAddress(address)}: ${reasonByErrorCode[code] ?? errorText(error)}`;
+  return missingAddressCodes.includes(code) ? new MissingAddressError(message) : new ListenError(message);
 }
 
 /** Removes the socket that a crashed process left behind. */

@@ -10,7 +10,8 @@ import { type AddRoutes, createApp } from "./app.ts";
 import { enforceClientCertificates } from "./client-auth.ts";
 import { NonPipelinedRequest } from "./connection-limit.ts";
 import { createRateLimitedWarn, type Warn } from "./http-error.ts";
-import { type BoundListener, listen, resolveAddress } from "./listen.ts";
+import { type BoundListener, listen } from "./listen.ts";
+import { startListeners } from "./listeners.ts";
 import { watchWebConfig } from "./web-config-watch.ts";
 
 export interface ServerOptions {
@@ -23,7 +24,7 @@ export interface ServerOptions {
 }
 
 export interface Server {
-  /** For example `10.0.0.5:10064`. */
+  /** The addresses that were bound at the start, for example `10.0.0.5:10064`. */
   readonly addresses: readonly string[];
   /** The bound TCP addresses. */
   readonly listeners: () => readonly StatusListener[];
@@ -34,6 +35,8 @@ export interface Server {
   readonly configProblems: () => readonly string[];
   /** Messages for operators, for example about an invalid web config. */
   readonly problems: () => readonly string[];
+  /** For each listen address that is still missing, why it cannot be bound. */
+  readonly addressProblems: () => readonly string[];
   readonly close: () => Promise<void>;
 }
 
@@ -60,32 +63,25 @@ export async function startServer(
   let server = await createHttpServer(app, web.current().tls, warn);
 
   const problems: string[] = [];
-  const bound: BoundListener[] = [];
-  async function close(): Promise<void> {
+  const listeners = await startListeners(options.listen, {
+    // Mode 660 lets a reverse proxy in the service's group connect to a Unix socket.
+    listen: (address) => listen(address, 0o660, () => server, warn),
+    log,
+  }).catch((error: unknown) => {
     web.close();
-    await Promise.all(bound.map((each) => each.close()));
-  }
-  try {
-    for (const each of options.listen) {
-      for (const address of await resolveAddress(each)) {
-        // Mode 660 lets a reverse proxy in the service's group connect to a Unix socket.
-        bound.push(await listen(address, 0o660, () => server, warn));
-      }
-    }
-  } catch (error) {
-    await close();
     throw error;
-  }
-  const addresses = bound.map(({ address }) => formatListenAddress(address));
+  });
+  const addresses = listeners.addresses().map(formatListenAddress);
   const isTls = () => web.current().tls !== undefined;
   log.info({ addresses, tls: isTls() }, "Listening");
 
+  let controlListener: BoundListener | undefined;
   if (options.controlSocket !== undefined) {
     const controlApp = createApp({ web: () => unrestrictedWebConfig, isControl: true }, warn, addRoutes);
     const control = await createHttpServer(controlApp, undefined, warn);
     const address = { kind: "unix", path: options.controlSocket } as const;
     try {
-      bound.push(await listen(address, 0o600, () => control, warn));
+      controlListener = await listen(address, 0o600, () => control, warn);
     } catch (error) {
       // A missing control socket is not fatal, because only the commands need it.
       problems.push(`Commands cannot connect: ${errorText(error)}`);
@@ -95,8 +91,8 @@ export async function startServer(
   return {
     addresses,
     listeners: () =>
-      bound
-        .map(({ address }) => address)
+      listeners
+        .addresses()
         .filter((address) => address.kind === "tcp")
         .map(({ host, port }) => ({
           scheme: isTls() ? "https" : "http",
@@ -107,7 +103,11 @@ export async function startServer(
     tls: () => web.current().tls,
     configProblems: web.problems,
     problems: () => [...web.problems(), ...problems],
-    close,
+    addressProblems: listeners.problems,
+    async close() {
+      web.close();
+      await Promise.all([listeners.close(), controlListener?.close()]);
+    },
   };
 }
 
