@@ -28,8 +28,19 @@ const stepsOfRoles = [
   [["state/health/", "state/history/"], ["state/quorum/"], ["state/ring/"], ["state/cmap/"]],
   [["alerting/delivery/"], ["alerting/formats/"], ["alerting/messages/"], ["alerting/rules/"]],
   [["why/text/"], ["why/incidents/"], ["why/causes/"], ["why/timeline/"], ["why/clocks/"]],
-  [["service/http/"], ["service/pages/"]],
   [["commands/doctor/", "commands/help/", "commands/system-log/"], ["commands/cluster/"]],
+];
+
+/** The exporter proper is the last two rows, with the roles below them. It knows none of the parts that attach to it. */
+const borderOfExporter = [
+  ["service/exporter-command.ts"],
+  ["service/parts/"],
+  ["service/pages/"],
+  ["peers/"],
+  ["alerting/", "why/"],
+  ["net/"],
+  ["service/"],
+  ["metrics/"],
 ];
 
 /** Values in, values out: no files, no network, no timers. */
@@ -57,7 +68,7 @@ const projectRules = {
   "no-import-cycles": noImportCycles,
   "import-borders": importBorders({
     root,
-    rankings: [roles, ...stepsOfRoles],
+    rankings: [roles, borderOfExporter, ...stepsOfRoles],
     pureParts,
     pureLibraries: ["valibot", "node:util"],
   }),

@@ -5,6 +5,7 @@ import { now } from "../src/runtime/clock.ts";
 import { readExporterConfig } from "../src/config/config.ts";
 import type { CorosyncDeps } from "../src/corosync/cmap.ts";
 import type * as Exporter from "../src/service/exporter.ts";
+import type * as Parts from "../src/service/parts/all.ts";
 import { subtractMs, type Instant } from "../src/instant.ts";
 import { openJournal } from "../src/journal/journal.ts";
 import { createLog } from "../src/runtime/log.ts";
@@ -36,8 +37,11 @@ export async function playRecording({ flags, page, scheme }: Options): Promise<v
   const { log } = createLog({ ...config, logLevel: "error" });
   const { version } = JSON.parse(read("../package.json")) as { readonly version: string };
   // Only the compiled program has the manual and the runbooks.
-  const compiled = new URL("../dist/service/exporter.js", import.meta.url);
-  const { startExporter } = (await import(compiled.href)) as typeof Exporter;
+  const compiled = (path: string): Promise<unknown> => import(new URL(`../dist/${path}`, import.meta.url).href);
+  const { startExporter } = (await compiled("service/exporter.js")) as typeof Exporter;
+  const { loadParts } = (await compiled("service/parts/all.js")) as typeof Parts;
+  // Its peers exist only in the recording.
+  const createParts = await loadParts(config, { askPeer: () => Promise.resolve([]) });
   await startExporter(config, {
     build: { version, revision: "recording" },
     addonDirectory: "",
@@ -47,8 +51,7 @@ export async function playRecording({ flags, page, scheme }: Options): Promise<v
     journal: openJournal({ path: config.journalPath }, { log, now, lock: () => true }),
     log,
     now,
-    // Its peers exist only in the recording.
-    askPeer: () => Promise.resolve([]),
+    createParts,
     watchCorosync(_options, { apply }) {
       void play(apply);
       return { pump: () => undefined, close: () => Promise.resolve() };

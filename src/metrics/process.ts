@@ -37,6 +37,11 @@ export const exporterSection: MetricSection = {
       help: "Failed reads and writes of the journal.",
       read: ({ sources }) => sources.journalErrors(),
     },
+    votequorum_exporter_part_errors_total: {
+      help: "Internal errors in alerting, why or the pages. Metrics and journal go on.",
+      labelNames: ["part"],
+      read: ({ sources }) => Object.entries(sources.partErrors()).map(([part, value]) => ({ labels: { part }, value })),
+    },
     votequorum_exporter_config_last_reload_successful: {
       help: "1 if the configuration file was loaded at the last attempt, 0 if it was invalid.",
       read: ({ sources }) => sources.isConfigLoaded(),

@@ -13,10 +13,12 @@ import type { Store } from "../state/store.ts";
 export interface MetricsSources extends Pick<Store, "state" | "isRestored"> {
   readonly now: () => Instant;
   readonly journalErrors: () => number;
+  /** The number of errors in each attached part, by its name. */
+  readonly partErrors: () => Readonly<Record<string, number>>;
   readonly alertmanagers: () => readonly AlertmanagerStatus[];
   readonly receivers: () => readonly ReceiverStatus[];
   /** Quorum losses that ended before any Alertmanager accepted the alert. */
-  readonly missed: () => number;
+  readonly missed: () => number | undefined;
   /** Whether the last attempt to load the configuration succeeded. */
   readonly isConfigLoaded: () => boolean;
   /** Whether the last attempt to load the web configuration succeeded, or undefined without one. */

@@ -6,10 +6,15 @@ import type { Certificate } from "../state/health/exporter-findings.ts";
 type TlsFiles = Pick<SecureContextOptions, "cert" | "ca">;
 type ValidityPeriod = Omit<Certificate, "name">;
 
+/** The TLS settings of a client, with the name of what it connects to. */
+export interface ClientTls {
+  readonly name: string;
+  readonly tls: TlsFiles;
+}
+
 interface TlsSettings {
   readonly server: TlsFiles | undefined;
-  /** The TLS settings of clients, each with the name of what it connects to. */
-  readonly clients: readonly { readonly name: string; readonly tls: TlsFiles }[];
+  readonly clients: readonly ClientTls[];
 }
 
 /** The returned function is called for every scrape, so it parses a certificate only when that has changed. */

@@ -10,16 +10,17 @@ import { readCommandLine } from "../config/flags/command-line.ts";
 import { flagTable } from "../config/flags/flag-table.ts";
 import { readWebConfig } from "../config/web/web-config.ts";
 import { loadAddon } from "../corosync/addon.ts";
-import { checkFlags, checkServiceConfig } from "./config-check.ts";
 import { createConfigSource } from "./config-source.ts";
 import { startExporter } from "./exporter.ts";
 import { openJournal } from "../journal/journal.ts";
 import { runService } from "./lifecycle.ts";
+import { loadParts } from "./parts/all.ts";
 
 /** Returns the exit code. */
 export async function run(argv: readonly string[], deps: CommandDeps): Promise<number> {
   const { flags } = readCommandLine(argv, flagTable.exporter);
   if (!flags["config.check"]) return runExporter(argv, deps);
+  const { checkFlags, checkServiceConfig } = await import("./config-check.ts");
   if (argv.length === 1) return checkServiceConfig(deps);
   await checkFlags(await readExporterConfig(argv, deps.env), deps);
   return 0;
@@ -34,6 +35,7 @@ async function runExporter(argv: readonly string[], { env, addonDirectory, build
     log.info(loggableSettings(config), "Settings");
     // Validate the web config first. systemd retries a failed start, so it must fail before alerts or events are written.
     if (config.webConfigFile !== undefined) await readWebConfig(config.webConfigFile);
+    const createParts = await loadParts(config);
     const journal = openJournal({ path: config.journalPath }, { log, now, lock: addon.flock });
     const controlSocket = controlSocketPath(env);
     const exporter = await startExporter(config, {
@@ -48,6 +50,7 @@ async function runExporter(argv: readonly string[], { env, addonDirectory, build
       journal,
       log,
       now,
+      createParts,
     });
     // `ready` rejects, and so ends the service, if the file at --journal.path is not a journal.
     return { ...exporter, ready: journal.ready };

@@ -1,18 +1,16 @@
-// Saves the cluster state, the alert state and cached DNS addresses in the journal. They are restored as soon as the
-// journal has been read, however long that takes.
-import type { Pager } from "../alerting/delivery/pager.ts";
+// Saves the state of the cluster and of the attached parts in the journal. Both are restored as soon as the journal has
+// been read, however long that takes.
 import type { Instant } from "../instant.ts";
 import type { Journal } from "../journal/journal.ts";
 import { parseSavedState, type SavedParts, parseSavedParts } from "../journal/saved-state.ts";
-import type { DnsCache, SavedDnsCache } from "../net/names.ts";
 import { toSavedState } from "../state/quorum/state.ts";
 import type { Store } from "../state/store.ts";
+import type { AttachedParts } from "./attached-parts.ts";
 
 interface PersistenceDeps {
   readonly journal: Journal;
   readonly store: Store;
-  readonly pager: Pick<Pager, "saved" | "restore">;
-  readonly names: Pick<DnsCache, "saved" | "restore">;
+  readonly parts: Pick<AttachedParts, "saved" | "restore">;
   readonly now: () => Instant;
   readonly isStopping: () => boolean;
 }
@@ -28,24 +26,18 @@ export interface Persistence {
   readonly areCountersKnown: () => boolean;
 }
 
-/** Call it before subscribing the pager to the store, because alerts are explained from the journal's events. */
-export function startPersistence({ journal, store, pager, names, now, isStopping }: PersistenceDeps): Persistence {
-  const saved = (): SavedParts & SavedDnsCache => ({
-    state: toSavedState(store.state(), now(), isStopping()),
-    alert: pager.saved(),
-    ...names.saved(),
-  });
+/** Call it before subscribing the parts to the store, because alerts are explained from the journal's events. */
+export function startPersistence({ journal, store, parts, now, isStopping }: PersistenceDeps): Persistence {
+  const saved = (): SavedParts => ({ ...parts.saved(), state: toSavedState(store.state(), now(), isStopping()) });
 
   store.subscribe((changes, _state, revised) => {
     if (revised !== undefined) journal.revise(revised, saved());
     else if (changes.length > 0) journal.write(changes, saved());
   });
   void journal.restored.then((restored) => {
-    const { alert, state } = parseSavedParts(restored);
     const options = { isStale: journal.wasStale() };
-    names.restore(restored);
-    pager.restore(alert, options);
-    store.restore(parseSavedState(state, options));
+    parts.restore(restored, options);
+    store.restore(parseSavedState(parseSavedParts(restored).state, options));
   });
   // A rejection means that the file is not a journal. It is ignored here, because it already makes the process exit.
   journal.ready.then(store.stopWaiting, () => undefined);

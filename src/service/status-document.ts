@@ -1,7 +1,7 @@
 // The response of GET /api/v1/status, also shown by the status page and the command `status`. Times are RFC 3339 in
 // UTC.
 import { explainConnectionFailure } from "../corosync/errors.ts";
-import { changeKinds, type KnownEvent } from "../state/quorum/change.ts";
+import { changeKinds } from "../state/quorum/change.ts";
 import {
   type CurrentQuorum,
   currentQuorumState,
@@ -12,7 +12,7 @@ import {
 import { type ClusterConfig, totemSettings } from "../state/cmap/cluster-config.ts";
 import type { Instant } from "../instant.ts";
 import { DEAD, LEAVING } from "../state/quorum/corosync-event.ts";
-import { detectAllFindings, nonMemberNames, nonMemberIds, quorumSummaryText } from "../state/health/explain.ts";
+import { detectAllFindings, nonMemberNames, quorumSummaryText } from "../state/health/explain.ts";
 import { assessLinks, LOSS_WINDOW_MS } from "../state/ring/degradation.ts";
 import { type Finding, findingText } from "../state/health/finding.ts";
 import { type MissingNodesReason, wasNodeStoppedCleanly } from "../state/health/redundancy-findings.ts";
@@ -22,7 +22,6 @@ import { lossRatio } from "../state/ring/link-quality.ts";
 import { type VotequorumFlag, flagBits, hasFlag } from "../state/quorum/flags.ts";
 import { ownClusterAndNodeName, nodeName } from "../state/quorum/names.ts";
 import type { State } from "../state/quorum/state.ts";
-import { faultsOfMissingNodes } from "../why/own-journal.ts";
 import type {
   AlertmanagerStatus,
   ReceiverStatus,
@@ -38,8 +37,8 @@ interface StatusSources {
   readonly version: string;
   readonly state: State;
   readonly isRestored: boolean;
-  /** The changes in the journal, oldest first. */
-  readonly events: readonly KnownEvent[];
+  /** What the journal says about the missing nodes. */
+  readonly absences: readonly MissingNodesReason[];
   readonly alertmanagers: readonly AlertmanagerStatus[];
   readonly problems: readonly string[];
   readonly hostname: string;
@@ -52,10 +51,9 @@ interface StatusSources {
 }
 
 export function statusDocument(sources: StatusSources, now: Instant): StatusDocument {
-  const { version, state, isRestored, alertmanagers, problems } = sources;
+  const { version, state, isRestored, absences, alertmanagers, problems } = sources;
   const quorum = currentQuorumState(state, now);
   const { clusterName, nodeName: ownName } = ownClusterAndNodeName(state);
-  const absences = quorum === undefined ? [] : explainAbsentNodes(sources, quorum);
   const found = quorum === undefined ? [] : detectAllFindings(state, quorum, now, absences);
   return {
     version,
@@ -103,15 +101,6 @@ export function explainUnknownQuorum({ connection, isUndeclared }: State): strin
     case "disconnected":
       return explainConnectionFailure(connection);
   }
-}
-
-function explainAbsentNodes({ state, events }: StatusSources, quorum: CurrentQuorum): readonly MissingNodesReason[] {
-  const allIds = nonMemberIds(quorum);
-  return faultsOfMissingNodes(allIds, state, events).map(({ cause, nodeIds, message }) => ({
-    nodeIds: cause === "alone" ? allIds : nodeIds,
-    message,
-    isStopped: cause === "seems-stopped",
-  }));
 }
 
 function statusLinks(state: State, now: Instant): readonly StatusLink[] {

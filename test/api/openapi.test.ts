@@ -97,7 +97,7 @@ test("a status that is built from corosync events matches the OpenAPI schema", (
     hostname: "node1",
     state: healthy,
     isRestored: true,
-    events: [],
+    absences: [],
     alertmanagers: [],
     receivers: [],
     exporterFindings: [],

@@ -167,11 +167,7 @@ async function boot(world: World, nodeId: number, disk?: "slow"): Promise<Export
   const persistence = startPersistence({
     journal,
     store,
-    pager: {
-      saved: () => ({ alerts: {}, missed: 0, webhooks: {}, alertmanagers: {}, messages: {}, answeringPeerIds: [] }),
-      restore: ignore,
-    },
-    names: { saved: () => ({ addresses: [] }), restore: ignore },
+    parts: { saved: () => ({}), restore: ignore },
     now,
     isStopping: () => isStopping,
   });

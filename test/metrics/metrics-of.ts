@@ -10,6 +10,7 @@ export function metricsOf(state: () => State, ms: number, sources: Partial<Metri
     isRestored: () => true,
     now: () => at(ms),
     journalErrors: () => 0,
+    partErrors: () => ({ alerting: 0, why: 0, pages: 0 }),
     alertmanagers: () => [],
     receivers: () => [],
     missed: () => 0,

@@ -28,6 +28,14 @@ const refused = [
     code: 'await import("../../why/own-journal.ts");',
     message: /alerting\/ cannot import why\//,
   },
+  ...["alerting/delivery/pager", "why/own-journal", "peers/reports", "service/pages/html", "service/parts/all"].map(
+    (part) => ({
+      what: `an import of ${part} in the exporter proper`,
+      filePath: "src/service/http/routes.ts",
+      code: `import type {} from "../../${part}.ts";`,
+      message: /service\/ cannot import/,
+    }),
+  ),
   {
     what: "node:fs in a pure part",
     filePath: "src/alerting/rules/text.ts",

@@ -8,6 +8,7 @@ import { until } from "../../lab/until.ts";
 import { createPager } from "../../src/alerting/delivery/pager.ts";
 import { readExporterConfig } from "../../src/config/config.ts";
 import { openJournal } from "../../src/journal/journal.ts";
+import { parseSavedParts } from "../../src/journal/saved-state.ts";
 import { startPersistence } from "../../src/service/persistence.ts";
 import { createStore } from "../../src/state/store.ts";
 import { realDeps } from "../alerting/delivery/receivers.ts";
@@ -57,8 +58,11 @@ async function bootWithJournalOf(ownNodeId: number, t: TestContext) {
   });
   const journal = openJournal({ path }, { log: realDeps.log, now, lock: () => true });
   const store = createStore({ ...started(BOOT_MS, "next boot"), freshForMs: Infinity });
-  const names = { saved: () => ({ addresses: [] }), restore: () => undefined };
-  const persistence = startPersistence({ journal, store, pager, names, now, isStopping: () => false });
+  const parts: Parameters<typeof startPersistence>[0]["parts"] = {
+    saved: () => ({ alert: pager.saved() }),
+    restore: (restored, options) => pager.restore(parseSavedParts(restored).alert, options),
+  };
+  const persistence = startPersistence({ journal, store, parts, now, isStopping: () => false });
   store.subscribe(pager.update);
   t.after(async () => {
     await Promise.all([pager.close(), journal.flushed()]);

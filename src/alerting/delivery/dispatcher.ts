@@ -60,7 +60,7 @@ interface RetryState {
 
 export function startDispatcher<Item extends DueRequest, Result extends DeliveryOutcome>(
   integration: ReceiverCallbacks<Item, Result>,
-  endpoint: Pick<ReceiverEndpoint, "waitMs" | "forgetError" | "target">,
+  endpoint: Pick<ReceiverEndpoint, "waitMs" | "forgetError" | "target" | "onError">,
   nowMs: () => number,
 ): Dispatcher {
   const { isWorking = () => true, longestRetryMs = MAX_RETRY_DELAY_MS } = integration;
@@ -82,10 +82,18 @@ export function startDispatcher<Item extends DueRequest, Result extends Delivery
       return [];
     });
     clearTimeout(timer);
-    if (delaysMs.length > 0) timer = setTimeout(wake, Math.ceil(Math.min(...delaysMs)));
+    if (delaysMs.length > 0) timer = setTimeout(wakeInBackground, Math.ceil(Math.min(...delaysMs)));
     if (hasFailedInOutage && items.length === 0 && isWorking()) {
       hasFailedInOutage = false;
       endpoint.forgetError();
+    }
+  }
+
+  function wakeInBackground(): void {
+    try {
+      wake();
+    } catch (error) {
+      endpoint.onError(error);
     }
   }
 
@@ -121,17 +129,27 @@ export function startDispatcher<Item extends DueRequest, Result extends Delivery
   function start(item: Item): void {
     const wasWorking = isWorking();
     const version = versionOf(item);
-    const request = integration.send(item).then((result) => {
-      inFlight.delete(request);
-      if (result.reason !== undefined) hasFailedInOutage = !wasWorking && isTransientFailure(result);
-      integration.record(item, result);
-      backOff({ key: item.key, version }, result);
-      wake();
-    });
+    const request = integration
+      .send(item)
+      .then((result): DeliveryOutcome["kind"] => {
+        if (result.reason !== undefined) hasFailedInOutage = !wasWorking && isTransientFailure(result);
+        integration.record(item, result);
+        return result.kind;
+      })
+      .catch((error: unknown) => {
+        endpoint.onError(error);
+        // The receiver may have got the request, so a bug must not cause the quick retries.
+        return "rejected" as const;
+      })
+      .then((kind) => {
+        inFlight.delete(request);
+        backOff({ key: item.key, version }, kind);
+        wakeInBackground();
+      });
     inFlight.set(request, item);
   }
 
-  function backOff({ key, version }: DueRequest, { kind }: DeliveryOutcome): void {
+  function backOff({ key, version }: DueRequest, kind: DeliveryOutcome["kind"]): void {
     const delivery = deliveries.get(key);
     // Ignore the outcome if the content has changed since this attempt began: it says nothing about the new version.
     if (!delivery || !isDeepStrictEqual(delivery.version, version)) return;

@@ -54,12 +54,13 @@ export interface ReceiverEndpoint<To extends ReceiverTarget = ReceiverTarget> {
   /** How much longer `Retry-After` applies. */
   readonly waitMs: () => number;
   readonly status: () => Omit<ReceiverStatus, "pending">;
+  readonly onError: ReceiverDeps["onError"];
 }
 
 export function createReceiverEndpoint<To extends ReceiverTarget>(
   kind: ReceiverKind,
   firstConfig: EndpointConfig<To>,
-  { log, now, network, createClient }: ReceiverDeps,
+  { log, now, network, createClient, onError }: ReceiverDeps,
 ): ReceiverEndpoint<To> {
   const receiverLog = createReceiverLog(log, kind);
   let config = firstConfig;
@@ -165,6 +166,7 @@ export function createReceiverEndpoint<To extends ReceiverTarget>(
         return { kind: failureKind(failure), reason };
       }
     },
+    onError,
     waitMs: () => Math.max(0, notBeforeMs - now().monotonicMs),
     status: () => ({ kind, name: target.name, error, sent, failed }),
   };

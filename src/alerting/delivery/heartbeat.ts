@@ -20,6 +20,8 @@ export interface HeartbeatDeps extends ReceiverDeps {
   readonly quorum: () => CurrentQuorum | undefined;
   /** Whether all other receivers keep failing, so that only a missing heartbeat can show that this node cannot page. */
   readonly isMute: () => boolean;
+  /** Whether alerting keeps throwing exceptions, so that this node may not page either. */
+  readonly keepsFailing?: () => boolean;
 }
 
 export function startHeartbeat(config: EndpointConfig, deps: HeartbeatDeps): Heartbeat {
@@ -82,6 +84,7 @@ function explainRefusal({ text }: HttpResponse): string | undefined {
 }
 
 function reasonToSkipHeartbeat(deps: HeartbeatDeps): string | undefined {
+  if (deps.keepsFailing?.() === true) return "alerting keeps having internal errors";
   if (deps.isMute()) return "all other receivers keep failing";
   const quorum = deps.quorum();
   if (quorum === undefined) return "corosync does not answer";

@@ -1,7 +1,7 @@
 // Evaluates the alerts of this node, and hands them to every receiver.
 import { setTimeout as sleep } from "node:timers/promises";
 import type { Labels } from "../rules/alert.ts";
-import { type CauseExplainer, failSafeExplainer } from "../rules/explainer.ts";
+import type { CauseExplainer } from "../rules/explainer.ts";
 import { markAlertAccepted, emptyEvaluation, evaluateAlerts } from "../rules/evaluation.ts";
 import { mergeEvaluations, saveEvaluation } from "../rules/saved.ts";
 import { nodeLabels, testAlertText } from "../rules/text.ts";
@@ -18,6 +18,7 @@ import { receiverFindings } from "../../state/health/exporter-findings.ts";
 import type { Finding, Severity } from "../../state/health/finding.ts";
 import type { State } from "../../state/quorum/state.ts";
 import { errorText } from "../../text.ts";
+import type { HeartbeatDeps } from "./heartbeat.ts";
 import type { NotifyDeps } from "./notify.ts";
 import { type PeerStatusFetcher, createPeerWatch } from "./peer-watch.ts";
 import {
@@ -32,10 +33,10 @@ import { queueResolvedMessages } from "./records.ts";
 import { type RestoreOptions, restorePager, type SavedPager } from "./saved.ts";
 import { createWebhookStandIn } from "./stand-in.ts";
 
-export interface PagerDeps extends ReceiverDeps, Pick<NotifyDeps, "askPeer"> {
+export interface PagerDeps extends ReceiverDeps, Pick<NotifyDeps, "askPeer">, Pick<HeartbeatDeps, "keepsFailing"> {
   /** Called when `saved()` may have changed. */
   readonly onChange: () => void;
-  /** Names the cause of an alert. If it throws, the alert goes out without one. */
+  /** Names the cause of an alert. It must not throw. */
   readonly explainer: CauseExplainer;
   /** Asks a peer for its status. If this is missing, no peer ever answers. */
   readonly askStatus?: PeerStatusFetcher;
@@ -93,23 +94,13 @@ const STOP_HEARTBEAT_AFTER_MS = 1_200_000;
 const NAMES_UNKNOWN_ERROR = "not sent, because corosync has not reported the names of cluster and node yet";
 
 export function createPager(firstConfig: ReceiversConfig, deps: PagerDeps): Pager {
-  const { now, onChange, setupFindings = () => [] } = deps;
+  const { now, onChange, onError, explainer, setupFindings = () => [] } = deps;
   const { askStatus = () => Promise.reject(new Error("no peers")) } = deps;
   const nowMs = () => now().monotonicMs;
   let externalLabels: Labels = {};
   let evaluation = emptyEvaluation;
   let warnings = noWarnings;
   let latestState: State | undefined;
-  let hasExplainerFailed = false;
-  const explainer = failSafeExplainer(deps.explainer, (error) => {
-    // Log only the first error. Alert texts are rebuilt at each poll, so the same bug would be logged every second.
-    if (hasExplainerFailed) return;
-    hasExplainerFailed = true;
-    deps.log.error(
-      { error: errorText(error) },
-      "Cannot explain an alert, so it names no cause: please report this bug",
-    );
-  });
 
   const quorum = () => latestState && currentQuorumState(latestState, now());
   let running = noReceivers;
@@ -121,9 +112,9 @@ export function createPager(firstConfig: ReceiversConfig, deps: PagerDeps): Page
     });
   /** Since when every receiver that pages has had an error. */
   let failingSinceMs: number | undefined;
-  const peerWatch = createPeerWatch({ askStatus, nowMs });
+  const peerWatch = createPeerWatch({ askStatus, nowMs, onError });
   const reachesPeers = () => peerWatch.answeringIds().length > 0;
-  const standIn = createWebhookStandIn({ askStatus, nowMs, reachesPeers, onNeeded: evaluateAgain });
+  const standIn = createWebhookStandIn({ askStatus, nowMs, onError, reachesPeers, onNeeded: evaluateAgain });
 
   function configure(config: ReceiversConfig): void {
     ({ externalLabels } = config);

@@ -46,13 +46,14 @@ export interface PeerWatchDeps {
   readonly askStatus: PeerStatusFetcher;
   /** The time on the monotonic clock. */
   readonly nowMs: () => number;
+  readonly onError: (error: unknown) => void;
 }
 
 type LastQueryResult =
   | { readonly kind: "answered"; readonly status: PeerStatus }
   | { readonly kind: "silent"; readonly sinceMs: number; readonly forMs: number; readonly reason: string };
 
-export function createPeerWatch({ askStatus, nowMs }: PeerWatchDeps): PeerWatch {
+export function createPeerWatch({ askStatus, nowMs, onError }: PeerWatchDeps): PeerWatch {
   const askedAtMs = new Map<number, number>();
   const answers = new Map<number, LastQueryResult>();
   let answeringIds = new Set<number>();
@@ -144,10 +145,12 @@ export function createPeerWatch({ askStatus, nowMs }: PeerWatchDeps): PeerWatch 
       const nodeId = nextPeer()?.nodeId;
       if (nodeId === undefined) return;
       askedAtMs.set(nodeId, nowMs());
-      askStatus(nodeId).then(
-        (status) => noteStatus(nodeId, status),
-        (error: unknown) => noteSilence(nodeId, errorText(error)),
-      );
+      askStatus(nodeId)
+        .then(
+          (status) => noteStatus(nodeId, status),
+          (error: unknown) => noteSilence(nodeId, errorText(error)),
+        )
+        .catch(onError);
     },
     concerns: () => watched().flatMap(concernsOf),
     answeringIds: () => [...answeringIds],

@@ -34,6 +34,8 @@ export interface ReceiverDeps {
   readonly now: () => Instant;
   /** URL of this exporter. */
   readonly generatorUrl: () => string;
+  /** Takes an exception from a timer or a callback, where no caller could catch it. */
+  readonly onError: (error: unknown) => void;
   readonly network: Network;
   readonly createClient: (source: HasClientConfig, network: Network) => HttpSender;
 }

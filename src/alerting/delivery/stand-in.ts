@@ -22,7 +22,13 @@ interface WebhookStandInDeps extends PeerWatchDeps {
   readonly onNeeded: () => void;
 }
 
-export function createWebhookStandIn({ askStatus, nowMs, reachesPeers, onNeeded }: WebhookStandInDeps): WebhookStandIn {
+export function createWebhookStandIn({
+  askStatus,
+  nowMs,
+  reachesPeers,
+  onNeeded,
+  onError,
+}: WebhookStandInDeps): WebhookStandIn {
   /** When to check the other members next, or undefined while no page is left to other nodes. */
   let nextCheckMs: number | undefined;
   let isNeeded = false;
@@ -56,7 +62,7 @@ export function createWebhookStandIn({ askStatus, nowMs, reachesPeers, onNeeded 
       nextCheckMs ??= nowMs() + CHECK_INTERVAL_MS;
       if (nowMs() < nextCheckMs) return;
       nextCheckMs = nowMs() + CHECK_INTERVAL_MS;
-      void check(ownId, memberIds);
+      check(ownId, memberIds).catch(onError);
     },
     isNeeded: () => isNeeded,
   };

@@ -142,7 +142,13 @@ export function startWebhook(config: WebhookConfig, deps: WebhookDeps): Webhook 
   function endTestLater(notification: Notification): void {
     const key = `test/${notification.labels["severity"]}`;
     const end = { ...notification, key, endsAtMs: now().realtimeMs };
-    const timer = setTimeout(() => endTest(timer, end), TEST_ALERT_DURATION_MS).unref();
+    const timer = setTimeout(() => {
+      try {
+        endTest(timer, end);
+      } catch (error) {
+        endpoint.onError(error);
+      }
+    }, TEST_ALERT_DURATION_MS).unref();
     tests.set(timer, end);
     onChange();
   }

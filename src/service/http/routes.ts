@@ -1,13 +1,19 @@
-// The routes of the exporter.
+// The routes of the exporter proper: readiness, metrics and the API.
 import type { Express } from "express";
 import type { ReceiverReport } from "../../api/messages.ts";
+import type { StatusDocument } from "../../api/status.ts";
+import type { State } from "../../state/quorum/state.ts";
 import { nodeIdentity } from "../identity.ts";
 import { type AppOptions, sendMetrics, sendText } from "./app.ts";
-import { listEvents, queryOf, streamEvents } from "./events.ts";
-import { addPageRoutes, type PageDeps } from "./pages.ts";
-import { addDocsAndAssetRoutes } from "./runbooks.ts";
+import { type EventFeed, listEvents, queryOf, streamEvents } from "./events.ts";
 
-export interface RouteDeps extends PageDeps {
+export interface RouteDeps extends EventFeed {
+  /** The value of `--web.telemetry-path`. */
+  readonly telemetryPath: string;
+  readonly state: () => State;
+  readonly status: () => StatusDocument;
+  /** Awaited before `status` is called. */
+  readonly prepareStatus?: () => Promise<void>;
   /** Renders the metrics in Prometheus' text format. */
   readonly metrics: () => Promise<string>;
   readonly isReady: () => boolean;
@@ -27,13 +33,12 @@ export function addRoutes(app: Express, { web }: AppOptions, deps: RouteDeps): v
   app.get(telemetryPath, async (request, response) => {
     sendMetrics(request, response, await deps.metrics());
   });
-  app.get("/api/v1/status", (request, response) => {
+  app.get("/api/v1/status", async (request, response) => {
     const isForPeer = queryOf(request).get("view") === "messages";
+    if (!isForPeer) await deps.prepareStatus?.();
     const status = isForPeer ? nodeIdentity(deps.state()) : deps.status();
     response.json({ ...status, messages: deps.reports?.() });
   });
   app.get("/api/v1/events", listEvents(deps));
   app.get("/api/v1/events/stream", streamEvents(deps, web));
-  addPageRoutes(app, deps);
-  addDocsAndAssetRoutes(app);
 }

@@ -1,14 +1,14 @@
 // POST /-/test-alert?severity=critical. It can page somebody, so it belongs on the control socket only.
 import type { Express } from "express";
-import type { Pager } from "../../alerting/delivery/pager.ts";
-import { severities } from "../../state/health/finding.ts";
+import type { TestResult } from "../../api/test-alert.ts";
+import { severities, type Severity } from "../../state/health/finding.ts";
 import type { AppOptions } from "./app.ts";
 import { HttpError } from "./http-error.ts";
 
 export function addTestAlertRoute(
   app: Express,
   { isControl }: Pick<AppOptions, "isControl">,
-  test: Pager["test"],
+  test: (severity: Severity) => Promise<readonly TestResult[]>,
 ): void {
   if (!isControl) return;
   app.post("/-/test-alert", async (request, response) => {

@@ -23,6 +23,11 @@ export interface Certificate {
   readonly notAfterMs: number;
 }
 
+export interface FailedPart {
+  readonly name: string;
+  readonly isNeededToPage: boolean;
+}
+
 interface ReceiverLastResult {
   readonly kind: string;
   readonly name: string;
@@ -32,6 +37,27 @@ interface ReceiverLastResult {
 /** @param problems whole sentences, each with its advice */
 export function configFindings(problems: readonly string[]): Findings {
   return toFindings(problems.map((message) => ({ code: "config-invalid", message, nextSteps: [] })));
+}
+
+export function missingAddressFindings(problems: readonly string[]): Findings {
+  return toFindings(
+    problems.map((problem) => ({
+      code: "listen-address-missing",
+      message: `${problem}.`,
+      nextSteps: ["Bring that address up, or correct --web.listen-address. The exporter keeps trying."],
+    })),
+  );
+}
+
+/** The error itself is left to the log, because the status may be readable without a login. */
+export function failedPartFindings({ name, isNeededToPage }: FailedPart): Findings {
+  return toFindings([
+    {
+      code: isNeededToPage ? "alerting-failed" : "part-failed",
+      message: `The exporter had an internal error in its part "${name}". Metrics and journal are not affected${isNeededToPage ? ", but this node may page nobody" : ""}.`,
+      nextSteps: ["Report the error in the exporter's log as a bug, and restart the exporter if it lasts."],
+    },
+  ]);
 }
 
 export function receiverFindings(receivers: readonly ReceiverLastResult[]): Findings {

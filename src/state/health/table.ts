@@ -121,6 +121,7 @@ export const healthTable = {
     headline: "the exporter of a node is down",
     runbook: "VotequorumExporterDown",
   },
+  "alerting-failed": { effect: "unmonitored", headline: "alerting had an internal error", runbook: null },
   "receiver-failing": {
     effect: "unmonitored",
     headline: "notifications are failing",
@@ -136,6 +137,7 @@ export const healthTable = {
     headline: "a certificate needs to be renewed",
     runbook: "VotequorumCertificateExpiring",
   },
+  "listen-address-missing": { effect: "unmonitored", headline: "a listen address is missing", runbook: null },
   "mtu-differs": { effect: "none", headline: "a link has a smaller MTU", runbook: "CorosyncLinkDegraded" },
   "never-joined": { effect: "none", headline: "a node has never joined", runbook: "CorosyncNodeLost" },
   "corosync-paused": { effect: "none", headline: "corosync was paused", runbook: "CorosyncNotScheduled" },
@@ -146,6 +148,7 @@ export const healthTable = {
     runbook: null,
   },
   "qdevice-needed": { effect: "none", headline: "quorum depends on the quorum device", runbook: null },
+  "part-failed": { effect: "none", headline: "a part of the exporter had an internal error", runbook: null },
 } as const satisfies Record<string, FindingDefinition>;
 
 export type FindingCode = keyof typeof healthTable;

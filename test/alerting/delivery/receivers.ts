@@ -1,4 +1,5 @@
 // What the tests of single receivers share.
+import assert from "node:assert/strict";
 import { pino } from "pino";
 import { type Alert, type AlertName, alertNames, idleAlert } from "../../../src/alerting/rules/alert.ts";
 import type { AlertRoute, AlertRoutes } from "../../../src/alerting/rules/routes.ts";
@@ -16,6 +17,7 @@ export const realDeps = {
   createClient: createHttpClient,
   onAccepted: () => undefined,
   onChange: () => undefined,
+  onError: assert.ifError,
   isMute: () => false,
   explainer: knowsNoCause,
 };

@@ -199,6 +199,7 @@ export class Simulation implements Disposable {
         log: { debug: log, info: log, warn: log, error: log },
         now: () => at(this.nowMs),
         onChange: () => this.#write(),
+        onError: assert.ifError,
         explainer: {
           whyMissing: (nodeIds, state) => explainMissingNodes(nodeIds, state, history),
           whyReset: (state) => explainReset(state, history),

@@ -6,6 +6,7 @@ import { type Cluster, type ClusterNode, startCluster } from "../../../lab/clust
 import { type Exporter, startExporter } from "../../../lab/exporter.ts";
 import { asUser } from "../../../lab/machine.ts";
 import { until } from "../../../lab/until.ts";
+import type { StatusDocument } from "../../../src/api/status.ts";
 
 const isUp = (exporter: Exporter, value: number) =>
   exporter.shows(`votequorum_up ${value}`, (scrape) => {
@@ -138,3 +139,18 @@ async function reload(cluster: Cluster, from: ClusterNode, config: string) {
   for (const node of cluster.nodes) await writeFile(node.configFile, config);
   await from.run("corosync-cfgtool -R");
 }
+
+test("a missing listen address is a finding while the exporter watches corosync, and is bound when it appears", async () => {
+  await using cluster = await startCluster({ nodes: 1 });
+  const node = cluster.node(1);
+  const addresses = [node.address, "192.0.2.1"].map((host) => `--web.listen-address=${host}:10064`);
+  const exporter = await startExporter(node, addresses);
+  const status = async () => (await (await exporter.get("/api/v1/status")).json()) as StatusDocument;
+  const missing = async () => (await status()).findings.find(({ code }) => code === "listen-address-missing");
+  await isUp(exporter, 1);
+  assert.match((await missing())?.message ?? "", /192\.0\.2\.1:10064: no network interface has this address/);
+
+  await node.run("ip address add 192.0.2.1/32 dev lo");
+  await until("the finding is gone", async () => (await missing()) === undefined);
+  await node.run("wget -qO- http://192.0.2.1:10064/metrics | grep '^votequorum_up.* 1$'");
+});

@@ -14,6 +14,8 @@ import { until as awaitResult } from "../../../lab/until.ts";
 import { addRoutes, type RouteDeps } from "../../../src/service/http/routes.ts";
 import { type Server, type ServerOptions, startServer } from "../../../src/service/http/server.ts";
 import { addTestAlertRoute } from "../../../src/service/http/test-alert.ts";
+import { addDocsAndAssetRoutes } from "../../../src/service/http/runbooks.ts";
+import { createPageHandlers } from "../../../src/service/parts/page-routes.ts";
 import type { Pager } from "../../../src/alerting/delivery/pager.ts";
 import { events, quorate } from "../../api/statuses.ts";
 import { healthy } from "../../state/quorum/events.ts";
@@ -60,12 +62,15 @@ export async function serve(
     subscribe: () => () => undefined,
     ...deps,
   };
+  const pages = createPageHandlers(routeDeps);
   const server = await startServer(
     { listen: [{ kind: "tcp", host: "127.0.0.1", port: 0 }], ...options },
     {
       addRoutes(app, appOptions) {
         addRoutes(app, appOptions, routeDeps);
         addTestAlertRoute(app, appOptions, testAlert);
+        for (const [path, handler] of Object.entries(pages)) app.get(path, handler);
+        addDocsAndAssetRoutes(app);
       },
       log: { debug: write, info: write, warn: write, error: write },
     },

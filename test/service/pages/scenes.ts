@@ -1,7 +1,7 @@
 // Clusters with a past, as the first node sees them.
 import type { StatusDocument, StatusQuorum } from "../../../src/api/status.ts";
 import { upgradeStatus } from "../../../src/api/upgrade-status.ts";
-import type { PageDeps } from "../../../src/service/http/pages.ts";
+import type { RouteDeps } from "../../../src/service/http/routes.ts";
 import type { ChangePayload, KnownEvent, RecordedEvent } from "../../../src/state/quorum/change.ts";
 import { quorate } from "../../api/statuses.ts";
 import { config, healthy } from "../../state/quorum/events.ts";
@@ -15,7 +15,7 @@ export interface SceneOptions {
   readonly status?: Partial<StatusDocument>;
 }
 
-export type Scene = Pick<PageDeps, "status" | "state" | "events">;
+export type Scene = Pick<RouteDeps, "status" | "state" | "events">;
 
 export const NOW_MS = Date.parse(quorate.time);
 

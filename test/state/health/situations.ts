@@ -50,7 +50,7 @@ export function statusIn(situation: Situation): StatusDocument {
       version: "1.2.3",
       state: run(events).state,
       isRestored: true,
-      events: [],
+      absences: [],
       alertmanagers: [],
       problems: [],
       hostname: "node1",

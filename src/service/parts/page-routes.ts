@@ -1,6 +1,6 @@
 // GET / and /events: the pages for people. They are rendered one at a time and in short steps, so that an alert or a
 // scrape never waits for a whole page, however many tabs are open.
-import type { Express, Request, RequestHandler } from "express";
+import type { Request, Response } from "express";
 import type { StatusDocument } from "../../api/status.ts";
 import type { State } from "../../state/quorum/state.ts";
 import { renderEventsPage } from "../pages/events.ts";
@@ -11,15 +11,18 @@ import { renderStatusPage } from "../pages/status-page.ts";
 import { yieldToEventLoop } from "../pages/steps.ts";
 import { type TimelineRange, timelineRanges, renderTimeline } from "../pages/timeline.ts";
 import type { ExplainedIncident } from "../../why/text/text.ts";
-import { type EventFeed, queryOf, readEventId } from "./events.ts";
-import { HttpError } from "./http-error.ts";
+import { type EventFeed, queryOf, readEventId } from "../http/events.ts";
+import { HttpError } from "../http/http-error.ts";
 
-export interface PageDeps extends EventFeed {
+interface PageDeps extends EventFeed {
   /** The value of `--web.telemetry-path`. */
   readonly telemetryPath: string;
   readonly status: () => StatusDocument;
   readonly state: () => State;
 }
+
+type PageHandler = (request: Request, response: Response) => Promise<void>;
+export type PageHandlers = Readonly<Record<"/" | "/events", PageHandler>>;
 
 type RenderPage = (request: Request) => string | Promise<string>;
 
@@ -34,13 +37,9 @@ const MAX_WAITING_PAGES = 32;
 /** The cache expires after this long even without new events, so that the timeline keeps advancing. */
 const PAGE_CACHE_TTL_MS = 10_000;
 
-export function addPageRoutes(app: Express, deps: PageDeps): void {
+export function createPageHandlers(deps: PageDeps): PageHandlers {
   const inTurn = createRenderQueue();
-  app.get("/", inTurn(createStatusPage(deps)));
-  app.get(
-    "/events",
-    inTurn((request) => eventsPage(request, deps)),
-  );
+  return { "/": inTurn(createStatusPage(deps)), "/events": inTurn((request) => eventsPage(request, deps)) };
 }
 
 function createStatusPage(deps: PageDeps): RenderPage {
@@ -80,21 +79,18 @@ function hostOf(request: Request): string {
   return (request.get("Host") ?? "").replace(/:\d+$|[[\]]/g, "").toLowerCase();
 }
 
-function createRenderQueue(): (render: RenderPage) => RequestHandler {
+function createRenderQueue(): (render: RenderPage) => PageHandler {
   let previous = Promise.resolve();
   let waiting = 0;
-  return (render) => (request, response, next) => {
-    if (waiting >= MAX_WAITING_PAGES) {
-      throw new HttpError(503, "Too many pages are waiting, try again");
-    }
+  return (render) => async (request, response) => {
+    if (waiting >= MAX_WAITING_PAGES) throw new HttpError(503, "Too many pages are waiting, try again");
     waiting += 1;
-    previous = previous
-      .then(async () => {
-        await yieldToEventLoop();
-        // Skip rendering if the browser disconnected while its request was queued.
-        if (request.socket.writable) response.send(await render(request));
-      })
-      .catch(next)
-      .finally(() => (waiting -= 1));
+    const rendered = previous.then(async () => {
+      await yieldToEventLoop();
+      // Skip rendering if the browser disconnected while its request was queued.
+      if (request.socket.writable) response.send(await render(request));
+    });
+    previous = rendered.catch(() => undefined).finally(() => (waiting -= 1));
+    await rendered;
   };
 }

@@ -1,7 +1,7 @@
 // Preloads what is needed to send an alert: the secrets, addresses and TLS settings of the receivers, and the login for
 // the peers. Name servers and the disk can fail together with the cluster.
-import type { ReceiverTarget } from "../config/receivers/endpoint-config.ts";
-import { type Network, prepareConnection } from "../net/network.ts";
+import type { ReceiverTarget } from "../../config/receivers/endpoint-config.ts";
+import { type Network, prepareConnection } from "../../net/network.ts";
 
 /** How often secrets and addresses are renewed. The manual names this interval. */
 const PRELOAD_INTERVAL_MS = 5 * 60_000;
@@ -25,12 +25,14 @@ interface DeliveryPreloaderDeps {
   /** Reads the files of all receivers again. Never rejects. */
   readonly reloadTargets: () => Promise<readonly ReceiverTarget[]>;
   readonly preparePeers: () => void;
+  readonly onError: (error: unknown) => void;
 }
 
 export function startDeliveryPreloader({
   network,
   reloadTargets,
   preparePeers,
+  onError,
 }: DeliveryPreloaderDeps): DeliveryPreloader {
   /** The number of consecutive failed DNS lookups, by receiver URL. */
   let failures: ReadonlyMap<string, number> = new Map();
@@ -47,7 +49,7 @@ export function startDeliveryPreloader({
     failures = new Map(await Promise.all(targets.map(prepareOne)));
   }
 
-  const renew = () => void prepare();
+  const renew = () => void prepare().catch(onError);
   const timer = setInterval(renew, PRELOAD_INTERVAL_MS);
   renew();
   return {

@@ -1,10 +1,10 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import { setImmediate as settled } from "node:timers/promises";
-import { defaultClient } from "../../src/config/client/http-client.ts";
-import { uncachedNames } from "../../src/net/lookup.ts";
-import { createNetwork } from "../../src/net/network.ts";
-import { startDeliveryPreloader } from "../../src/service/preloader.ts";
+import { defaultClient } from "../../../src/config/client/http-client.ts";
+import { uncachedNames } from "../../../src/net/lookup.ts";
+import { createNetwork } from "../../../src/net/network.ts";
+import { startDeliveryPreloader } from "../../../src/service/parts/preloader.ts";
 
 test("receivers' files are read and their host names resolved at startup and every 5 minutes, even while a DNS lookup hangs", async (t) => {
   t.mock.timers.enable({ apis: ["setInterval"] });
@@ -23,6 +23,7 @@ test("receivers' files are read and their host names resolved at startup and eve
     network,
     reloadTargets: () => Promise.resolve(hosts.map(targetOf)),
     preparePeers,
+    onError: assert.ifError,
   });
   hosts = ["renewed.test"];
   t.mock.timers.tick(5 * 60_000);
@@ -42,6 +43,7 @@ test("a receiver counts as unreachable after two failed DNS lookups in a row, un
     ),
     reloadTargets: () => Promise.resolve([target]),
     preparePeers: () => undefined,
+    onError: assert.ifError,
   });
   close();
   await settled();

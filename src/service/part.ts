@@ -1,0 +1,66 @@
+// The one interface between the exporter proper and what attaches to it: alerting, `why` and the pages.
+import type { ReceiverReport } from "../api/messages.ts";
+import type { AlertmanagerStatus, ReceiverStatus, StatusDocument } from "../api/status.ts";
+import type { Config } from "../config/config.ts";
+import type { Instant } from "../instant.ts";
+import type { Journal } from "../journal/journal.ts";
+import type { Log } from "../runtime/log.ts";
+import type { Finding } from "../state/health/finding.ts";
+import type { MissingNodesReason } from "../state/health/redundancy-findings.ts";
+import type { Change } from "../state/quorum/change.ts";
+import type { State } from "../state/quorum/state.ts";
+import type { ClientTls } from "./certificates.ts";
+import type { Guard } from "./guard.ts";
+import type { AddRoutes } from "./http/app.ts";
+
+/** What the exporter offers to a part. Nothing here changes the state. */
+export interface ExporterView extends Pick<Journal, "events" | "knownEvents" | "subscribe"> {
+  readonly log: Log;
+  readonly now: () => Instant;
+  readonly state: () => State;
+  readonly status: () => StatusDocument;
+  readonly statusPageUrl: () => string;
+  /** What is wrong with the exporter itself: its configuration, certificates, addresses and parts. */
+  readonly ownFindings: () => readonly Finding[];
+  /** Call when the result of the part's `saved` may have changed. */
+  readonly save: () => void;
+}
+
+/** The exporter calls each of these functions through the part's guard, so any of them may throw or reject. */
+export interface Part {
+  readonly guard: Guard;
+  /** Called at the start, and at each reload. */
+  readonly configure?: (config: Config) => Promise<void>;
+  /** Called after each batch of events, in the same tick, once the journal has them. */
+  readonly update?: (changes: readonly Change[], state: State) => void;
+  /** The fields that the part keeps in the journal, as plain JSON. */
+  readonly saved?: () => object;
+  /** Called once, with all that the journal has. The content is not validated. */
+  readonly restore?: (saved: unknown, options: RestoreOptions) => void;
+  /** Called before a status is served, for a part that loads its code only when it is needed. */
+  readonly prepareStatus?: () => Promise<void>;
+  readonly facts?: () => PartFactReaders;
+  readonly addRoutes?: AddRoutes;
+  readonly close?: () => Promise<void>;
+}
+
+export interface RestoreOptions {
+  /** Whether the previous process kept running after its last successful write, as on a full disk. */
+  readonly isStale: boolean;
+}
+
+/** What parts add to the status and to the metrics. */
+export interface PartFacts {
+  /** All findings about exporters. Alerting adds those about receivers and peers to `ownFindings`. */
+  readonly findings: readonly Finding[] | undefined;
+  readonly absences: readonly MissingNodesReason[];
+  readonly alertmanagers: readonly AlertmanagerStatus[];
+  readonly receivers: readonly ReceiverStatus[];
+  readonly messages: readonly ReceiverReport[];
+  readonly clientTls: readonly ClientTls[];
+  readonly watchesPeers: boolean;
+  /** Quorum losses that ended before any Alertmanager accepted the alert. */
+  readonly missed: number | undefined;
+}
+
+export type PartFactReaders = { readonly [Name in keyof PartFacts]?: () => PartFacts[Name] };

@@ -1,0 +1,78 @@
+// Nobody is left untold, although nothing is delivered while there are no receivers.
+import assert from "node:assert/strict";
+import { test } from "node:test";
+import { until } from "../../../lab/until.ts";
+import { startRecorder } from "../../alerting/delivery/recorder.ts";
+import { at, cmap, connected, membership, poll } from "../../state/quorum/events.ts";
+import { type InProcessService, startInProcess } from "../in-process.ts";
+
+function connect(service: InProcessService, ms: number, members: readonly number[]): void {
+  service.apply(at(ms), [connected(ms), ...membership(ms, members), cmap(ms)]);
+}
+
+function loseQuorum(service: InProcessService): void {
+  connect(service, 1_000, [1, 2, 3]);
+  service.apply(at(2_000), [...membership(2_000, [1]), cmap(2_000)]);
+}
+
+for (const [flag, urlOf, page] of [
+  ["alertmanager.url", (url: string) => url, /CorosyncQuorumLost/],
+  ["webhook.url", (url: string) => url, /"firing".*CorosyncQuorumLost/],
+  ["notify.url", (url: string) => `ntfy+${url}/topic`, /has 1 of 3 votes, and may be fenced/],
+] as const) {
+  test(`the first receiver hears of an outage that is under way, if a reload adds --${flag}`, async (t) => {
+    using receiver = await startRecorder();
+    const service = await startInProcess(t);
+    loseQuorum(service);
+    assert.equal(await service.reload([`--${flag}=${urlOf(receiver.url)}`]), undefined);
+    let ms = 2_000;
+    await until("the page is sent", () => {
+      // Messages for people wait for a moment, by the clock that this test sets.
+      ms = Math.min(ms + 100, 4_000);
+      service.apply(at(ms), [poll(ms, [1])]);
+      return receiver.requests.find(({ body }) => page.test(body));
+    });
+  });
+}
+
+test("the first receiver hears of an outage that is under way, if a restart adds it", async (t) => {
+  using receiver = await startRecorder();
+  const first = await startInProcess(t);
+  loseQuorum(first);
+  await first.close();
+  const flags = [`--alertmanager.url=${receiver.url}`];
+  connect(await startInProcess(t, { folder: first.folder, startsAt: at(3_000), flags }), 3_000, [1]);
+  await until("the page is sent", () => receiver.requests.find(({ body }) => body.includes("CorosyncQuorumLost")));
+});
+
+test('a webhook gets its "resolved", even if the outage ended in a process that had no receivers', async (t) => {
+  using receiver = await startRecorder();
+  const flags = [`--webhook.url=${receiver.url}`];
+  const first = await startInProcess(t, { flags });
+  loseQuorum(first);
+  await until("the page is sent", () => receiver.requests[0]);
+  await first.close();
+
+  const second = await startInProcess(t, { folder: first.folder, startsAt: at(3_000) });
+  connect(second, 3_000, [1, 2, 3]);
+  await until(
+    "delivery has taken over",
+    async () => (await second.scrape()).value("votequorum_alerts_missed_total") !== undefined,
+  );
+  for (let ms = 4_000; ms <= 300_000; ms += 1_000) second.apply(at(ms), [poll(ms, [1, 2, 3])]);
+  await second.reload(flags);
+  await until("the end is sent", () =>
+    receiver.requests.find(({ body }) => /"resolved".*CorosyncQuorumLost/.test(body)),
+  );
+});
+
+test("votequorum_alerts_missed_total counts without receivers, and keeps its value when the first is added", async (t) => {
+  using receiver = await startRecorder();
+  const service = await startInProcess(t);
+  loseQuorum(service);
+  service.apply(at(3_000), membership(3_000, [1, 2, 3]));
+  for (let ms = 4_000; ms <= 300_000; ms += 1_000) service.apply(at(ms), [poll(ms, [1, 2, 3])]);
+  assert.equal((await service.scrape()).value("votequorum_alerts_missed_total"), 1);
+  await service.reload([`--alertmanager.url=${receiver.url}`]);
+  assert.equal((await service.scrape()).value("votequorum_alerts_missed_total"), 1);
+});
