@@ -50,7 +50,9 @@ export function createAttachedParts(): AttachedParts {
       return Object.assign({}, ...lastSaved.values()) as object;
     },
     restore: (saved, options) => callEach((part) => part.restore?.(saved, options)),
-    prepareStatus: async () => void (await awaitEach((part) => part.prepareStatus?.())),
+    async prepareStatus() {
+      await awaitEach((part) => part.prepareStatus?.());
+    },
     read(name) {
       const answers = parts.map((part) => part.guard.run(() => part.facts?.()[name]?.()));
       return answers.find((answer) => answer !== undefined) ?? factsWithoutParts[name];
@@ -58,6 +60,8 @@ export function createAttachedParts(): AttachedParts {
     addRoutes: (app, options) => callEach((part) => part.addRoutes?.(app, options)),
     failures: () => parts.flatMap(({ guard }) => guard.findings()),
     errorsByPart: () => Object.fromEntries(parts.map(({ guard }) => [guard.name, guard.errors()])),
-    close: async () => void (await awaitEach((part) => part.close?.())),
+    async close() {
+      await awaitEach((part) => part.close?.());
+    },
   };
 }

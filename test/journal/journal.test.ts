@@ -12,11 +12,10 @@ import {
   readFileSync,
   rmSync,
   statSync,
-  symlinkSync,
   truncateSync,
   writeFileSync,
 } from "node:fs";
-import { open } from "node:fs/promises";
+import { type FileHandle, open } from "node:fs/promises";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { test, type TestContext } from "node:test";
@@ -281,12 +280,17 @@ test("a full disk is logged once and counted, and nothing is lost once there is 
   rmSync(path);
   journal.write([], 0);
   await journal.flushed();
+  const full = await open("/dev/full", "w");
+  const prototype = Object.getPrototypeOf(full) as FileHandle;
+  const appending = context.mock.method(prototype, "appendFile", (text: string) => full.writeFile(text));
   for (const failures of [1, 2, 3]) {
-    symlinkSync("/dev/full", `${path}.tmp`);
     journal.write([lost()], failures);
     await until("each failure is counted", () => journal.errors() === failures);
   }
   assert.match(String(journal.problems()), /^Cannot write the journal: ENOSPC/);
+  assert.ok(!existsSync(`${path}.tmp`), "no temporary file keeps the disk full");
+  appending.mock.restore();
+  await full.close();
   journal.write([lost()], "room");
   await until("both lines are logged", () => journal.logged.length === 2);
   assert.deepEqual(journal.logged, ["error: Cannot write the journal", "info: Writing the journal works again"]);

@@ -45,7 +45,7 @@ export interface InProcessService {
 
 export async function startInProcess(t: TestContext, options: Options = {}): Promise<InProcessService> {
   const { folder = mkdtempSync(join(tmpdir(), "votequorum-service-")) } = options;
-  const { changeView = (view) => view, changePart = (part) => part } = options;
+  const { changeView = (view: ExporterView) => view, changePart = (part: Part) => part } = options;
   let { flags = [], startsAt: time = at(0) } = options;
   const now = () => time;
   const errors: string[] = [];

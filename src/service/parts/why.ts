@@ -22,7 +22,9 @@ export function createWhyPart(
   explanations: OnDemand<typeof Explanations>,
 ): WhyPart {
   const quorum = () => currentQuorumState(state(), now());
-  const load = withBoundedWait(LOAD_TIMEOUT_MS, async () => void (await guard.runAsync(explanations.load)));
+  const load = withBoundedWait(LOAD_TIMEOUT_MS, async () => {
+    await guard.runAsync(explanations.load);
+  });
 
   function explain<Reason>(ask: (why: typeof Explanations) => readonly Reason[]): readonly Reason[] {
     const why = explanations.loaded();
