@@ -26,9 +26,15 @@ async function assertLossIsExportedAndRecorded({ scrape, journal, folder }: InPr
 }
 
 async function assertReported(service: InProcessService, part: string, code: string): Promise<void> {
-  assert.ok(((await service.scrape()).value("votequorum_exporter_part_errors_total", { part }) ?? 0) > 0);
+  assert.ok(
+    ((await service.scrape()).value("votequorum_exporter_part_errors_total", { part }) ?? 0) > 0,
+    "it is counted",
+  );
   const { findings } = await service.status();
-  assert.ok(findings.some((each) => each.code === code && each.message.includes(`"${part}"`)));
+  assert.ok(
+    findings.some((each) => each.code === code && each.message.includes(`"${part}"`)),
+    "it is a finding",
+  );
   assert.doesNotMatch(JSON.stringify(findings), /injected/);
   assert.equal(service.errors.filter((line) => line.includes("injected")).length, 1, "it is logged once");
 }
@@ -85,7 +91,7 @@ test("an error while an accepted alert is recorded, which no caller can catch, i
     changeView: (view) => ({ ...view, save: () => (hasPage() ? bug() : view.save()) }),
   });
   joinAndLoseQuorum(service);
-  await until("the error is logged", () => service.errors[0]);
+  await until("the error is logged", () => service.errors.some((line) => line.includes("injected")));
   await assertLossIsExportedAndRecorded(service);
   await assertReported(service, "alerting", "alerting-failed");
 });

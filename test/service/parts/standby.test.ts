@@ -2,7 +2,7 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import { until } from "../../../lab/until.ts";
-import { startRecorder } from "../../alerting/delivery/recorder.ts";
+import { type Recorder, startRecorder } from "../../alerting/delivery/recorder.ts";
 import { at, cmap, connected, membership, poll } from "../../state/quorum/events.ts";
 import { type InProcessService, startInProcess } from "../in-process.ts";
 
@@ -15,6 +15,21 @@ function loseQuorum(service: InProcessService): void {
   service.apply(at(2_000), [...membership(2_000, [1]), cmap(2_000)]);
 }
 
+/** Lets the clock run for up to 2 s, because webhooks and messages for people wait a moment for related alerts. */
+async function pollUntilSent(
+  service: InProcessService,
+  receiver: Recorder,
+  { fromMs, members }: { readonly fromMs: number; readonly members: readonly number[] },
+  expected: RegExp,
+): Promise<void> {
+  let ms = fromMs;
+  await until(`the receiver has ${String(expected)}`, () => {
+    ms = Math.min(ms + 100, fromMs + 2_000);
+    service.apply(at(ms), [poll(ms, members)]);
+    return receiver.requests.some(({ body }) => expected.test(body));
+  });
+}
+
 for (const [flag, urlOf, page] of [
   ["alertmanager.url", (url: string) => url, /CorosyncQuorumLost/],
   ["webhook.url", (url: string) => url, /"firing".*CorosyncQuorumLost/],
@@ -25,13 +40,7 @@ for (const [flag, urlOf, page] of [
     const service = await startInProcess(t);
     loseQuorum(service);
     assert.equal(await service.reload([`--${flag}=${urlOf(receiver.url)}`]), undefined);
-    let ms = 2_000;
-    await until("the page is sent", () => {
-      // Messages for people wait for a moment, by the clock that this test sets.
-      ms = Math.min(ms + 100, 4_000);
-      service.apply(at(ms), [poll(ms, [1])]);
-      return receiver.requests.find(({ body }) => page.test(body));
-    });
+    await pollUntilSent(service, receiver, { fromMs: 2_000, members: [1] }, page);
   });
 }
 
@@ -50,20 +59,18 @@ test('a webhook gets its "resolved", even if the outage ended in a process that 
   const flags = [`--webhook.url=${receiver.url}`];
   const first = await startInProcess(t, { flags });
   loseQuorum(first);
-  await until("the page is sent", () => receiver.requests[0]);
+  await pollUntilSent(first, receiver, { fromMs: 2_000, members: [1] }, /CorosyncQuorumLost/);
   await first.close();
 
-  const second = await startInProcess(t, { folder: first.folder, startsAt: at(3_000) });
-  connect(second, 3_000, [1, 2, 3]);
+  const second = await startInProcess(t, { folder: first.folder, startsAt: at(5_000) });
+  connect(second, 5_000, [1, 2, 3]);
   await until(
     "delivery has taken over",
     async () => (await second.scrape()).value("votequorum_alerts_missed_total") !== undefined,
   );
-  for (let ms = 4_000; ms <= 300_000; ms += 1_000) second.apply(at(ms), [poll(ms, [1, 2, 3])]);
+  for (let ms = 6_000; ms <= 300_000; ms += 1_000) second.apply(at(ms), [poll(ms, [1, 2, 3])]);
   await second.reload(flags);
-  await until("the end is sent", () =>
-    receiver.requests.find(({ body }) => /"resolved".*CorosyncQuorumLost/.test(body)),
-  );
+  await pollUntilSent(second, receiver, { fromMs: 300_000, members: [1, 2, 3] }, /"resolved".*CorosyncQuorumLost/);
 });
 
 test("votequorum_alerts_missed_total counts without receivers, and keeps its value when the first is added", async (t) => {
