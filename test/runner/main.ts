@@ -3,9 +3,9 @@
 import { execFile, spawnSync } from "node:child_process";
 import { delimiter, resolve } from "node:path";
 import { run } from "node:test";
-import { spec } from "node:test/reporters";
 import { lacks, PRIVILEGED } from "../../lab/lacks.ts";
 import { skipReason } from "../needs.ts";
+import { reportProgress } from "./progress.ts";
 import { hasShortWaits, needsOfFile, type Stage, type Suite, suites } from "./selection.ts";
 
 interface Tally {
@@ -92,7 +92,7 @@ async function runStage({ files, concurrency, prepare }: Stage, timeoutMs: numbe
       tally.skipReasons.add(skip === true ? "no reason given" : skip);
     } else if (details.type !== "suite") tally.passed += 1;
   });
-  for await (const text of tests.compose(new spec())) process.stdout.write(text as Buffer);
+  for await (const text of reportProgress(tests, runnable)) process.stdout.write(text);
   process.env = ownEnvironment;
 }
 

@@ -43,3 +43,11 @@ test("failures and their reasons are repeated at the end, where a reader of a lo
   );
   assert.match(stdout, /\n✖ a\n {2}no quorum\n✖ c\n {2}no page\nTests: .*\n$/);
 });
+
+test("the output has a line for each file and the details of each failure, but no title of a test that passes", (t) => {
+  const { stdout } = runTests(t, 'test("passes", () => {}); test("fails", () => { throw new Error("no quorum"); });');
+  assert.match(stdout, /^✖ 1\/1 \S*a\.test\.mjs \(\d+ s\)$/m);
+  assert.match(stdout, /✖ fails\nError: no quorum\n +at .*a\.test\.mjs/);
+  assert.doesNotMatch(stdout, /passes/);
+  assert.match(runTests(t, 'throw new Error("cannot load");').stdout, /Error: cannot load/);
+});
