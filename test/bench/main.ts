@@ -1,5 +1,5 @@
 // `npm run bench`: writes docs/reference/performance.md. With names of parts, only their sections. With
-// --compare=LAUNCHER, the parts `minute`, `minute-tls`, `delays` and `page` also measure that version,
+// --compare=LAUNCHER, the parts `minute`, `minute-tls`, `start`, `delays` and `page` also measure that version,
 // and the file is left as it is.
 import { execFileSync } from "node:child_process";
 import { readFileSync, writeFileSync } from "node:fs";
@@ -14,6 +14,7 @@ import { measureMinute, measureSecuredMinute } from "./minute.ts";
 import { measurePage } from "./page.ts";
 import { measureScrapes } from "./scrapes.ts";
 import { measureSizes } from "./sizes.ts";
+import { measureStart } from "./start.ts";
 import { measureWhy } from "./why.ts";
 
 const PAGE = "docs/reference/performance.md";
@@ -26,6 +27,7 @@ const { values: flags, positionals: names } = parseArgs({
 const parts: Readonly<Record<string, () => Promise<Section>>> = {
   minute: () => measureMinute(flags.compare),
   "minute-tls": () => measureSecuredMinute(flags.compare),
+  start: () => measureStart(flags.compare),
   async scrapes() {
     await using cluster = await startCluster({ nodes: 3, timers: "default" });
     return await measureScrapes(cluster);

@@ -42,12 +42,11 @@ const HEAD = [
   "total, ms",
   "relative",
   "exporter, ms",
-  "its children, ms",
-  "corosync's share, ms",
-  "wake-ups of the exporter",
-  "requests per second",
-  "scrape, median ms",
-  "private memory, MiB",
+  "corosync, ms",
+  "wake-ups",
+  "requests/s",
+  "scrape, ms",
+  "private MiB",
 ];
 
 /** @param otherLauncher the start.sh of another version, to be measured as well */
@@ -55,7 +54,7 @@ export async function measureMinute(otherLauncher?: string): Promise<Section> {
   const contenders = contendersWith(otherLauncher);
   return {
     title: "A minute",
-    text: "CPU time in a minute in which nothing changes, with default timeouts and a scrape every 15 s. 600 ms are 1% of a core. The cluster of 3 nodes has one link, that of 32 has two. The exporters run at the same time, each on a node of its own, and are measured for 90 s after as long a warm-up. corosync's share is what its main thread, which answers clients, uses more than without them. Requests are those on lasting connections.",
+    text: "CPU time in a quiet minute, with default timeouts and a scrape every 15 s. 600 ms are 1% of a core. 3 nodes have one link, 32 have two. Each exporter runs on a node of its own, and is measured with its child processes for 90 s after a warm-up. corosync's time is what its main thread uses more than without the exporter. Requests count on lasting connections only.",
     table: [HEAD, ...(await measureCluster(3, contenders)), ...(await measureCluster(32, contenders))],
   };
 }
@@ -63,7 +62,7 @@ export async function measureMinute(otherLauncher?: string): Promise<Section> {
 export async function measureSecuredMinute(otherLauncher?: string): Promise<Section> {
   return {
     title: "A minute with TLS",
-    text: "The same, with TLS and a password for both exporters.",
+    text: "That minute with TLS and a password for all exporters.",
     table: [HEAD, ...(await measureCluster(3, contendersWith(otherLauncher), true))],
   };
 }
@@ -72,16 +71,20 @@ function contendersWith(launcher: string | undefined): readonly Contender[] {
   return [
     { name: "ha_cluster_exporter", start: startHaClusterExporter },
     exporter("this exporter", {}),
-    ...(launcher === undefined ? [] : [exporter("other version", { launcher })]),
+    // Each contender needs a node, and the small cluster has three.
+    launcher === undefined
+      ? exporter("`--no-collector.cmap`", {}, ["--no-collector.cmap"])
+      : exporter("other version", { launcher }),
   ];
 }
 
-function exporter(name: string, options: LaunchOptions): Contender {
+function exporter(name: string, options: LaunchOptions, flags: readonly string[] = []): Contender {
   // Under systemd it also reports that it is alive. Nothing has to listen for that work to be done.
   const env = { NOTIFY_SOCKET: "/run/notify" };
   return {
     name,
-    start: (node, access) => startExporter(node, access.tls ? [SECURED_FLAG] : [], { ...options, ...access, env }),
+    start: (node, access) =>
+      startExporter(node, access.tls ? [...flags, SECURED_FLAG] : flags, { ...options, ...access, env }),
   };
 }
 
@@ -108,8 +111,7 @@ async function measureCluster(
     each.name,
     each.totalMs,
     each.totalMs / (measured[0]?.totalMs ?? NaN),
-    each.ownMs,
-    each.childrenMs,
+    each.ownMs + each.childrenMs,
     each.corosyncMs,
     Math.round(each.wakeUps),
     each.requestsPerSecond,

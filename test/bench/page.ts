@@ -53,7 +53,7 @@ export async function measurePage(otherLauncher?: string): Promise<Section> {
   const others = otherLauncher === undefined ? [] : await measureVersion("other version", { launcher: otherLauncher });
   return {
     title: "A page in the worst ordinary case",
-    text: `From corosync's callback until the last of ${RECEIVERS.length} HTTPS receivers has the first page since the start, in ${RUNS} runs. The cluster has ${NODES} nodes with two links, TLS and a password, and the journal is full. Receivers have names, and all certificates are checked against the system's authorities. Two nodes run corosync, and the one with most votes loses power, so the page waits a second for its exporter. One process plays the other exporters, and returns each question that it gets.`,
+    text: `From corosync's callback until the last of ${RECEIVERS.length} HTTPS receivers has the first page since the start, in ${RUNS} runs. The cluster has ${NODES} nodes with two links, TLS and a password, and the journal is full. Receivers have names, and all certificates are checked against the system's authorities. Two nodes run corosync, and the one with most votes loses power, so the page waits a second for its exporter. One process plays the other exporters, and answers each query by querying this one.`,
     table: [
       ["", "name server", "median, ms", "longest, ms", "private memory before, MiB", "at most, MiB"],
       ...rows,
