@@ -8,13 +8,26 @@ const labelsFromCorosync = ["node_name", "peer_name", "cluster_name"];
 const sampleNodeLabels = { cluster_name: "cluster", node_name: "node1", source: "node" };
 const sampleQuorumLostAlert: LabelSet = { ...sampleNodeLabels, alertname: "CorosyncQuorumLost", severity: "critical" };
 
-/** The labels of each alert that goes to Alertmanager, before the external labels are added. */
-const sampleAlerts: readonly LabelSet[] = [
-  sampleQuorumLostAlert,
-  { ...sampleNodeLabels, alertname: "CorosyncMembershipStuck", severity: "critical" },
-  { ...sampleNodeLabels, alertname: "CorosyncNodeReset", severity: "warning" },
-  { ...sampleNodeLabels, alertname: "CorosyncPeerVanished", severity: "warning", peer_name: "node2" },
-];
+/**
+ * The labels of each alert that nodes send, before the external labels are added, or null if it never goes to
+ * Alertmanager. This folder cannot import the names of the alerts, so test/alerts/relabelling.test.ts has the compiler
+ * check that none is missing.
+ */
+export const sampleAlertsByName = {
+  CorosyncQuorumLost: sampleQuorumLostAlert,
+  CorosyncMembershipStuck: { ...sampleNodeLabels, alertname: "CorosyncMembershipStuck", severity: "critical" },
+  CorosyncNodeReset: { ...sampleNodeLabels, alertname: "CorosyncNodeReset", severity: "warning" },
+  CorosyncPeerVanished: {
+    ...sampleNodeLabels,
+    alertname: "CorosyncPeerVanished",
+    severity: "warning",
+    peer_name: "node2",
+  },
+  CorosyncNodeLost: null,
+  CorosyncQdeviceNotVoting: null,
+} as const;
+
+const sampleAlerts: readonly LabelSet[] = Object.values(sampleAlertsByName).filter((labels) => labels !== null);
 
 /**
  * Returns the first label by which alerts can no longer be told apart after relabelling. Alertmanager identifies an alert
