@@ -22,6 +22,7 @@ Break and repair (NODE is node2 or just 2; you can name several):
   delay 20ms NODE [ring0]  delay packets
   mtu 1200 NODE [ring0]    drop large packets
   heal NODE                undo all of the above
+  expected 1 NODE          set the expected votes of its partition
   off|shutdown|boot NODE   cut the power, shut down cleanly, boot
   pause|resume NODE        pause the whole host, resume it
   traffic|idle NODE        send messages through corosync, stop sending
@@ -53,6 +54,7 @@ export async function perform(lab: Lab, line: string): Promise<string> {
     return runInShell(node, words);
   }
   if (command === "on") return runOnNode(lab, args);
+  if (command === "expected") return setExpectedVotes(lab.cluster, args);
   if (command === "loss" || command === "delay" || command === "mtu") {
     await impair(lab.cluster, command, args);
     return "";
@@ -95,6 +97,18 @@ async function runInShell(node: ClusterNode, words: readonly string[]): Promise<
     node.spawn([...shell, ...launchCommand()], { stdio: ["ignore", "pipe", "ignore"] }),
   );
   return exitCode === 0 ? stdout : `${stdout}(exit code ${exitCode})\n`;
+}
+
+async function setExpectedVotes(cluster: Cluster, [votes = "", ...targets]: readonly string[]): Promise<string> {
+  if (!/^[1-9]\d{0,3}$/.test(votes)) {
+    throw new Error(`expected "${votes}": name a number of votes and a node, for example: expected 1 node1`);
+  }
+  if (targets.length === 0) throw missingNode(`expected ${votes}`);
+  const command = ["corosync-quorumtool", "-e", votes];
+  const output = (await Promise.all(targets.map(cluster.node).map((node) => runInShell(node, command)))).join("");
+  return output.includes("CS_ERR_INVALID_PARAM")
+    ? `${output}corosync refuses fewer votes than are present, and a number that would cost quorum.\n`
+    : output;
 }
 
 interface ImpairmentCommand {
