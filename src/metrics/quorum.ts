@@ -1,6 +1,7 @@
 // Quorum and votes.
 import { isMember } from "../state/quorum/current.ts";
 import { type VotequorumFlag, hasFlag } from "../state/quorum/flags.ts";
+import { configuredVotes } from "../state/quorum/margin.ts";
 import type { ScrapeSnapshot, MetricSection } from "./section.ts";
 
 /** The flags that `votequorum_flag` exports. The other flags of votequorum have metrics of their own. */
@@ -31,6 +32,10 @@ export const quorumSection: MetricSection = {
     votequorum_expected_votes: {
       help: "Votes that this node expects in the whole cluster (votequorum_info.node_expected_votes).",
       read: ({ quorum }) => quorum?.expectedVotes,
+    },
+    votequorum_configured_votes: {
+      help: "Votes of all configured nodes and the quorum device; absent without a node list (nodelist, votequorum_info.qdevice_votes).",
+      read: ({ quorum, config }) => quorum && config && configuredVotes(config, quorum.qdevice.votes),
     },
     votequorum_highest_expected_votes: {
       help: "Highest expected votes of any node in this partition (votequorum_info.highest_expected).",

@@ -249,3 +249,17 @@ test("counters have the type counter, and the time of a reset is in seconds", as
   assert.match(text, /^# TYPE votequorum_quorum_changes_total counter$/m);
   assertValues(parseSamples(text), { votequorum_last_reset_timestamp_seconds: 5 });
 });
+
+test("votequorum_configured_votes counts nodes and the quorum device, and is absent without a node list or cmap", async () => {
+  const known = config([1, 2, 3]);
+  const nodes = known.nodes.map((node) => ({ ...node, votes: node.nodeId }));
+  const polled = poll(1200, [1], { expectedVotes: 1, qdeviceVotes: 2 });
+  const configuredWith = async (read: Partial<typeof known>) =>
+    (await scrapeAfter([{ ...cmap(1100), config: { ...known, ...read } }, polled])).value(
+      "votequorum_configured_votes",
+    );
+  assert.equal(await configuredWith({ nodes }), 6);
+  assert.equal(await configuredWith({ nodes, hasQdevice: true }), 8);
+  assert.equal(await configuredWith({ nodes: [] }), undefined);
+  assertValues(await scrapeAfter([polled]), { votequorum_configured_votes: undefined, votequorum_expected_votes: 1 });
+});

@@ -8,7 +8,7 @@ import { type MissingNodesReason, wasNodeStoppedCleanly } from "./redundancy-fin
 import { transportAdvice } from "./transport.ts";
 import { type DetectedFinding, type FindingCode, toFindings } from "./table.ts";
 import { adaptsExpectedVotes, hasFlag, isQdeviceVoting } from "../quorum/flags.ts";
-import { configuredExpectedVotes, nodeListVotes, mayVoteWithoutQnetd } from "../quorum/margin.ts";
+import { configuredExpectedVotes, configuredVotes, nodeListVotes, mayVoteWithoutQnetd } from "../quorum/margin.ts";
 import { displayName } from "../quorum/names.ts";
 import type { State } from "../quorum/state.ts";
 
@@ -38,6 +38,7 @@ export function quorumFindings(facts: QuorumFacts): readonly Finding<FindingCode
     detectReloadRefused(facts),
     detectBoundToLoopback(facts),
     detectNeverJoinedNodes(facts),
+    detectExpectedVotesRaised(facts),
     detectExpectedVotesOverride(facts),
     detectExpectedVotesLowered(facts),
     detectTwoNodeMisuse(facts),
@@ -148,6 +149,26 @@ function detectExpectedVotesLowered({ state, config, quorum }: QuorumFacts): Opt
     code: "expected-votes-lowered",
     message: `Expected votes are ${expectedVotes} instead of the ${configured} in corosync.conf, as after "corosync-quorumtool -e" or "pvecm expected". If the missing nodes run without a connection to this one, both sides can run the services.`,
     nextSteps: ["Keep them off until the network works: expected votes rise again as they join."],
+  };
+}
+
+/** Reports expected votes that no node and no quorum device can cast. corosync never lowers them by itself. */
+function detectExpectedVotesRaised({ state, config, quorum }: QuorumFacts): OptionalFinding {
+  const { expectedVotes, qdevice } = quorum;
+  if (config === undefined) return undefined;
+  const configured = configuredVotes(config, qdevice.votes);
+  // When a node is added, expected votes rise before the exporter reads the longer node list. To avoid a false finding,
+  // require that they were already too high at the last read of the configuration.
+  const { expectedVotesAtConfig = 0 } = state;
+  if (configured === undefined || Math.min(expectedVotes, expectedVotesAtConfig) <= configured) return undefined;
+  return {
+    code: "expected-votes-raised",
+    message: `Expected votes are ${expectedVotes}, but the voters in corosync.conf have only ${configured}, so quorum can be lost sooner than it should.`,
+    nextSteps: [
+      configuredExpectedVotes(config) > configured
+        ? "While all nodes are members, remove expected_votes from corosync.conf on all nodes."
+        : `If corosync.conf is the same on all nodes, run "corosync-quorumtool -e ${configured}".`,
+    ],
   };
 }
 

@@ -19,7 +19,10 @@ interface FindingDefinition {
   readonly effect: FindingEffect;
   /** A short description of the finding, such as "a link is down", without node names or numbers. */
   readonly headline: string;
-  /** A page in docs/runbooks. null if the finding says all that there is to say. */
+  /**
+   * The alert that covers the finding if it lasts, which is also the name of a page in docs/runbooks. null if the finding
+   * says all that there is to say.
+   */
   readonly runbook: string | null;
   /** Whether the line from `quorumSummaryText()` already includes this finding. */
   readonly isInSummary?: true;
@@ -49,7 +52,7 @@ export const healthTable = {
   "member-unreachable": {
     effect: "fault",
     headline: "all links to a member are down",
-    runbook: "CorosyncLinkDown",
+    runbook: "CorosyncPathDown",
     isInSummary: true,
   },
   "token-overdue": {
@@ -63,14 +66,18 @@ export const healthTable = {
     headline: "messages are not getting through",
     runbook: "CorosyncRetransmitting",
   },
-  "expected-votes-lowered": { effect: "risk", headline: "expected votes were lowered", runbook: null },
+  "expected-votes-lowered": {
+    effect: "risk",
+    headline: "expected votes were lowered",
+    runbook: "CorosyncQuorumForced",
+  },
   "quorum-at-risk": {
     effect: "risk",
     headline: "quorum is at risk",
     runbook: "CorosyncQuorumAtRisk",
     isInSummary: true,
   },
-  "bound-to-loopback": { effect: "fault", headline: "corosync is bound to loopback", runbook: null },
+  "bound-to-loopback": { effect: "fault", headline: "corosync is bound to loopback", runbook: "CorosyncQuorumLost" },
   "qdevice-not-voting": {
     effect: "fault",
     headline: "the quorum device does not vote",
@@ -98,16 +105,25 @@ export const healthTable = {
     headline: "corosync.conf does not list a running node",
     runbook: "CorosyncConfigMismatch",
   },
-  "two-node-misused": { effect: "risk", headline: "two_node allows a split brain", runbook: "CorosyncSplitBrain" },
+  "two-node-misused": {
+    effect: "risk",
+    headline: "two_node allows a split brain",
+    runbook: "CorosyncSplitBrainPossible",
+  },
   "expected-votes-overridden": {
     effect: "risk",
     headline: "expected_votes allows a split brain",
-    runbook: "CorosyncSplitBrain",
+    runbook: "CorosyncSplitBrainPossible",
+  },
+  "expected-votes-raised": {
+    effect: "risk",
+    headline: "expected votes are too high",
+    runbook: "CorosyncExpectedVotesTooHigh",
   },
   "quorum-raised": {
     effect: "risk",
     headline: "quorum needs more votes than usual",
-    runbook: "CorosyncConfigMismatch",
+    runbook: "CorosyncExpectedVotesTooHigh",
   },
   "no-margin": { effect: "risk", headline: "the next failure stops the cluster", runbook: null, isInSummary: true },
   "link-down": { effect: "degraded", headline: "a link is down", runbook: "CorosyncLinkDown" },

@@ -73,3 +73,9 @@ export function configuredExpectedVotes(config: ClusterConfig): number {
   const expected = Number(config.quorum["quorum.expected_votes"] ?? 0);
   return expected || nodeListVotes(config);
 }
+
+/** The votes of the node list and of a configured quorum device, or undefined without a node list. */
+export function configuredVotes(config: ClusterConfig, qdeviceVotes: number): number | undefined {
+  if (config.nodes.length === 0) return undefined;
+  return nodeListVotes(config) + (config.hasQdevice ? qdeviceVotes : 0);
+}

@@ -10,6 +10,7 @@ import { flagBits } from "../../../src/state/quorum/flags.ts";
 import type { State } from "../../../src/state/quorum/state.ts";
 import { metricsOf } from "../../metrics/metrics-of.ts";
 import {
+  at,
   cmap,
   config,
   connected,
@@ -141,4 +142,27 @@ test("after a restart of corosync, a node that was stopped earlier is not report
     detectAllFindings(state, seen, state.countedUntil, [absence]).map(({ message }) => message),
     ["d left.", "e is missing.", "e never joined since corosync started on this node."],
   );
+});
+
+test("expected votes above the configured ones are reported, unless a new node or the quorum device explains them", () => {
+  const raised = poll(2100, [1, 2, 3], { expectedVotes: 4, highestExpected: 4, quorum: 3, qdeviceVotes: 1 });
+  const readWith = (settings: Partial<ClusterConfig>) => ({
+    ...cmap(2200),
+    config: { ...config([1, 2, 3]), ...settings },
+  });
+  const after = (...events: CorosyncEvent[]) => {
+    const { state } = run([cmap(2000), ...events], healthy);
+    const current = currentQuorumState(state, at(2300)) ?? assert.fail();
+    return detectAllFindings(state, current, at(2300)).find(({ code }) => code === "expected-votes-raised");
+  };
+  assert.match(after(raised, readWith({}))?.message ?? "", /are 4, .* only 3,/);
+  assert.match(after(raised, readWith({}))?.nextSteps.join() ?? "", /corosync-quorumtool -e 3/);
+  const overridden = readWith({ quorum: { "quorum.expected_votes": "4" } });
+  assert.match(after(raised, overridden)?.nextSteps.join() ?? "", /remove expected_votes/);
+
+  assert.equal(after(raised), undefined, "a reload has added a node, and the list is not read yet");
+  assert.equal(after(raised, readWith(config([1, 2, 3, 4]))), undefined);
+  assert.equal(after(raised, readWith({ hasQdevice: true })), undefined);
+  assert.equal(after(raised, readWith({ nodes: [] })), undefined);
+  assert.equal(after(raised, readWith({}), poll(2250, [1, 2, 3])), undefined, "they were set back");
 });
