@@ -1,7 +1,8 @@
-// Tracks the findings that are sent as quiet messages if they last: a degraded ring, and problems of the exporters.
+// Tracks the findings that are sent as quiet messages if they last: a degraded ring, unsafe votes, and problems of the
+// exporters.
 import { detectAllFindings } from "../../state/health/explain.ts";
 import type { Finding } from "../../state/health/finding.ts";
-import { findingDefinitionOf, sortFindingsWorstFirst } from "../../state/health/table.ts";
+import { findingDefinitionOf, hasCode, needsAttention } from "../../state/health/table.ts";
 import type { Instant } from "../../instant.ts";
 import type { CurrentQuorum } from "../../state/quorum/current.ts";
 import type { State } from "../../state/quorum/state.ts";
@@ -50,13 +51,28 @@ export function updateWarnings(
   const nowMs = now.monotonicMs;
   if (quorum?.quorate !== true) return noWarnings;
   if (nowMs - before.checkedAtMs < CHECK_INTERVAL_MS) return before;
-  const aboutRing = sortFindingsWorstFirst(detectAllFindings(state, quorum, now))
-    .filter((finding) => findingDefinitionOf(finding).effect === "degraded")
+  const aboutCluster = detectAllFindings(state, quorum, now)
+    .filter((finding) => findingDefinitionOf(finding).effect === "degraded" || isAboutUnsafeVotes(finding))
     .map((finding): WarningCandidate => ({ finding }));
-  const present = [...aboutRing, ...aboutExporters()].map((concern) => {
+  const present = [...aboutCluster, ...aboutExporters()].map((concern) => {
     const { subject = `warning/${concern.finding.code}`, peerName } = concern;
     const known = before.present.find((each) => each.subject === subject && each.peerName === peerName);
     return { subject, sinceMs: known?.sinceMs ?? nowMs, ...concern };
   });
   return { present, checkedAtMs: nowMs };
+}
+
+/** Other risks, such as a missing node, belong to an incident that has messages of its own. */
+function isAboutUnsafeVotes(finding: Finding): boolean {
+  return (
+    needsAttention(finding) &&
+    hasCode(
+      finding,
+      "expected-votes-lowered",
+      "expected-votes-raised",
+      "expected-votes-overridden",
+      "quorum-raised",
+      "two-node-misused",
+    )
+  );
 }

@@ -1,0 +1,35 @@
+import assert from "node:assert/strict";
+import { test } from "node:test";
+import { noWarnings, updateWarnings } from "../../../src/alerting/messages/warnings.ts";
+import type { CorosyncEvent } from "../../../src/state/quorum/corosync-event.ts";
+import { currentQuorumState } from "../../../src/state/quorum/current.ts";
+import { flagBits } from "../../../src/state/quorum/flags.ts";
+import { at, cmap, config, healthy, membership, poll, run } from "../../state/quorum/events.ts";
+
+function warningsAfter(...events: readonly CorosyncEvent[]): readonly string[] {
+  const { state } = run(events, healthy);
+  const now = at(1500);
+  return updateWarnings(noWarnings, state, currentQuorumState(state, now), now).present.map(
+    ({ finding }) => finding.code,
+  );
+}
+
+function withExpectedVotes(votes: number): CorosyncEvent {
+  return { ...cmap(1400), config: { ...config([1, 2, 3]), quorum: { "quorum.expected_votes": String(votes) } } };
+}
+
+test("forced quorum, and votes that do not fit the configuration, are tracked for a quiet message", () => {
+  const forced = poll(1300, [1], { flags: flagBits.quorate, expectedVotes: 1, quorum: 1 });
+  assert.deepEqual(warningsAfter(...membership(1200, [1]), forced, cmap(1400)), ["expected-votes-lowered"]);
+  const raised = poll(1300, [1, 2, 3], { expectedVotes: 5, quorum: 3 });
+  assert.deepEqual(warningsAfter(raised, cmap(1400)), ["expected-votes-raised"]);
+  assert.deepEqual(warningsAfter(poll(1300, [1, 2, 3], { quorum: 3 }), cmap(1400)), ["quorum-raised"]);
+  const twoNode = poll(1300, [1, 2, 3], { flags: flagBits.quorate | flagBits.two_node });
+  assert.deepEqual(warningsAfter(twoNode, cmap(1400)), ["two-node-misused"]);
+  assert.deepEqual(warningsAfter(withExpectedVotes(1)), ["expected-votes-overridden"]);
+});
+
+test("a missing node and a harmless expected_votes cause no quiet message", () => {
+  assert.deepEqual(warningsAfter(...membership(1200, [1, 2]), cmap(1400)), []);
+  assert.deepEqual(warningsAfter(withExpectedVotes(2)), []);
+});
