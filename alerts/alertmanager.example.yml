@@ -22,6 +22,10 @@ route:
           group_wait: 15s
           group_interval: 1m
           routes:
+            # A fault that hides many clusters at once is one page. They are scraped at different times, so a second
+            # notification can add the rest.
+            - matchers: ['alertname="CorosyncManyClustersDown"']
+              group_by: [alertname]
             # The rules have an alert for each node. Wait for two more evaluations, so that the first page lists all nodes.
             # Do not wait longer: with scrapes every 60 s, each check of the group has to come soon after a scrape.
             - matchers: ['source="rules"']
@@ -62,6 +66,10 @@ inhibit_rules:
   # Single nodes do not page while the whole cluster is down or booting.
   - source_matchers: ['alertname="CorosyncClusterDown"']
     target_matchers: ['alertname=~"CorosyncQuorumLost|CorosyncQuorumAtRisk"', 'source!="node"']
+    equal: [cluster_name, severity]
+  # Clusters that went down together are on one page.
+  - source_matchers: ['alertname="CorosyncManyClustersDown"']
+    target_matchers: ['alertname="CorosyncClusterDown"']
     equal: [cluster_name, severity]
   # A node that its peer reported at once gets no second ticket after 10 minutes.
   - source_matchers: ['alertname="CorosyncPeerVanished"']

@@ -16,20 +16,20 @@ spec:
               votequorum_up{cluster_name!=""}
               or instance:votequorum_relabelled:timestamp_seconds
               or instance:votequorum_last_seen:timestamp_seconds > 0
-            )
-            or (
-              (instance:votequorum_cluster:last or on (job, instance) last_over_time(instance:votequorum_cluster:last[6h]))
-              and on (job, instance) (up == 0 or (up unless on (job, instance) votequorum_up{cluster_name!=""}))
+              or (
+                (instance:votequorum_cluster:last or on (job, instance) last_over_time(instance:votequorum_cluster:last[6h]))
+                and on (job, instance) (up{} == 0 or (up{} unless on (job, instance) votequorum_up{cluster_name!=""}))
+              )
             )
         - record: instance:votequorum_relabelled:timestamp_seconds
           expr: |
-            time() * group by (job, instance, cluster_name) (votequorum_up{cluster_name!=""} unless on (job, instance) up)
-            or (
+            time() * group by (job, instance, cluster_name) (votequorum_up{cluster_name!=""} unless on (job, instance) up{})
+            or max by (job, instance, cluster_name) (
               (
                 instance:votequorum_relabelled:timestamp_seconds
                 or on (job, instance) last_over_time(instance:votequorum_relabelled:timestamp_seconds[6h])
               ) > time() - 7 * 86400
-              and on (job) up == 0
+              and on (job) up{} == 0
             )
     - name: corosync-shared-names
       interval: 1m
@@ -51,7 +51,7 @@ spec:
           expr: |
             (
               max by (job, instance, cluster_name, node_name) (corosync_config_hash)
-              or last_over_time(instance:votequorum_namesake_config:last[6h])
+              or max by (job, instance, cluster_name, node_name) (last_over_time(instance:votequorum_namesake_config:last[6h]))
             )
             and on (cluster_name) cluster:votequorum_name_shared:group
             and on (job, instance, cluster_name) instance:votequorum_cluster:last
@@ -84,21 +84,27 @@ spec:
             votequorum_sync_blocked_seconds{cluster_name!=""}
             unless on (instance, cluster_name, node_name) instance:votequorum_silence:seconds > 0
         - record: instance:votequorum_missing_voters:live
-          expr: votequorum_missing_voters > 0 and instance:votequorum_quorate:live
+          expr: votequorum_missing_voters > 0 and on (instance, cluster_name, node_name) instance:votequorum_quorate:live
         - record: instance:votequorum_node_failures_tolerated:live
-          expr: votequorum_node_failures_tolerated and instance:votequorum_missing_voters:live
+          expr: |
+            votequorum_node_failures_tolerated
+            and on (instance, cluster_name, node_name) instance:votequorum_missing_voters:live
         - record: cluster:votequorum_just_healed:group
           expr: |
             group by (cluster_name) (
               instance:votequorum_quorate:live > instance:votequorum_quorate:live offset 1m
-              and votequorum_missing_voters == 0
+              and on (instance, cluster_name, node_name) votequorum_missing_voters == 0
             )
-            unless cluster:votequorum_name_shared:group
+            unless on (cluster_name) cluster:votequorum_name_shared:group
         - record: path:votequorum_excluded:count
           expr: |
             count by (cluster_name, node_name, peer_name) (
               votequorum_node_state{state="member"} == 0
-              and on (instance, cluster_name, node_name) instance:votequorum_quorate:live == 1
+              and on (instance, cluster_name, node_name) (
+                instance:votequorum_quorate:live == 1
+                unless on (instance, cluster_name, node_name)
+                  (votequorum_sync_blocked_seconds > 0 or votequorum_finding{code="quorum-pending"})
+              )
             )
         - record: cluster:votequorum_split_brain_pairs:count
           expr: |
@@ -114,7 +120,7 @@ spec:
             group by (cluster_name) (
               instance:votequorum_cluster:last unless on (cluster_name) instance:votequorum_quorate:live == 1
             )
-            or cluster:votequorum_namesakes_down:count
+            or on (cluster_name) cluster:votequorum_namesakes_down:count
           for: 90s
           labels:
             severity: critical
@@ -127,11 +133,27 @@ spec:
               Several clusters are named {{ $labels.cluster_name }}, and in at least one of them no node reports quorum. These nodes do not:
               {{- range query (printf "instance:votequorum_namesake_config:last%s unless on (job, instance, node_name) instance:votequorum_quorate:live%s == 1" $cluster $cluster) | sortByLabel "node_name" }} {{ .Labels.node_name }} ({{ .Labels.instance }}){{ end }}.
               {{- else if query (printf "votequorum_up%s unless %s" $cluster $silent) -}}
-              No reachable node of cluster {{ $labels.cluster_name }} has quorum, so its services are stopped. Check corosync and the network between the nodes.
+              No reachable node of cluster {{ $labels.cluster_name }} reports quorum. Any node that Prometheus cannot reach may still have it. Check corosync and the network between the nodes.
               {{- else -}}
               No node of cluster {{ $labels.cluster_name }} reports quorum. Either the cluster has lost power, its network or its quorum, or only its connection to Prometheus is down.
               {{- end }}
             runbook_url: https://github.com/votequorum-exporter/votequorum-exporter/blob/main/docs/runbooks/CorosyncClusterDown.md
+        - alert: CorosyncManyClustersDown
+          expr: |
+            group by (cluster_name) (ALERTS{alertname="CorosyncClusterDown", alertstate="firing"})
+            and on (cluster_name) (
+              (
+                ALERTS_FOR_STATE{alertname="CorosyncClusterDown"} > time() - 180
+                and on () count(ALERTS_FOR_STATE{alertname="CorosyncClusterDown"} > time() - 180) >= 5
+              )
+              or ALERTS{alertname="CorosyncManyClustersDown"}
+            )
+          labels:
+            severity: critical
+          annotations:
+            summary: Many clusters are down at once, or Prometheus cannot reach them.
+            description: Cluster {{ $labels.cluster_name }} is one of five or more that stopped reporting quorum at the same time.
+            runbook_url: https://github.com/votequorum-exporter/votequorum-exporter/blob/main/docs/runbooks/CorosyncManyClustersDown.md
         - alert: CorosyncQuorumLost
           expr: |
             max by (cluster_name, node_name) (instance:votequorum_quorate:live == 0)
@@ -238,6 +260,20 @@ spec:
             summary: A link to a cluster node is down.
             description: No other node can reach node {{ $labels.peer_name }} of cluster {{ $labels.cluster_name }} over link {{ $labels.link }}.
             runbook_url: https://github.com/votequorum-exporter/votequorum-exporter/blob/main/docs/runbooks/CorosyncLinkDown.md
+        - alert: CorosyncPathDown
+          expr: |
+            group by (cluster_name, node_name) (votequorum_finding{code=~"link-down|member-unreachable"})
+            unless on (cluster_name) (
+              ALERTS{alertname=~"Corosync(LinkDown|LinkFlapping|LinkDegraded|MembershipStuck)"}
+              unless on (cluster_name) ALERTS{alertname="CorosyncPathDown", alertstate="firing"}
+            )
+          for: 10m
+          labels:
+            severity: warning
+          annotations:
+            summary: A link is down between some nodes of a cluster.
+            description: Node {{ $labels.node_name }} of cluster {{ $labels.cluster_name }} cannot reach another member over a link that works between other nodes.
+            runbook_url: https://github.com/votequorum-exporter/votequorum-exporter/blob/main/docs/runbooks/CorosyncPathDown.md
         - alert: CorosyncRingFaulty
           expr: max by (cluster_name, ring) (corosync_rrp_ring_faulty) == 1
           for: 10m
@@ -268,8 +304,17 @@ spec:
             runbook_url: https://github.com/votequorum-exporter/votequorum-exporter/blob/main/docs/runbooks/CorosyncLinkFlapping.md
         - alert: CorosyncConfigMismatch
           expr: |
-            max by (cluster_name) (corosync_config_hash) != min by (cluster_name) (corosync_config_hash)
-            or cluster:votequorum_name_shared:group
+            (
+              max by (cluster_name) (corosync_config_hash) != min by (cluster_name) (corosync_config_hash)
+              unless on (cluster_name) (
+                votequorum_finding{code="expected-votes-lowered"}
+                unless on (cluster_name) ALERTS{alertname="CorosyncConfigMismatch", alertstate="firing"}
+              )
+            )
+            or group by (cluster_name) (
+              cluster:votequorum_name_shared:group
+              or (votequorum_finding{code="node-unlisted"} and on (instance, cluster_name, node_name) votequorum_quorate == 1)
+            )
           for: 10m
           labels:
             severity: warning
@@ -404,6 +449,51 @@ spec:
               The token of cluster {{ $labels.cluster_name }} was late several times in the last hour.
               {{- end }} The longest stall took {{ $value }}% of the token timeout. A longer one can get a node fenced.
             runbook_url: https://github.com/votequorum-exporter/votequorum-exporter/blob/main/docs/runbooks/CorosyncTokenLate.md
+    - name: corosync-votes
+      interval: 1m
+      rules:
+        - alert: CorosyncQuorumForced
+          expr: group by (cluster_name) (votequorum_finding{code="expected-votes-lowered"})
+          for: 10m
+          labels:
+            severity: warning
+          annotations:
+            summary: The expected votes of a cluster were lowered by hand.
+            description: Cluster {{ $labels.cluster_name }} expects fewer votes than its corosync.conf specifies, so a minority can have quorum. If the missing nodes run without a connection to the others, both sides can run the services.
+            runbook_url: https://github.com/votequorum-exporter/votequorum-exporter/blob/main/docs/runbooks/CorosyncQuorumForced.md
+        - alert: CorosyncExpectedVotesTooHigh
+          expr: |
+            group by (cluster_name) (
+              votequorum_finding{code=~"expected-votes-raised|quorum-raised"}
+              or (votequorum_finding{code="node-missing"} unless on (cluster_name) votequorum_node_state{state="member"} == 0)
+            )
+            unless on (cluster_name) (
+              ALERTS{alertname="CorosyncConfigMismatch"}
+              unless on (cluster_name) ALERTS{alertname="CorosyncExpectedVotesTooHigh", alertstate="firing"}
+            )
+          for: 10m
+          labels:
+            severity: warning
+          annotations:
+            summary: A cluster expects more votes than its nodes have.
+            description: Cluster {{ $labels.cluster_name }} expects votes that belong to none of its known nodes, so it can lose quorum sooner than it should, possibly with the next reboot.
+            runbook_url: https://github.com/votequorum-exporter/votequorum-exporter/blob/main/docs/runbooks/CorosyncExpectedVotesTooHigh.md
+        - alert: CorosyncSplitBrainPossible
+          expr: |
+            group by (cluster_name, code) (
+              votequorum_finding{code=~"expected-votes-overridden|two-node-misused", severity="warning"}
+            )
+          for: 10m
+          labels:
+            severity: warning
+          annotations:
+            summary: A cluster's configuration allows a split brain.
+            description: |-
+              In corosync.conf of cluster {{ $labels.cluster_name }},
+              {{- if eq $labels.code "two-node-misused" }} two_node is set for more than two nodes.
+              {{- else }} expected_votes is too low for the node list.
+              {{- end }} Two partitions can have quorum at the same time.
+            runbook_url: https://github.com/votequorum-exporter/votequorum-exporter/blob/main/docs/runbooks/CorosyncSplitBrainPossible.md
     - name: votequorum-exporter
       interval: 1m
       rules:
@@ -479,6 +569,24 @@ spec:
             summary: An exporter cannot load its configuration.
             description: A configuration file of the exporter on node {{ $labels.node_name }} of cluster {{ $labels.cluster_name }} is invalid or unreadable. The exporter runs on an older one, or lacks receivers.
             runbook_url: https://github.com/votequorum-exporter/votequorum-exporter/blob/main/docs/runbooks/VotequorumConfigInvalid.md
+        - alert: VotequorumAlertingFailing
+          expr: group by (cluster_name, node_name) (votequorum_finding{code="alerting-failed"})
+          for: 10m
+          labels:
+            severity: warning
+          annotations:
+            summary: An exporter's alerting keeps failing.
+            description: Alerting in the exporter on node {{ $labels.node_name }} of cluster {{ $labels.cluster_name }} keeps failing with an internal error. The node may not report a quorum loss itself.
+            runbook_url: https://github.com/votequorum-exporter/votequorum-exporter/blob/main/docs/runbooks/VotequorumAlertingFailing.md
+        - alert: VotequorumListenAddressMissing
+          expr: group by (cluster_name, node_name) (votequorum_finding{code="listen-address-missing"})
+          for: 10m
+          labels:
+            severity: warning
+          annotations:
+            summary: An exporter cannot listen on one of its addresses.
+            description: The exporter on node {{ $labels.node_name }} of cluster {{ $labels.cluster_name }} is configured to listen on an address that the host does not have.
+            runbook_url: https://github.com/votequorum-exporter/votequorum-exporter/blob/main/docs/runbooks/VotequorumListenAddressMissing.md
         - alert: VotequorumCertificateExpiring
           expr: |
             min by (cluster_name, node_name, certificate) (
@@ -509,7 +617,7 @@ spec:
                 max by (job, instance, cluster_name) (corosync_qnetd_cluster_connected_nodes)
                 or -1 * group by (job, instance, cluster_name) (
                   (instance:corosync_qnetd_cluster:last or on (job, instance) last_over_time(instance:corosync_qnetd_cluster:last[6h]))
-                  and on (job, instance) (up unless on (job, instance) corosync_qnetd_up == 1)
+                  and on (job, instance) (up{} unless on (job, instance) corosync_qnetd_up == 1)
                 )
               )
               unless on (cluster_name) corosync_qnetd_cluster_connected_nodes > 0

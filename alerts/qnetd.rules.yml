@@ -15,7 +15,7 @@ groups:
               max by (job, instance, cluster_name) (corosync_qnetd_cluster_connected_nodes)
               or -1 * group by (job, instance, cluster_name) (
                 (instance:corosync_qnetd_cluster:last or on (job, instance) last_over_time(instance:corosync_qnetd_cluster:last[6h]))
-                and on (job, instance) (up unless on (job, instance) corosync_qnetd_up == 1)
+                and on (job, instance) (up{} unless on (job, instance) corosync_qnetd_up == 1)
               )
             )
             unless on (cluster_name) corosync_qnetd_cluster_connected_nodes > 0

@@ -4,6 +4,9 @@
 # One Prometheus must get the samples of all nodes of a cluster. cluster_name should be unique within it.
 # node_name is the affected node, so one silence covers all alerts about a node.
 #
+# Every join with a recorded series names its labels, because Thanos Ruler and `labels` of a group add some of their own.
+# `up{}` reads the targets of all jobs. With many thousands of them, put a selector for your job between the braces.
+#
 # Prometheus evaluates a group from top to bottom, so the recording rules come first. To review the alerts, start at 4.
 #
 #   1. Which clusters exist
@@ -12,7 +15,8 @@
 #   4. Pages (severity critical)
 #   5. Tickets about the cluster (severity warning)
 #   6. Tickets that warn early
-#   7. Tickets about the monitoring itself
+#   7. Tickets about votes
+#   8. Tickets about the monitoring itself
 groups:
   - name: corosync-targets
     interval: 20s
@@ -28,10 +32,10 @@ groups:
             votequorum_up{cluster_name!=""}
             or instance:votequorum_relabelled:timestamp_seconds
             or instance:votequorum_last_seen:timestamp_seconds > 0
-          )
-          or (
-            (instance:votequorum_cluster:last or on (job, instance) last_over_time(instance:votequorum_cluster:last[6h]))
-            and on (job, instance) (up == 0 or (up unless on (job, instance) votequorum_up{cluster_name!=""}))
+            or (
+              (instance:votequorum_cluster:last or on (job, instance) last_over_time(instance:votequorum_cluster:last[6h]))
+              and on (job, instance) (up{} == 0 or (up{} unless on (job, instance) votequorum_up{cluster_name!=""}))
+            )
           )
 
       # ==== 2. Relabelling, shared names and pushing ==================================================================
@@ -42,13 +46,13 @@ groups:
       # one. Remember when each such target last answered, while one of the job is down and for at most a week.
       - record: instance:votequorum_relabelled:timestamp_seconds
         expr: |
-          time() * group by (job, instance, cluster_name) (votequorum_up{cluster_name!=""} unless on (job, instance) up)
-          or (
+          time() * group by (job, instance, cluster_name) (votequorum_up{cluster_name!=""} unless on (job, instance) up{})
+          or max by (job, instance, cluster_name) (
             (
               instance:votequorum_relabelled:timestamp_seconds
               or on (job, instance) last_over_time(instance:votequorum_relabelled:timestamp_seconds[6h])
             ) > time() - 7 * 86400
-            and on (job) up == 0
+            and on (job) up{} == 0
           )
 
   - name: corosync-shared-names
@@ -75,7 +79,7 @@ groups:
         expr: |
           (
             max by (job, instance, cluster_name, node_name) (corosync_config_hash)
-            or last_over_time(instance:votequorum_namesake_config:last[6h])
+            or max by (job, instance, cluster_name, node_name) (last_over_time(instance:votequorum_namesake_config:last[6h]))
           )
           and on (cluster_name) cluster:votequorum_name_shared:group
           and on (job, instance, cluster_name) instance:votequorum_cluster:last
@@ -126,10 +130,12 @@ groups:
       # These two leave out nodes that miss no voter. If another node misses one, their samples are from before the failure
       # or from a cluster of the same name.
       - record: instance:votequorum_missing_voters:live
-        expr: votequorum_missing_voters > 0 and instance:votequorum_quorate:live
+        expr: votequorum_missing_voters > 0 and on (instance, cluster_name, node_name) instance:votequorum_quorate:live
 
       - record: instance:votequorum_node_failures_tolerated:live
-        expr: votequorum_node_failures_tolerated and instance:votequorum_missing_voters:live
+        expr: |
+          votequorum_node_failures_tolerated
+          and on (instance, cluster_name, node_name) instance:votequorum_missing_voters:live
 
       # A cluster has just healed if a node regained quorum in the last minute and misses no voter. Nodes that still seem to
       # have no quorum have then not been scraped since. Their own alerts end before a scrape every 60 s shows that they are
@@ -138,16 +144,22 @@ groups:
         expr: |
           group by (cluster_name) (
             instance:votequorum_quorate:live > instance:votequorum_quorate:live offset 1m
-            and votequorum_missing_voters == 0
+            and on (instance, cluster_name, node_name) votequorum_missing_voters == 0
           )
-          unless cluster:votequorum_name_shared:group
+          unless on (cluster_name) cluster:votequorum_name_shared:group
 
-      # The node node_name has quorum without the node peer_name.
+      # The node node_name has quorum without the node peer_name. A blocked node runs no services, and the quorum that it
+      # reports is from before its membership changed. A lost token is back or blocks within the timeouts, so it is no
+      # reason to resolve the page about a split brain.
       - record: path:votequorum_excluded:count
         expr: |
           count by (cluster_name, node_name, peer_name) (
             votequorum_node_state{state="member"} == 0
-            and on (instance, cluster_name, node_name) instance:votequorum_quorate:live == 1
+            and on (instance, cluster_name, node_name) (
+              instance:votequorum_quorate:live == 1
+              unless on (instance, cluster_name, node_name)
+                (votequorum_sync_blocked_seconds > 0 or votequorum_finding{code="quorum-pending"})
+            )
           )
 
       # Count the pairs of nodes that each have quorum without the other. The label_replace calls swap the two names.
@@ -172,7 +184,7 @@ groups:
           group by (cluster_name) (
             instance:votequorum_cluster:last unless on (cluster_name) instance:votequorum_quorate:live == 1
           )
-          or cluster:votequorum_namesakes_down:count
+          or on (cluster_name) cluster:votequorum_namesakes_down:count
         for: 90s
         labels: { severity: critical }
         annotations:
@@ -185,11 +197,29 @@ groups:
             Several clusters are named {{ $labels.cluster_name }}, and in at least one of them no node reports quorum. These nodes do not:
             {{- range query (printf "instance:votequorum_namesake_config:last%s unless on (job, instance, node_name) instance:votequorum_quorate:live%s == 1" $cluster $cluster) | sortByLabel "node_name" }} {{ .Labels.node_name }} ({{ .Labels.instance }}){{ end }}.
             {{- else if query (printf "votequorum_up%s unless %s" $cluster $silent) -}}
-            No reachable node of cluster {{ $labels.cluster_name }} has quorum, so its services are stopped. Check corosync and the network between the nodes.
+            No reachable node of cluster {{ $labels.cluster_name }} reports quorum. Any node that Prometheus cannot reach may still have it. Check corosync and the network between the nodes.
             {{- else -}}
             No node of cluster {{ $labels.cluster_name }} reports quorum. Either the cluster has lost power, its network or its quorum, or only its connection to Prometheus is down.
             {{- end }}
           runbook_url: https://github.com/votequorum-exporter/votequorum-exporter/blob/main/docs/runbooks/CorosyncClusterDown.md
+
+      # Five or more clusters went down together, which usually has one cause. Alertmanager sends these alerts as one page,
+      # and inhibits their CorosyncClusterDown. A cluster that goes down later is not among them, and gets a page of its own.
+      - alert: CorosyncManyClustersDown
+        expr: |
+          group by (cluster_name) (ALERTS{alertname="CorosyncClusterDown", alertstate="firing"})
+          and on (cluster_name) (
+            (
+              ALERTS_FOR_STATE{alertname="CorosyncClusterDown"} > time() - 180
+              and on () count(ALERTS_FOR_STATE{alertname="CorosyncClusterDown"} > time() - 180) >= 5
+            )
+            or ALERTS{alertname="CorosyncManyClustersDown"}
+          )
+        labels: { severity: critical }
+        annotations:
+          summary: Many clusters are down at once, or Prometheus cannot reach them.
+          description: "Cluster {{ $labels.cluster_name }} is one of five or more that stopped reporting quorum at the same time."
+          runbook_url: https://github.com/votequorum-exporter/votequorum-exporter/blob/main/docs/runbooks/CorosyncManyClustersDown.md
 
       # A node that loses quorum sends this alert itself (source="node"). The rule covers nodes that boot without quorum or
       # cannot reach Alertmanager. It waits a minute because every node boots without quorum. In a cold start the first
@@ -314,6 +344,21 @@ groups:
           description: "No other node can reach node {{ $labels.peer_name }} of cluster {{ $labels.cluster_name }} over link {{ $labels.link }}."
           runbook_url: https://github.com/votequorum-exporter/votequorum-exporter/blob/main/docs/runbooks/CorosyncLinkDown.md
 
+      # CorosyncLinkDown misses a link that is down only between some nodes, as after a change of a firewall.
+      - alert: CorosyncPathDown
+        expr: |
+          group by (cluster_name, node_name) (votequorum_finding{code=~"link-down|member-unreachable"})
+          unless on (cluster_name) (
+            ALERTS{alertname=~"Corosync(LinkDown|LinkFlapping|LinkDegraded|MembershipStuck)"}
+            unless on (cluster_name) ALERTS{alertname="CorosyncPathDown", alertstate="firing"}
+          )
+        for: 10m
+        labels: { severity: warning }
+        annotations:
+          summary: A link is down between some nodes of a cluster.
+          description: "Node {{ $labels.node_name }} of cluster {{ $labels.cluster_name }} cannot reach another member over a link that works between other nodes."
+          runbook_url: https://github.com/votequorum-exporter/votequorum-exporter/blob/main/docs/runbooks/CorosyncPathDown.md
+
       # corosync 2 has redundant rings instead of knet links. It marks a ring as faulty on all nodes, whichever caused it.
       - alert: CorosyncRingFaulty
         expr: max by (cluster_name, ring) (corosync_rrp_ring_faulty) == 1
@@ -346,10 +391,21 @@ groups:
           description: "Link {{ $labels.link }} of node {{ $labels.peer_name }} of cluster {{ $labels.cluster_name }} went down at least 5 times in 15 minutes, as seen by {{ $value }} of its peers."
           runbook_url: https://github.com/votequorum-exporter/votequorum-exporter/blob/main/docs/runbooks/CorosyncLinkFlapping.md
 
+      # The hash includes the expected votes, so it also differs while one partition has forced quorum. A node that is not
+      # in its own node list exports no hash, and has paged if it has no quorum.
       - alert: CorosyncConfigMismatch
         expr: |
-          max by (cluster_name) (corosync_config_hash) != min by (cluster_name) (corosync_config_hash)
-          or cluster:votequorum_name_shared:group
+          (
+            max by (cluster_name) (corosync_config_hash) != min by (cluster_name) (corosync_config_hash)
+            unless on (cluster_name) (
+              votequorum_finding{code="expected-votes-lowered"}
+              unless on (cluster_name) ALERTS{alertname="CorosyncConfigMismatch", alertstate="firing"}
+            )
+          )
+          or group by (cluster_name) (
+            cluster:votequorum_name_shared:group
+            or (votequorum_finding{code="node-unlisted"} and on (instance, cluster_name, node_name) votequorum_quorate == 1)
+          )
         for: 10m
         labels: { severity: warning }
         annotations:
@@ -516,10 +572,62 @@ groups:
             {{- end }} The longest stall took {{ $value }}% of the token timeout. A longer one can get a node fenced.
           runbook_url: https://github.com/votequorum-exporter/votequorum-exporter/blob/main/docs/runbooks/CorosyncTokenLate.md
 
+  - name: corosync-votes
+    interval: 1m
+    rules:
+      # ==== 7. Tickets about votes ====================================================================================
+      # The exporter compares votes and configuration. It allows for nodes that are added or removed, for a quorum device
+      # and for last_man_standing. Exporters before 0.6.0 have no votequorum_finding, and raise none of these.
+
+      # Forcing quorum resolves the pages, although the cluster is less safe than before. No other alert suppresses this one.
+      - alert: CorosyncQuorumForced
+        expr: group by (cluster_name) (votequorum_finding{code="expected-votes-lowered"})
+        for: 10m
+        labels: { severity: warning }
+        annotations:
+          summary: The expected votes of a cluster were lowered by hand.
+          description: "Cluster {{ $labels.cluster_name }} expects fewer votes than its corosync.conf specifies, so a minority can have quorum. If the missing nodes run without a connection to the others, both sides can run the services."
+          runbook_url: https://github.com/votequorum-exporter/votequorum-exporter/blob/main/docs/runbooks/CorosyncQuorumForced.md
+
+      # Without a node list, votes can be missing although no known node is, so that CorosyncNodeLost cannot name one.
+      # A node with a longer node list raises the expected votes of all others, which is CorosyncConfigMismatch.
+      - alert: CorosyncExpectedVotesTooHigh
+        expr: |
+          group by (cluster_name) (
+            votequorum_finding{code=~"expected-votes-raised|quorum-raised"}
+            or (votequorum_finding{code="node-missing"} unless on (cluster_name) votequorum_node_state{state="member"} == 0)
+          )
+          unless on (cluster_name) (
+            ALERTS{alertname="CorosyncConfigMismatch"}
+            unless on (cluster_name) ALERTS{alertname="CorosyncExpectedVotesTooHigh", alertstate="firing"}
+          )
+        for: 10m
+        labels: { severity: warning }
+        annotations:
+          summary: A cluster expects more votes than its nodes have.
+          description: "Cluster {{ $labels.cluster_name }} expects votes that belong to none of its known nodes, so it can lose quorum sooner than it should, possibly with the next reboot."
+          runbook_url: https://github.com/votequorum-exporter/votequorum-exporter/blob/main/docs/runbooks/CorosyncExpectedVotesTooHigh.md
+
+      - alert: CorosyncSplitBrainPossible
+        expr: |
+          group by (cluster_name, code) (
+            votequorum_finding{code=~"expected-votes-overridden|two-node-misused", severity="warning"}
+          )
+        for: 10m
+        labels: { severity: warning }
+        annotations:
+          summary: A cluster's configuration allows a split brain.
+          description: |-
+            In corosync.conf of cluster {{ $labels.cluster_name }},
+            {{- if eq $labels.code "two-node-misused" }} two_node is set for more than two nodes.
+            {{- else }} expected_votes is too low for the node list.
+            {{- end }} Two partitions can have quorum at the same time.
+          runbook_url: https://github.com/votequorum-exporter/votequorum-exporter/blob/main/docs/runbooks/CorosyncSplitBrainPossible.md
+
   - name: votequorum-exporter
     interval: 1m
     rules:
-      # ==== 7. Tickets about the monitoring itself ====================================================================
+      # ==== 8. Tickets about the monitoring itself ====================================================================
 
       # With scrapes more than a minute apart, a single sample outlasts the `for` of a page, and with push.rules.yml every
       # node is silent between two scrapes. A scrape every 60 s gives 10 samples, of which two may be late or fail. An
@@ -598,6 +706,26 @@ groups:
           summary: An exporter cannot load its configuration.
           description: "A configuration file of the exporter on node {{ $labels.node_name }} of cluster {{ $labels.cluster_name }} is invalid or unreadable. The exporter runs on an older one, or lacks receivers."
           runbook_url: https://github.com/votequorum-exporter/votequorum-exporter/blob/main/docs/runbooks/VotequorumConfigInvalid.md
+
+      # The finding holds for 5 minutes after an error, so a single error raises no ticket.
+      - alert: VotequorumAlertingFailing
+        expr: group by (cluster_name, node_name) (votequorum_finding{code="alerting-failed"})
+        for: 10m
+        labels: { severity: warning }
+        annotations:
+          summary: An exporter's alerting keeps failing.
+          description: "Alerting in the exporter on node {{ $labels.node_name }} of cluster {{ $labels.cluster_name }} keeps failing with an internal error. The node may not report a quorum loss itself."
+          runbook_url: https://github.com/votequorum-exporter/votequorum-exporter/blob/main/docs/runbooks/VotequorumAlertingFailing.md
+
+      # If Prometheus scrapes the missing address, VotequorumExporterDown fires instead.
+      - alert: VotequorumListenAddressMissing
+        expr: group by (cluster_name, node_name) (votequorum_finding{code="listen-address-missing"})
+        for: 10m
+        labels: { severity: warning }
+        annotations:
+          summary: An exporter cannot listen on one of its addresses.
+          description: "The exporter on node {{ $labels.node_name }} of cluster {{ $labels.cluster_name }} is configured to listen on an address that the host does not have."
+          runbook_url: https://github.com/votequorum-exporter/votequorum-exporter/blob/main/docs/runbooks/VotequorumListenAddressMissing.md
 
       # It warns two weeks ahead. A certificate that lives only for days is renewed with a third of its lifetime left, so
       # for such a one it waits until a quarter is left.

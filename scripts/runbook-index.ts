@@ -2,6 +2,7 @@
 import { readdirSync, readFileSync } from "node:fs";
 import * as v from "valibot";
 import { parse } from "yaml";
+import { healthTable } from "../src/state/health/table.ts";
 
 interface IndexedAlert {
   readonly name: string;
@@ -47,6 +48,12 @@ These alerts open a ticket.
 
 ${listOf("warning")}
 
+## Findings
+
+These are the codes of \`status\` and of the metric \`votequorum_finding\`, each with the alert that covers it if it lasts. A link that is down between only some nodes is [CorosyncPathDown](CorosyncPathDown.md). \`no-margin\` has no alert of its own: either a missing voter has one, or the cluster was built that way.
+
+${findingList()}
+
 ## Check a cluster
 
 Run these on any node. The first shows every node's view of the cluster, the second shows corosync's own view on this node.
@@ -70,6 +77,15 @@ function listOf(severity: IndexedAlert["severity"]): string {
   return indexedAlerts()
     .filter((alert) => alert.severity === severity)
     .map(({ name, summary }) => `- [${name}](${name}.md): ${summary}`)
+    .join("\n");
+}
+
+function findingList(): string {
+  return Object.entries(healthTable)
+    .map(([code, { effect, headline, runbook }]) => {
+      const alert = effect === "none" || runbook === null ? "no alert" : `[${runbook}](${runbook}.md)`;
+      return `- \`${code}\`: ${headline} (${alert})`;
+    })
     .join("\n");
 }
 

@@ -1,5 +1,6 @@
 // Plays the series of some nodes to the shipped rules in promtool. By default all series have a value every 15 s, and
 // faults begin after 2 minutes.
+import type { FindingCode } from "../../src/state/health/table.ts";
 import { assertRuleTests, type InputSeries, type QueryTest, WITH_PUSH_RULES } from "./promtool.ts";
 
 export const HEALTHY = "1x80";
@@ -60,6 +61,11 @@ export function firedUntil(time: string, alerts: Alerts): QueryTest {
 
 export function valueAt(time: string, expr: string, value: number): QueryTest {
   return { expr, eval_time: time, exp_samples: [{ labels: "{}", value }] };
+}
+
+/** The name of the series of a finding. */
+export function finding(code: FindingCode): string {
+  return `votequorum_finding{code="${code}",severity="warning"}`;
 }
 
 /** The name of the series that says whether a node sees this peer as a member. */

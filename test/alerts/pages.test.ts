@@ -1,7 +1,7 @@
 // What starts and what holds back each page when Prometheus scrapes the nodes, and how often it has to scrape them.
 import { test } from "node:test";
 import { needs } from "../needs.ts";
-import { firedUntil, firingAt, margin, type Node, play, sees } from "./nodes.ts";
+import { finding, firedUntil, firingAt, margin, type Node, play, sees } from "./nodes.ts";
 import { WITH_PUSH_RULES, WITHOUT_PUSH_RULES } from "./promtool.ts";
 
 const withPrometheus = needs("prometheus");
@@ -152,4 +152,41 @@ test("with scrapes every 60 s, an outage of any length does not fire VotequorumS
   }));
   const pages = nodes.map(({ cluster }) => `CorosyncClusterDown ${cluster}` as const);
   play(nodes, [firedUntil("50m", pages)], { scrapeInterval: "1m", evaluationInterval: "1m" });
+});
+
+test(
+  "CorosyncSplitBrain needs two sides that work, and a blocked side with an old quorate flag is none",
+  withPrometheus,
+  () => {
+    const split = (cluster: string, metrics: Node["metrics"]): readonly Node[] => [
+      { cluster, metrics: { [sees("n2")]: FALLS } },
+      { cluster, name: "n2", metrics: { [sees("n1")]: FALLS, ...metrics } },
+    ];
+    play(
+      [
+        ...split("split", { votequorum_sync_blocked_seconds: "0x80" }),
+        ...split("stuck", { votequorum_sync_blocked_seconds: "0x8 15+15x71" }),
+        ...split("pending", { [finding("quorum-pending")]: "_x9 1x71" }),
+      ],
+      [firedUntil("5m", ["CorosyncSplitBrain split", "CorosyncMembershipStuck stuck"])],
+      scraped,
+    );
+  },
+);
+
+test("four clusters that go down together are four pages, even while an older outage lasts", withPrometheus, () => {
+  const together = ["a", "b", "c", "d"];
+  play(
+    [
+      { cluster: "old", metrics: { votequorum_quorate: "stale" } },
+      ...together.map((cluster) => ({ cluster, up: "1x16 0x40", exporter: "1x16 stale" })),
+    ],
+    [
+      firedUntil(
+        "8m",
+        ["old", ...together].map((cluster) => `CorosyncClusterDown ${cluster}` as const),
+      ),
+    ],
+    scraped,
+  );
 });

@@ -42,7 +42,7 @@ tests:
               cluster_name: cut
             exp_annotations:
               summary: A whole cluster is down, or Prometheus cannot reach it.
-              description: "No reachable node of cluster cut has quorum, so its services are stopped. Check corosync and the network between the nodes."
+              description: "No reachable node of cluster cut reports quorum. Any node that Prometheus cannot reach may still have it. Check corosync and the network between the nodes."
               runbook_url: https://github.com/votequorum-exporter/votequorum-exporter/blob/main/docs/runbooks/CorosyncClusterDown.md
       - { <<: *clusterDown, eval_time: 20m }
 
@@ -784,3 +784,170 @@ tests:
               summary: A certificate of an exporter needs to be renewed.
               description: "The server certificate on node n3 of cluster c expires within two weeks, or has expired."
               runbook_url: https://github.com/votequorum-exporter/votequorum-exporter/blob/main/docs/runbooks/VotequorumCertificateExpiring.md
+
+  - name: CorosyncQuorumForced fires once for a cluster, but not if the nodes are back after 5 minutes
+    interval: 1m
+    input_series:
+      - series: 'votequorum_finding{cluster_name="c",node_name="n1",code="expected-votes-lowered",severity="warning"}'
+        values: "1x15"
+      - series: 'votequorum_finding{cluster_name="c",node_name="n2",code="expected-votes-lowered",severity="warning"}'
+        values: "1x15"
+      - series: 'votequorum_finding{cluster_name="back",node_name="n1",code="expected-votes-lowered",severity="warning"}'
+        values: "1x5 stale"
+    alert_rule_test:
+      - { eval_time: 9m, alertname: CorosyncQuorumForced, exp_alerts: [] }
+      - eval_time: 12m
+        alertname: CorosyncQuorumForced
+        exp_alerts:
+          - exp_labels: { severity: warning, cluster_name: c }
+            exp_annotations:
+              summary: The expected votes of a cluster were lowered by hand.
+              description: "Cluster c expects fewer votes than its corosync.conf specifies, so a minority can have quorum. If the missing nodes run without a connection to the others, both sides can run the services."
+              runbook_url: https://github.com/votequorum-exporter/votequorum-exporter/blob/main/docs/runbooks/CorosyncQuorumForced.md
+
+  - name: CorosyncExpectedVotesTooHigh fires for raised votes, but not for a missing node that is known
+    interval: 1m
+    input_series:
+      - series: 'votequorum_finding{cluster_name="c",node_name="n1",code="expected-votes-raised",severity="warning"}'
+        values: "1x15"
+      - series: 'votequorum_finding{cluster_name="off",node_name="n1",code="node-missing",severity="warning"}'
+        values: "1x15"
+      - series: 'votequorum_node_state{cluster_name="off",node_name="n1",peer_name="n2",state="member"}'
+        values: "0x15"
+    alert_rule_test:
+      - { eval_time: 9m, alertname: CorosyncExpectedVotesTooHigh, exp_alerts: [] }
+      - eval_time: 12m
+        alertname: CorosyncExpectedVotesTooHigh
+        exp_alerts:
+          - exp_labels: { severity: warning, cluster_name: c }
+            exp_annotations:
+              summary: A cluster expects more votes than its nodes have.
+              description: "Cluster c expects votes that belong to none of its known nodes, so it can lose quorum sooner than it should, possibly with the next reboot."
+              runbook_url: https://github.com/votequorum-exporter/votequorum-exporter/blob/main/docs/runbooks/CorosyncExpectedVotesTooHigh.md
+
+  - name: CorosyncSplitBrainPossible names the setting, and ignores an expected_votes that is harmless
+    interval: 1m
+    input_series:
+      - series: 'votequorum_finding{cluster_name="low",node_name="n1",code="expected-votes-overridden",severity="warning"}'
+        values: "1x15"
+      - series: 'votequorum_finding{cluster_name="grown",node_name="n1",code="two-node-misused",severity="warning"}'
+        values: "1x15"
+      - series: 'votequorum_finding{cluster_name="harmless",node_name="n1",code="expected-votes-overridden",severity="info"}'
+        values: "1x15"
+    alert_rule_test:
+      - { eval_time: 9m, alertname: CorosyncSplitBrainPossible, exp_alerts: [] }
+      - eval_time: 12m
+        alertname: CorosyncSplitBrainPossible
+        exp_alerts:
+          - exp_labels: { severity: warning, cluster_name: low, code: expected-votes-overridden }
+            exp_annotations:
+              summary: A cluster's configuration allows a split brain.
+              description: "In corosync.conf of cluster low, expected_votes is too low for the node list. Two partitions can have quorum at the same time."
+              runbook_url: https://github.com/votequorum-exporter/votequorum-exporter/blob/main/docs/runbooks/CorosyncSplitBrainPossible.md
+          - exp_labels: { severity: warning, cluster_name: grown, code: two-node-misused }
+            exp_annotations:
+              summary: A cluster's configuration allows a split brain.
+              description: "In corosync.conf of cluster grown, two_node is set for more than two nodes. Two partitions can have quorum at the same time."
+              runbook_url: https://github.com/votequorum-exporter/votequorum-exporter/blob/main/docs/runbooks/CorosyncSplitBrainPossible.md
+
+  - name: CorosyncPathDown fires for a link that stays down, but not if it is back after 5 minutes
+    interval: 1m
+    input_series:
+      - series: 'votequorum_finding{cluster_name="c",node_name="n1",code="link-down",severity="warning"}'
+        values: "1x15"
+      - series: 'votequorum_finding{cluster_name="back",node_name="n1",code="link-down",severity="warning"}'
+        values: "1x5 stale"
+    alert_rule_test:
+      - { eval_time: 9m, alertname: CorosyncPathDown, exp_alerts: [] }
+      - eval_time: 12m
+        alertname: CorosyncPathDown
+        exp_alerts:
+          - exp_labels: { severity: warning, cluster_name: c, node_name: n1 }
+            exp_annotations:
+              summary: A link is down between some nodes of a cluster.
+              description: "Node n1 of cluster c cannot reach another member over a link that works between other nodes."
+              runbook_url: https://github.com/votequorum-exporter/votequorum-exporter/blob/main/docs/runbooks/CorosyncPathDown.md
+
+  - name: VotequorumAlertingFailing fires for errors that go on, but not for a single one
+    interval: 1m
+    input_series:
+      - series: 'votequorum_finding{cluster_name="c",node_name="n1",code="alerting-failed",severity="warning"}'
+        values: "1x15"
+      - series: 'votequorum_finding{cluster_name="once",node_name="n1",code="alerting-failed",severity="warning"}'
+        values: "1x5 stale"
+    alert_rule_test:
+      - { eval_time: 9m, alertname: VotequorumAlertingFailing, exp_alerts: [] }
+      - eval_time: 12m
+        alertname: VotequorumAlertingFailing
+        exp_alerts:
+          - exp_labels: { severity: warning, cluster_name: c, node_name: n1 }
+            exp_annotations:
+              summary: An exporter's alerting keeps failing.
+              description: "Alerting in the exporter on node n1 of cluster c keeps failing with an internal error. The node may not report a quorum loss itself."
+              runbook_url: https://github.com/votequorum-exporter/votequorum-exporter/blob/main/docs/runbooks/VotequorumAlertingFailing.md
+
+  - name: VotequorumListenAddressMissing fires for an address that stays away, but not for one that comes late
+    interval: 1m
+    input_series:
+      - series: 'votequorum_finding{cluster_name="c",node_name="n1",code="listen-address-missing",severity="warning"}'
+        values: "1x15"
+      - series: 'votequorum_finding{cluster_name="late",node_name="n1",code="listen-address-missing",severity="warning"}'
+        values: "1x2 stale"
+    alert_rule_test:
+      - { eval_time: 9m, alertname: VotequorumListenAddressMissing, exp_alerts: [] }
+      - eval_time: 12m
+        alertname: VotequorumListenAddressMissing
+        exp_alerts:
+          - exp_labels: { severity: warning, cluster_name: c, node_name: n1 }
+            exp_annotations:
+              summary: An exporter cannot listen on one of its addresses.
+              description: "The exporter on node n1 of cluster c is configured to listen on an address that the host does not have."
+              runbook_url: https://github.com/votequorum-exporter/votequorum-exporter/blob/main/docs/runbooks/VotequorumListenAddressMissing.md
+
+  - name: CorosyncManyClustersDown fires for five clusters that go down together, but not for one that follows later
+    interval: 1m
+    input_series:
+      - series: 'votequorum_up{instance="a",cluster_name="a"}'
+        values: "1x15"
+      - series: 'votequorum_up{instance="b",cluster_name="b"}'
+        values: "1x15"
+      - series: 'votequorum_up{instance="c",cluster_name="c"}'
+        values: "1x15"
+      - series: 'votequorum_up{instance="d",cluster_name="d"}'
+        values: "1x15"
+      - series: 'votequorum_up{instance="e",cluster_name="e"}'
+        values: "1x15"
+      - series: 'votequorum_up{instance="later",cluster_name="later"}'
+        values: "1x15"
+      - series: 'votequorum_quorate{instance="later",cluster_name="later"}'
+        values: "1x5 0x10"
+    alert_rule_test:
+      - { eval_time: 1m, alertname: CorosyncManyClustersDown, exp_alerts: [] }
+      - eval_time: 12m
+        alertname: CorosyncManyClustersDown
+        exp_alerts:
+          - exp_labels: { severity: critical, cluster_name: a }
+            exp_annotations:
+              summary: Many clusters are down at once, or Prometheus cannot reach them.
+              description: "Cluster a is one of five or more that stopped reporting quorum at the same time."
+              runbook_url: https://github.com/votequorum-exporter/votequorum-exporter/blob/main/docs/runbooks/CorosyncManyClustersDown.md
+          - exp_labels: { severity: critical, cluster_name: b }
+            exp_annotations:
+              summary: Many clusters are down at once, or Prometheus cannot reach them.
+              description: "Cluster b is one of five or more that stopped reporting quorum at the same time."
+              runbook_url: https://github.com/votequorum-exporter/votequorum-exporter/blob/main/docs/runbooks/CorosyncManyClustersDown.md
+          - exp_labels: { severity: critical, cluster_name: c }
+            exp_annotations:
+              summary: Many clusters are down at once, or Prometheus cannot reach them.
+              description: "Cluster c is one of five or more that stopped reporting quorum at the same time."
+              runbook_url: https://github.com/votequorum-exporter/votequorum-exporter/blob/main/docs/runbooks/CorosyncManyClustersDown.md
+          - exp_labels: { severity: critical, cluster_name: d }
+            exp_annotations:
+              summary: Many clusters are down at once, or Prometheus cannot reach them.
+              description: "Cluster d is one of five or more that stopped reporting quorum at the same time."
+              runbook_url: https://github.com/votequorum-exporter/votequorum-exporter/blob/main/docs/runbooks/CorosyncManyClustersDown.md
+          - exp_labels: { severity: critical, cluster_name: e }
+            exp_annotations:
+              summary: Many clusters are down at once, or Prometheus cannot reach them.
+              description: "Cluster e is one of five or more that stopped reporting quorum at the same time."
+              runbook_url: https://github.com/votequorum-exporter/votequorum-exporter/blob/main/docs/runbooks/CorosyncManyClustersDown.md

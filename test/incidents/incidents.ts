@@ -48,6 +48,8 @@ const defaultTimers: ClusterOptions = { nodes: 3, timers: "default" };
 
 const PATIENT_LINK = String.raw`interface {\nlinknumber: 0\nknet_ping_interval: 500\nknet_ping_timeout: 3000\n}`;
 
+const CONF = "/etc/corosync/corosync.conf";
+
 const fiveNodes = [1, 2, 3, 4, 5];
 
 export const incidents: readonly Incident[] = [
@@ -454,6 +456,68 @@ export const incidents: readonly Incident[] = [
     tickets: 0,
   },
   {
+    name: "forced-quorum",
+    what: "two of three nodes are shut down, quorum is forced for 13 min, and they boot again",
+    cluster: { nodes: 3 },
+    steps: ["shutdown 2 3", "lost 1", "wait 120", "expected 1 1", "wait 780", "boot 2 3", untilTicket],
+    // The node's quorum loss, the cluster's, and then that it has no margin.
+    pages: 3,
+    resolved: 3,
+    // The two nodes that are down, and the forced quorum.
+    tickets: 2,
+  },
+  {
+    name: "votes-undone",
+    what: "a node gets a second vote and gives it back, which leaves the expected votes too high",
+    cluster: { nodes: 3 },
+    steps: ["on 1 corosync-quorumtool -v 2", "wait 5", "on 1 corosync-quorumtool -v 1", "wait 780"],
+    pages: 0,
+    tickets: 1,
+    firstTicket: ["CorosyncExpectedVotesTooHigh"],
+  },
+  {
+    name: "expected-votes-in-file",
+    what: "a reload sets expected_votes: 1 for three nodes",
+    cluster: { nodes: 3 },
+    steps: [...reload([1, 2, 3], `sed -i '/provider:/a expected_votes: 1' ${CONF}`), "wait 780"],
+    pages: 0,
+    tickets: 1,
+    firstTicket: ["CorosyncSplitBrainPossible"],
+  },
+  {
+    name: "removed-and-added",
+    what: "a node is removed from the cluster, and added again after 13 min",
+    cluster: { nodes: 4 },
+    steps: [
+      "stop 4",
+      ...reload([1, 2, 3], `sed -z -i.before 's/node {[^}]*nodeid: 4[^}]*}//' ${CONF}`),
+      "wait 780",
+      ...reload([1, 2, 3], `mv ${CONF}.before ${CONF}`),
+      "start 4",
+      "wait 780",
+    ],
+    pages: 0,
+    tickets: 0,
+  },
+  {
+    name: "last-man-standing",
+    what: "last_man_standing lowers the expected votes while one node is down for 13 min",
+    cluster: { nodes: 4, quorum: { last_man_standing: 1 } },
+    steps: ["shutdown 4", "wait 780"],
+    pages: 0,
+    tickets: 1,
+    firstTicket: ["CorosyncNodeLost node4"],
+  },
+  {
+    name: "path-down",
+    what: "a redundant link is down between two of three nodes",
+    cluster: { nodes: 3, twoRings: true },
+    steps: ["on 1 ip route add blackhole 10.0.1.3/32", "on 3 ip route add blackhole 10.0.1.1/32", untilEarlyWarning],
+    pages: 0,
+    tickets: 1,
+    firstTicket: ["CorosyncPathDown node1", "CorosyncPathDown node3"],
+  },
+  {
     name: "healthy-hour",
     what: "an hour of message load, with four rolling reboots",
     cluster: { ...defaultTimers, twoRings: true },
@@ -470,6 +534,11 @@ export const incidents: readonly Incident[] = [
     tickets: 0,
   },
 ];
+
+/** Runs a command that changes corosync.conf on these nodes, and then reloads it. */
+function reload(nodes: readonly number[], edit: string): readonly string[] {
+  return [...nodes.map((node) => `on ${node} ${edit}`), "on 1 corosync-cfgtool -R"];
+}
 
 /** Pauses the host of node 2. */
 function pause(seconds: number): readonly string[] {

@@ -1,0 +1,97 @@
+// What `status` warns of is a ticket if it lasts and needs a person, and one fault is one ticket.
+import assert from "node:assert/strict";
+import { test } from "node:test";
+import { healthTable } from "../../src/state/health/table.ts";
+import { needs } from "../needs.ts";
+import { finding, firedUntil, firingAt, type Node, play, sees } from "./nodes.ts";
+import { WITHOUT_PUSH_RULES } from "./promtool.ts";
+import { rules } from "./shipped.ts";
+
+const withPrometheus = needs("prometheus");
+const everyMinute = { files: WITHOUT_PUSH_RULES, scrapeInterval: "1m", evaluationInterval: "1m" };
+const HOLDS = "1x30";
+
+test("every finding that needs a person names an alert of the rules", () => {
+  const uncovered = Object.entries(healthTable)
+    .filter(([, { effect, runbook }]) => effect !== "none" && !rules.some(({ alert }) => alert === runbook))
+    .map(([code]) => code);
+  // Either a voter is missing, which has an alert, or the cluster was built without a margin.
+  assert.deepEqual(uncovered, ["no-margin"]);
+});
+
+/** Two nodes whose configuration hashes differ from the start. */
+function differing(cluster: string, metrics: Node["metrics"]): readonly Node[] {
+  return [
+    { cluster, metrics: { corosync_config_hash: "1x30", ...metrics } },
+    { cluster, name: "n2", metrics: { corosync_config_hash: "2x30" } },
+  ];
+}
+
+test("a fault of votes is one ticket, although the configuration hashes differ as well", withPrometheus, () => {
+  play(
+    [
+      ...differing("forced", { [finding("expected-votes-lowered")]: HOLDS }),
+      ...differing("longer-list", { [finding("expected-votes-raised")]: HOLDS, [finding("quorum-raised")]: HOLDS }),
+    ],
+    [firedUntil("25m", ["CorosyncQuorumForced forced", "CorosyncConfigMismatch longer-list"])],
+    everyMinute,
+  );
+});
+
+test("a ticket about votes stays open when a second fault begins, and ends with its finding", withPrometheus, () => {
+  const later = "1x12 2x18";
+  play(
+    [
+      ...differing("then-forced", { [finding("expected-votes-lowered")]: "_x13 1x12 stale" }),
+      { cluster: "then-differs", metrics: { corosync_config_hash: "1x30", [finding("quorum-raised")]: "1x25 stale" } },
+      { cluster: "then-differs", name: "n2", metrics: { corosync_config_hash: later } },
+    ],
+    [
+      firingAt("25m", [
+        "CorosyncConfigMismatch then-forced",
+        "CorosyncQuorumForced then-forced",
+        "CorosyncConfigMismatch then-differs",
+        "CorosyncExpectedVotesTooHigh then-differs",
+      ]),
+      firingAt("26m", ["CorosyncConfigMismatch then-forced", "CorosyncConfigMismatch then-differs"]),
+    ],
+    everyMinute,
+  );
+});
+
+test(
+  "findings that the other metrics do not show raise a ticket, unless another alert covers them",
+  withPrometheus,
+  () => {
+    const link = (peer: string) => `corosync_knet_link_connected{peer_name="${peer}",link="1"}`;
+    const downToN2 = { [finding("link-down")]: HOLDS, [link("n2")]: "0x30", [sees("n2")]: HOLDS };
+    const unlisted = { [finding("node-unlisted")]: HOLDS };
+    play(
+      [
+        { cluster: "no-list", metrics: { [finding("node-missing")]: HOLDS, [sees("n1")]: HOLDS } },
+        { cluster: "unlisted", metrics: unlisted },
+        { cluster: "unlisted-alone", metrics: { ...unlisted, votequorum_quorate: "0x30" } },
+        { cluster: "path", metrics: downToN2 },
+        { cluster: "path", name: "n3", metrics: { [link("n2")]: HOLDS } },
+        { cluster: "cable", metrics: downToN2 },
+        { cluster: "cable", name: "n3", metrics: downToN2 },
+        ...["path", "cable", "unlisted-alone"].map((cluster) => ({ cluster, name: "n2" })),
+      ],
+      [
+        firedUntil("25m", [
+          "CorosyncExpectedVotesTooHigh no-list",
+          "CorosyncConfigMismatch unlisted",
+          "CorosyncQuorumLost unlisted-alone",
+          "CorosyncPathDown path",
+          "CorosyncLinkDown cable",
+        ]),
+      ],
+      everyMinute,
+    );
+  },
+);
+
+test("expected votes of an exporter without findings raise none of the tickets about votes", withPrometheus, () => {
+  const lowered = { votequorum_expected_votes: "3 1x30", votequorum_total_votes: "3 1x30" };
+  play([{ cluster: "old", metrics: lowered }], [firedUntil("25m", [])], everyMinute);
+});
