@@ -1,7 +1,8 @@
 // The table of firing alerts on both dashboards.
 import type { Panel } from "@grafana/schema";
 import { clusterColumn, runbookLink } from "./dashboard.ts";
-import { current, THIS_CLUSTER } from "./queries.ts";
+import { colours } from "./fields.ts";
+import { current, knownClusters, THIS_CLUSTER } from "./queries.ts";
 import { table } from "./tables.ts";
 
 /** @param clusters a label matcher, such as cluster_name="shop" */
@@ -16,7 +17,13 @@ export function firingAlerts(clusters: string): Panel {
       { heading: "Node", label: "node_name" },
       { heading: "Instance", label: "instance" },
       { heading: "Severity", label: "severity" },
-      { heading: "Since", expr: startTimes(clusters), unit: "dateTimeFromNow" },
+      {
+        heading: "Since",
+        expr: `${startTimes(clusters)}\nor ${withoutRules(clusters)}`,
+        unit: "dateTimeFromNow",
+        states: [{ value: -1, text: "Rules are not loaded", colour: colours.unknown }],
+        width: 170,
+      },
     ],
     sortBy: "Severity",
     noValue: "None",
@@ -30,6 +37,13 @@ min by (alertname, cluster_name, node_name, instance, severity) (
   ${fromRules(clusters)}
   or ${fromNodes(clusters)}
 ) * 1000`;
+}
+
+/** -1 for each cluster that no rule has recorded. Without a row, the table would say that no alert fires. */
+function withoutRules(clusters: string): string {
+  return `label_replace(
+  -${knownClusters(`${clusters}, cluster_name!=""`)} unless on (cluster_name) instance:votequorum_cluster:last{${clusters}},
+  "severity", "unknown", "", "")`;
 }
 
 /** CorosyncQnetdDown has no cluster_name, because it covers all clusters of a quorum device. */

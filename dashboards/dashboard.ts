@@ -14,6 +14,7 @@ import {
 import { colours } from "./fields.ts";
 import { datasource } from "./panels.ts";
 import { THIS_CLUSTER } from "./queries.ts";
+import { rise } from "./steps.ts";
 import type { Column } from "./tables.ts";
 
 export interface Dashboard {
@@ -81,6 +82,7 @@ export function dashboardJson(dashboard: Dashboard): GrafanaDashboard {
             mark("Quorum lost", "quorum_loss", colours.bad),
             mark("Quorum gained", "quorum_gain", colours.good),
             mark("Node reset", "reset", colours.unknown),
+            expectedVotesMark,
           ]
         : [],
     },
@@ -143,6 +145,18 @@ function mark(name: string, event: string, iconColor: string): PrometheusAnnotat
     step: "15s",
   };
 }
+
+/** The exporter has no time for this event, so the mark is at the scrape that counted it. */
+const expectedVotesMark: PrometheusAnnotation = {
+  name: "Expected votes changed",
+  datasource,
+  enable: true,
+  iconColor: colours.warning,
+  expr: `group by (direction) (${rise("votequorum_expected_votes_changes_total")} > 0)`,
+  useValueForTime: false,
+  titleFormat: "Expected votes changed: {{direction}}",
+  step: "15s",
+};
 
 function place({ rows, sections }: Dashboard): (Panel | RowPanel)[] {
   let id = 0;

@@ -10,8 +10,10 @@ import {
   clusterStates,
   clusterStatesExplained,
   current,
+  HEALTHY_STATE,
   knownClusters,
   knownTargets,
+  LAST_URGENT_STATE,
   lastLosses,
   toleratedFailures,
 } from "./queries.ts";
@@ -24,7 +26,14 @@ export function fleetDashboard(): Dashboard {
     description: "All clusters, worst first.",
     isOfOneCluster: false,
     rows: [
-      row(3, { panel: urgent, width: 12 }, { panel: notMonitored, width: 12 }),
+      row(
+        3,
+        { panel: urgent, width: 6 },
+        { panel: withWarning, width: 5 },
+        { panel: allClusters, width: 4 },
+        { panel: allNodes, width: 4 },
+        { panel: notMonitored, width: 5 },
+      ),
       row(8, { panel: clusters, width: 24 }),
       // Includes alerts that belong to no cluster.
       row(8, { panel: firingAlerts('cluster_name=~".*"'), width: 24 }),
@@ -53,10 +62,36 @@ const ZERO_IF_SCRAPED = `count(${knownClusters(ALL_CLUSTERS)}) * 0`;
 const urgent = stat({
   title: "Clusters that need attention now",
   description:
-    "Clusters that are unreachable, split or blocked, have nodes without quorum, or are at risk of losing it.",
-  expr: `count((${clusterState(ALL_CLUSTERS)}) < 6) or ${ZERO_IF_SCRAPED}`,
+    "Clusters that are unreachable, split or blocked, have forced quorum or nodes without quorum, or are at risk of losing it.",
+  expr: `count((${clusterState(ALL_CLUSTERS)}) <= ${LAST_URGENT_STATE}) or ${ZERO_IF_SCRAPED}`,
   noValue: "No cluster is scraped",
   thresholds: zeroIsGood,
+});
+
+const withWarning = stat({
+  title: "Clusters with a warning",
+  description: "The other clusters that miss a voter, or whose votes are misconfigured.",
+  expr: `count((${clusterState(ALL_CLUSTERS)}) > ${LAST_URGENT_STATE} < ${HEALTHY_STATE}) or ${ZERO_IF_SCRAPED}`,
+  noValue: "No cluster is scraped",
+  thresholds: zeroIsGood,
+});
+
+const allClusters = stat({
+  title: "Clusters",
+  description: "All clusters that are scraped or push, including those that do not respond.",
+  expr: `count(${knownClusters(ALL_CLUSTERS)})`,
+  noValue: "None",
+});
+
+const allNodes = stat({
+  title: "Nodes",
+  description: "The nodes that the clusters list, and the targets of clusters that do not respond.",
+  expr: `
+sum(
+  count by (cluster_name) (group by (cluster_name, peer_name) ${current("votequorum_node_state", `${ALL_CLUSTERS}, state="member"`)})
+  or count by (cluster_name) (${knownTargets(ALL_CLUSTERS)})
+)`,
+  noValue: "None",
 });
 
 const notMonitored = stat({
@@ -132,10 +167,13 @@ or on (cluster_name) ${HAS_DEVICE} * -2`,
       heading: "Nodes without its vote",
       expr: `
 count by (cluster_name) (${current("corosync_qdevice_configured", ALL_CLUSTERS)} == 1 and votequorum_qdevice_cast_vote == 0)
-or ${HAS_DEVICE} * 0`,
+or ${HAS_DEVICE} * 0
+or -group by (cluster_name) (instance:corosync_qnetd_cluster:last{${ALL_CLUSTERS}})`,
+      states: [{ value: -1, text: "Not reported", colour: colours.text }],
       thresholds: zeroIsGood,
     },
   ],
-  sortBy: "Quorum device",
+  sortBy: "Nodes without its vote",
+  isDescending: true,
   noValue: "None reported",
 });

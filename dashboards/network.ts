@@ -3,13 +3,14 @@ import { row, type Section } from "./dashboard.ts";
 import { latency, packetLoss, tokenHeadroom } from "./early-signs.ts";
 import { colours } from "./fields.ts";
 import { timeline } from "./panels.ts";
-import { count, counted, current, ofPeers, THIS_CLUSTER } from "./queries.ts";
-import { highest, lowest, ofUninterruptedNodes, rise } from "./steps.ts";
+import { count, counted, current, KNOWN_NODES, ofPeers, THIS_CLUSTER } from "./queries.ts";
+import { highest, lowest, ofUninterruptedNodes, rise, SHARED_ROW_EXPLAINED, withSharedRow } from "./steps.ts";
 import { matrix, table } from "./tables.ts";
 
 const members = matrix({
   title: "Who sees whom",
-  description: "The members that each node sees now, which shows partitions. Unreachable nodes have no row.",
+  description:
+    "The members that each node sees now, which shows partitions. Nodes that see the fewest, and are seen by the fewest, come first. Unreachable nodes have no row.",
   expr: `max by (node_name, peer_name) (${current("votequorum_node_state", `${THIS_CLUSTER}, state="member"`)})`,
   rowLabel: "node_name",
   columnLabel: "peer_name",
@@ -24,13 +25,27 @@ const members = matrix({
 /** 1 for each path that stayed up, and 0 for one that was down, even if only between two scrapes. */
 const STAYED_UP = `((${rise("corosync_knet_link_down_total")} > 0) * 0 or ${lowest("corosync_knet_link_connected")})`;
 
+/**
+ * The paths from nodes that have quorum and reach some node over that link. A node that is cut off reaches nobody, which
+ * says nothing about the others.
+ */
+const FROM_CONNECTED_NODES = `(
+  ${STAYED_UP} and on (node_name, link) ${STAYED_UP} == 1
+  unless on (node_name) ${lowest("votequorum_quorate")} == 0
+)`;
+
+const CONNECTED = ofUninterruptedNodes(lowest("corosync_knet_link_connected"));
+
 const links = timeline({
   title: "Links to each node",
-  description:
-    "Whether the other nodes can reach a node over each link, at the worst time in each step. A gap means that none of them responded. Needs the knet transport.",
-  expr: `
-min by (peer_name, link) ${STAYED_UP} + max by (peer_name, link) ${STAYED_UP} < 2
-or group by (peer_name, link) ${ofUninterruptedNodes(lowest("corosync_knet_link_connected"))} * 2`,
+  description: `Whether the other nodes can reach a node over each link, at the worst time in each step. A gap in all rows means that no node responded. Needs the knet transport. ${SHARED_ROW_EXPLAINED}`,
+  expr: withSharedRow(
+    `
+max by (peer_name, link) ${STAYED_UP} == 0
+or group by (peer_name, link) (${FROM_CONNECTED_NODES} == 0)
+or group by (peer_name, link) ${CONNECTED} * 2`,
+    { healthy: 2, label: "peer_name", name: "Others", expr: `group by (link) (${CONNECTED} == 1) * 2` },
+  ),
   legend: "{{peer_name}} link {{link}}",
   states: [
     { value: 2, text: "up", colour: colours.good },
@@ -49,13 +64,15 @@ const DEVICE_STATE = `min by (node_name) (
 
 const quorumDevice = timeline({
   title: "Vote of the quorum device",
-  description:
-    "Whether each node has the quorum device's vote, at the worst time in each step. No vote: the device votes for another partition, or cannot reach its server.",
-  expr: `
+  description: `Whether each node has the quorum device's vote, at the worst time in each step. No vote: the device votes for another partition, or cannot reach its server. ${SHARED_ROW_EXPLAINED}`,
+  expr: withSharedRow(
+    `
 ${DEVICE_STATE} < 3
 or (${ofUninterruptedNodes(DEVICE_STATE)} unless on (node_name) ${lowest("votequorum_up")} == 0)
 or group by (node_name) (last_over_time(corosync_qdevice_configured{${THIS_CLUSTER}}[$__range]) == 1) * 5
 or label_replace(max${HAS_DEVICE} == 0, "node_name", "All nodes", "", "") + 4`,
+    { healthy: 3, label: "node_name", name: "Other nodes", expr: `max${ofUninterruptedNodes(DEVICE_STATE)} == 3` },
+  ),
   legend: "{{node_name}}",
   states: [
     { value: 3, text: "voting", colour: colours.good },
@@ -85,7 +102,7 @@ const failures = table({
   by: "node_name",
   columns: [
     { heading: "Node", label: "node_name" },
-    { ...count, heading: "Left", expr: ofPeers(LEAVES_SEEN_WITH_QUORUM) },
+    { ...count, heading: "Left", expr: `${ofPeers(LEAVES_SEEN_WITH_QUORUM)}\nor ${KNOWN_NODES} * 0` },
     counted("Quorum lost", "votequorum_quorum_changes_total", ', to="inquorate"'),
     { ...counted("Without quorum", "votequorum_inquorate_seconds_total"), unit: "s" },
     counted("Token lost", "corosync_totem_token_losses_total"),
@@ -94,7 +111,8 @@ const failures = table({
     counted("Link lost", "corosync_knet_link_down_total"),
     counted("Not scheduled", "corosync_scheduling_pauses_total"),
   ],
-  sortBy: "Node",
+  sortBy: "Left",
+  isDescending: true,
 });
 
 export const networkSections: readonly Section[] = [
@@ -109,5 +127,5 @@ export const networkSections: readonly Section[] = [
       row(9, { panel: tokenHeadroom, width: 8 }, { panel: packetLoss, width: 8 }, { panel: latency, width: 8 }),
     ],
   },
-  { title: "Quorum device", rows: [row(5, { panel: quorumDevice, width: 24 })] },
+  { title: "Quorum device", rows: [row(9, { panel: quorumDevice, width: 24 })] },
 ];

@@ -40,6 +40,8 @@ export interface Heading {
 interface StatOptions extends Heading, ValueOptions {
   readonly expr: string;
   readonly isFilled?: boolean;
+  /** Shows this label instead of the value. The query must then always have a result. */
+  readonly label?: string;
 }
 
 interface RangeQuery {
@@ -76,6 +78,9 @@ interface PrometheusQuery extends DataQuery {
 
 export type Override = FieldConfigSource["overrides"][number];
 
+/** As many as a panel of 9 grid lines can label. Grafana 10 has no pages, and draws all rows. */
+const TIMELINE_ROWS_PER_PAGE = 16;
+
 const lineStyles = {
   filled: { fillOpacity: 20 },
   dashed: { lineStyle: { fill: "dash", dash: [10, 10] } },
@@ -91,16 +96,16 @@ const legendBelow: VizLegendOptions = {
 
 /** One large text or number. */
 export function stat(options: StatOptions): Panel {
-  const { expr, isFilled = false } = options;
+  const { expr, isFilled = false, label } = options;
   return {
     ...panel("stat", options),
-    targets: [target(expr, { instant: true })],
+    targets: [target(expr, { instant: true, ...(label !== undefined && { legendFormat: `{{${label}}}` }) })],
     fieldConfig: { defaults: colouredByValue(options), overrides: [] },
     options: {
       colorMode: isFilled ? BigValueColorMode.BackgroundSolid : BigValueColorMode.Value,
       graphMode: BigValueGraphMode.None,
       justifyMode: BigValueJustifyMode.Center,
-      textMode: BigValueTextMode.Value,
+      textMode: label === undefined ? BigValueTextMode.Value : BigValueTextMode.Name,
       reduceOptions: { calcs: ["lastNotNull"], fields: "", values: false },
     } satisfies Partial<Stat.Options>,
   };
@@ -123,7 +128,12 @@ export function timeline(options: TimelineOptions): Panel {
       },
       overrides: [],
     },
-    options: { mergeValues: true, rowHeight: 0.85, legend: legendBelow } satisfies Partial<StateTimeline.Options>,
+    options: {
+      mergeValues: true,
+      rowHeight: 0.85,
+      perPage: TIMELINE_ROWS_PER_PAGE,
+      legend: legendBelow,
+    } satisfies Partial<StateTimeline.Options>,
   };
 }
 

@@ -1,8 +1,20 @@
 // The collapsed rows on configuration, exporters and receivers, in the dashboard of one cluster.
 import { row, type Section } from "./dashboard.ts";
 import { colours, zeroIsGood } from "./fields.ts";
-import { counted, current, THIS_CLUSTER, ofEachNode, ofPeers } from "./queries.ts";
+import { counted, current, KNOWN_NODES, THIS_CLUSTER, ofEachNode, ofPeers } from "./queries.ts";
 import { table } from "./tables.ts";
+
+const HASH = current("corosync_config_hash", THIS_CLUSTER);
+const PRESENT = current("votequorum_total_votes", THIS_CLUSTER);
+const OWN_VOTES = ofPeers(current("votequorum_node_votes", THIS_CLUSTER));
+
+/** The median is the hash of most nodes, if they agree. Every row needs a value, so that the table can be sorted. */
+const DIFFERENCE = `
+group by (node_name) (${current("corosync_reload_failed", THIS_CLUSTER)} == 1) * 0
+or group by (node_name) (${HASH} != scalar(quantile(0.5, ${HASH})))
+or group by (node_name) (${PRESENT} < scalar(max${PRESENT})) * 2
+or group by (node_name) ${PRESENT} * 4
+or group by (node_name) (${OWN_VOTES} or ${KNOWN_NODES}) * 3`;
 
 const configuration = table({
   title: "Votes and configuration of each node",
@@ -11,7 +23,19 @@ const configuration = table({
   by: "node_name",
   columns: [
     { heading: "Node", label: "node_name" },
-    { heading: "Own votes", expr: ofPeers(current("votequorum_node_votes", THIS_CLUSTER)) },
+    {
+      heading: "Differs by",
+      expr: DIFFERENCE,
+      states: [
+        { value: 0, text: "rejected reload", colour: colours.warning },
+        { value: 1, text: "fingerprint", colour: colours.warning },
+        { value: 2, text: "fewer votes", colour: colours.warning },
+        { value: 3, text: "no response", colour: colours.unknown },
+        { value: 4, text: "nothing", colour: colours.transparent },
+      ],
+      width: 130,
+    },
+    { heading: "Own votes", expr: OWN_VOTES },
     ofEachNode("Present", "votequorum_total_votes"),
     ofEachNode("Needed", "votequorum_quorum_votes"),
     ofEachNode("Expected", "votequorum_expected_votes"),
@@ -20,13 +44,6 @@ const configuration = table({
     ofEachNode("Config version", "corosync_config_version"),
     { ...ofEachNode("Fingerprint", "corosync_config_hash"), width: 160 },
     {
-      ...ofEachNode("Last reload", "corosync_reload_failed"),
-      states: [
-        { value: 0, text: "accepted", colour: colours.transparent },
-        { value: 1, text: "rejected", colour: colours.warning },
-      ],
-    },
-    {
       ...ofEachNode("Waits for all", "corosync_wait_for_all_status"),
       states: [
         { value: 0, text: "no", colour: colours.transparent },
@@ -34,7 +51,7 @@ const configuration = table({
       ],
     },
   ],
-  sortBy: "Node",
+  sortBy: "Differs by",
 });
 
 const exporters = table({
@@ -48,9 +65,9 @@ const exporters = table({
       heading: "Corosync",
       expr: `
 max by (node_name) (${current("votequorum_up", THIS_CLUSTER)})
-or group by (node_name) (last_over_time(votequorum_up{${THIS_CLUSTER}}[$__range])) * 2`,
+or -${KNOWN_NODES}`,
       states: [
-        { value: 2, text: "exporter unreachable", colour: colours.unknown },
+        { value: -1, text: "exporter unreachable", colour: colours.unknown },
         { value: 1, text: "responding", colour: colours.transparent },
         { value: 0, text: "not responding", colour: colours.unknown },
       ],
@@ -64,7 +81,7 @@ or group by (node_name) (last_over_time(votequorum_up{${THIS_CLUSTER}}[$__range]
       expr: `max by (node_name, version) (votequorum_exporter_build_info{${THIS_CLUSTER}})`,
     },
   ],
-  sortBy: "Node",
+  sortBy: "Corosync",
 });
 
 const alertmanagers = table({
@@ -82,7 +99,8 @@ const alertmanagers = table({
       thresholds: zeroIsGood,
     },
   ],
-  sortBy: "Alertmanager",
+  sortBy: "Nodes that cannot reach it",
+  isDescending: true,
   noValue: "None reported",
 });
 
@@ -98,7 +116,8 @@ const otherReceivers = table({
       thresholds: zeroIsGood,
     },
   ],
-  sortBy: "Receiver",
+  sortBy: "Nodes that cannot reach it",
+  isDescending: true,
   noValue: "None reported",
 });
 

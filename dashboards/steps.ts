@@ -8,8 +8,8 @@ export function lowest(metric: string, matchers = THIS_CLUSTER): string {
 }
 
 /** The highest value of a gauge in the step. */
-export function highest(metric: string): string {
-  return `(max_over_time(${metric}{${THIS_CLUSTER}}[$__interval]) or ${current(metric, THIS_CLUSTER)})`;
+export function highest(metric: string, matchers = THIS_CLUSTER): string {
+  return `(max_over_time(${metric}{${matchers}}[$__interval]) or ${current(metric, matchers)})`;
 }
 
 /** How much a counter rose in the step. `increase()` would need two samples in it, and miss a rise before the first. */
@@ -45,4 +45,30 @@ const INTERRUPTED_NODES = `(
 /** Keeps only what nodes say that responded throughout the step. Others cannot vouch that all was well. */
 export function ofUninterruptedNodes(expr: string): string {
   return `(${expr} unless on (node_name) ${INTERRUPTED_NODES})`;
+}
+
+/** With two links for each of these nodes, a timeline still has room for the label of every row. */
+const MAX_NODES_WITH_OWN_ROW = 8;
+
+/** Holds for a cluster with too many nodes to draw them all. */
+export const IS_LARGE = `(count(group by (node_name) (present_over_time(${RESPONDS}[$__range]))) > ${MAX_NODES_WITH_OWN_ROW})`;
+
+/** For panel descriptions. */
+export const SHARED_ROW_EXPLAINED = `With more than ${MAX_NODES_WITH_OWN_ROW} nodes, only faults get a row of their own.`;
+
+interface SharedRow {
+  /** The state of a row without a fault. */
+  readonly healthy: number;
+  /** The label that names a row, and its value for the shared one. */
+  readonly label: string;
+  readonly name: string;
+  /** The state of the shared row. */
+  readonly expr: string;
+}
+
+/** In a large cluster, leaves out the healthy steps of all rows, and draws one row in their place. */
+export function withSharedRow(rows: string, { healthy, label, name, expr }: SharedRow): string {
+  return `(${rows}
+) != scalar(group${IS_LARGE} * ${healthy} or vector(-1))
+or label_replace((${expr}) and on () ${IS_LARGE}, "${label}", "${name}", "", "")`;
 }

@@ -81,17 +81,21 @@ export function table(options: TableOptions): Panel {
   };
 }
 
-/** One cell for each combination of two labels. */
+/** One cell for each combination of two labels. Rows and columns with the lowest sum come first. */
 export function matrix(options: MatrixOptions): Panel {
   const { expr, rowLabel, columnLabel, heading, states, noValue } = options;
   const firstColumn = `${rowLabel}\\${columnLabel}`;
+  // Labels are sorted as text, so the offset gives all sums the same number of digits.
+  const rankBy = (label: string, rank: string) =>
+    `* on (${label}) group_left (${rank}) count_values by (${label}) ("${rank}", 1000 + sum by (${label}) (${expr}))`;
+  const ranked = [expr, rankBy(rowLabel, "row_rank"), rankBy(columnLabel, "column_rank")].join("\n");
   return {
     ...panel("table", options),
-    targets: [target(expr, { instant: true, format: "table" })],
+    targets: [target(ranked, { instant: true, format: "table" })],
     transformations: [
-      sort(columnLabel),
+      // The sorts are stable, and the matrix has its rows and columns in the order in which they first appear.
+      ...[columnLabel, "column_rank", rowLabel, "row_rank"].map((label) => sort(label)),
       { id: "groupingToMatrix", options: { rowField: rowLabel, columnField: columnLabel, valueField: "Value" } },
-      sort(firstColumn),
     ],
     fieldConfig: {
       defaults: tableDefaults({ noValue }),

@@ -69,7 +69,7 @@ test("panels have unique IDs and do not overlap", () => {
 
 test("quorum, missing nodes and votes fit the screen of a laptop", () => {
   const titles = cluster.firstScreen.map(({ title }) => title);
-  for (const title of ["Quorum", "Missing nodes", "Votes"]) assert.ok(titles.includes(title), title);
+  for (const title of ["Quorum", "Votes now", "Missing nodes", "Votes"]) assert.ok(titles.includes(title), title);
   // GRID_CELL_HEIGHT and GRID_CELL_VMARGIN.
   const linePixels = 30 + 8;
   for (const { title, gridPos } of cluster.firstScreen) assert.ok((gridPos.y + gridPos.h) * linePixels < 750, title);
@@ -83,20 +83,27 @@ test(
     const answers = new Map<string, readonly string[]>();
     for (const { name, panels } of dashboards) {
       for (const { title, targets } of panels) {
-        for (const { expr } of targets) {
+        for (const { expr, legendFormat } of targets) {
           const series = await prometheus.ask(expr);
+          // These lines are drawn only while the expected votes are wrong.
+          if (["Lowest expected", "Configured"].includes(legendFormat)) {
+            assert.deepEqual(series, [], legendFormat);
+            continue;
+          }
           assert.notEqual(series.length, 0, `${name}, ${title}: ${expr}`);
           const key = `${name}: ${title}`;
           answers.set(key, [...(answers.get(key) ?? []), ...series]);
         }
       }
     }
-    const partly = clusterStates.find(({ text }) => text === "Some nodes lack quorum");
+    const partly = clusterStates.find(({ text }) => text === "Yes, but not on all nodes");
     assert.deepEqual(answers.get("cluster: Quorum"), [`shop ${partly?.value}`]);
     assert.deepEqual(
       answers.get("cluster: Missing nodes")?.map((row) => row.split(" ")[0]),
-      ["node1"],
+      ["Quorum", "node1"],
+      "the quorum device and node1",
     );
+    assert.match(answers.get("cluster: Votes now")?.join() ?? "", /2 of 3 votes, 2 needed /);
     // Present, needed and expected.
     assert.deepEqual(answers.get("cluster: Votes"), ["2", "2", "3"]);
     // Quorum, no quorum, and a member without an exporter.
@@ -105,7 +112,7 @@ test(
     // Sent by node1 itself, not by a rule.
     const [alert = "", ...others] = answers.get("cluster: Firing alerts") ?? [];
     assert.match(alert, /^CorosyncQuorumLost shop node1 critical /);
-    assert.deepEqual(others, []);
+    assert.deepEqual(others, ["shop unknown -1"], "the alerting rules are not loaded");
 
     const lastLoss = answers.get("cluster: Last quorum loss");
     await prometheus.powerOff(1);

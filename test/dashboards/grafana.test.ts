@@ -59,12 +59,14 @@ test("a table shows all of its queries", () => {
 // sortBy and byName match display names, and silently do nothing if there is no such field.
 test("the sort field and the overrides of each table refer to columns that exist", () => {
   for (const panel of panelsOf("table")) {
-    const sort = panel.transformations.at(-1);
-    assert.equal(sort?.id, "sortBy", panel.title);
+    const last = panel.transformations.at(-1);
+    // A matrix is sorted by labels before it is built.
+    assert.ok(last?.id === "sortBy" || last?.id === "groupingToMatrix", panel.title);
+    const sorted = last.id === "sortBy" ? [last.options.sort[0].field] : [];
     const overridden = panel.fieldConfig.overrides
       .filter(({ matcher }) => matcher.id === "byName")
       .map(({ matcher }) => matcher.options);
-    for (const name of [sort.options.sort[0].field, ...overridden]) {
+    for (const name of [...sorted, ...overridden]) {
       assert.ok(namedColumns(panel).includes(name), `${panel.title}: ${name}`);
     }
   }
@@ -115,10 +117,18 @@ test("a link opens the right cluster, whatever its name", () => {
 
 // processEvents reads each value as milliseconds, and makes a lower value the end of the previous mark.
 test("annotations have one series per node, so that a fenced node's mark does not end before it starts", () => {
-  assert.equal(cluster.annotations.list.length, 3);
-  for (const { expr, useValueForTime } of cluster.annotations.list) {
-    assert.ok(useValueForTime);
+  const timed = cluster.annotations.list.filter(({ useValueForTime }) => useValueForTime);
+  assert.equal(timed.length, 3);
+  for (const { expr } of timed) {
     assert.match(expr, /^max by \(node_name\) \(\w+_timestamp_seconds\{.+\} > 0\) \* 1000$/);
+  }
+});
+
+// The state timeline divides its height among the rows of a page, whatever the size of their labels.
+test("each row of a timeline is as high as its label", () => {
+  for (const { title, gridPos, options } of panelsOf("state-timeline")) {
+    const pixels = gridPos.h * 38 - 100;
+    assert.ok(pixels / Number(options["perPage"]) >= 12, title);
   }
 });
 

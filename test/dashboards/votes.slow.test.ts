@@ -1,0 +1,237 @@
+// The first screen in clusters of 2, 3 and 32 nodes: healthy, with a node cut off, with forced quorum and split.
+import assert from "node:assert/strict";
+import { test } from "node:test";
+import * as v from "valibot";
+import { assertRuleTests, type InputSeries } from "../alerts/promtool.ts";
+import { needs } from "../needs.ts";
+import { cluster, fleet, interpolate, queryOf } from "./shipped.ts";
+
+const withPrometheus = needs("prometheus");
+const TIMELINE = "Quorum on each node";
+const LINKS = "Links to each node";
+
+/** Nodes that see each other from the second minute on. Nodes that are in no partition are off. */
+interface Partition {
+  readonly members: readonly number[];
+  readonly expected?: number;
+  /** Further values, by the name of the metric, followed by a space and any labels. */
+  readonly more?: Readonly<Record<string, number>>;
+}
+
+function upTo(size: number): readonly number[] {
+  return Array.from({ length: size }, (_, index) => index + 1);
+}
+
+function finding(code: string, severity = "warning"): Readonly<Record<string, number>> {
+  return { [`votequorum_finding code="${code}",severity="${severity}"`]: 1 };
+}
+
+const forcedAlone: Partition = { members: [1], expected: 1, more: finding("expected-votes-lowered") };
+
+function samplesOf(size: number, node: number, partition: Partition): ReadonlyMap<string, number> {
+  const { members, expected = size, more = {} } = partition;
+  const needed = Math.floor(expected / 2) + 1;
+  const isMember = (peer: number) => Number(members.includes(peer));
+  const peers = upTo(size).filter((peer) => peer !== node);
+  return new Map([
+    ["votequorum_up", 1],
+    ["votequorum_quorate", Number(members.length >= needed)],
+    ["votequorum_total_votes", members.length],
+    ["votequorum_expected_votes", expected],
+    ["votequorum_configured_votes", size],
+    ["votequorum_quorum_votes", needed],
+    ["votequorum_missing_voters", size - members.length],
+    ["votequorum_node_failures_tolerated", Math.max(0, members.length - needed)],
+    ['votequorum_expected_votes_changes_total direction="down"', Number(expected < size)],
+    ...upTo(size).map((peer) => [`votequorum_node_state peer_name="n${peer}",state="member"`, isMember(peer)] as const),
+    ...peers.map((peer) => [`corosync_knet_link_connected peer_name="n${peer}",link="0"`, isMember(peer)] as const),
+    ...Object.entries(more),
+  ]);
+}
+
+function seriesOf(size: number, partitions: readonly Partition[]): readonly InputSeries[] {
+  return upTo(size).flatMap((node) => {
+    const partition = partitions.find(({ members }) => members.includes(node));
+    const before = samplesOf(size, node, { members: upTo(size) });
+    const after = partition && samplesOf(size, node, partition);
+    const series = [...(after ?? before).keys()].map((key) => {
+      const [metric, ...more] = key.split(" ");
+      const labels = ['cluster_name="shop"', `node_name="n${node}"`, `instance="n${node}"`, ...more];
+      const values = `${before.get(key) ?? "_"} ${after === undefined ? "stale" : `${after.get(key)}x3`}`;
+      return { series: `${metric}{${labels.join()}}`, values };
+    });
+    return [...series, { series: `up{instance="n${node}"}`, values: `1 ${Number(after !== undefined)}x3` }];
+  });
+}
+
+/** A query, and its expected values by their labels. */
+type Check = readonly [expr: string, expected: Readonly<Record<string, number>>];
+
+function assertShown(size: number, partitions: readonly Partition[], checks: readonly Check[]): void {
+  const promql_expr_test = checks.map(([expr, expected]) => ({
+    expr: interpolate(expr, "1m"),
+    eval_time: "4m",
+    exp_samples: Object.entries(expected).map(([labels, value]) => ({ labels, value })),
+  }));
+  assertRuleTests([{ interval: "1m", input_series: seriesOf(size, partitions), promql_expr_test }]);
+}
+
+function stateOf(title: string, text: string): number {
+  const mapping = cluster.panels.find((panel) => panel.title === title)?.fieldConfig.defaults.mappings[0];
+  const { options } = v.parse(v.object({ options: v.record(v.string(), v.object({ text: v.string() })) }), mapping);
+  return Number(Object.entries(options).find(([, state]) => state.text === text)?.[0] ?? assert.fail(text));
+}
+
+function headline(quorum: string, votes: string, missing: readonly string[]): readonly Check[] {
+  return [
+    [queryOf(cluster, "Quorum"), { '{cluster_name="shop"}': stateOf("Quorum", quorum) }],
+    [`group by (text) (${queryOf(cluster, "Votes now")})`, { [`{text="${votes}"}`]: 1 }],
+    [
+      `group by (peer_name) (${queryOf(cluster, "Missing nodes")})`,
+      Object.fromEntries(missing.map((name) => [`{peer_name="${name}"}`, 1])),
+    ],
+  ];
+}
+
+/** @param states by the name of the row */
+function rows(title: string, states: Readonly<Record<string, string>>): Check {
+  const labelsOf = (name: string) => (title === LINKS ? `{peer_name="${name}",link="0"}` : `{node_name="${name}"}`);
+  const expected = Object.entries(states).map(([name, text]) => [labelsOf(name), stateOf(title, text)] as const);
+  return [queryOf(cluster, title), Object.fromEntries(expected)];
+}
+
+function totals(counts: Readonly<Record<string, number>>): readonly Check[] {
+  return Object.entries(counts).map(([title, count]) => [queryOf(fleet, title), { "{}": count }]);
+}
+
+test("a healthy cluster says yes, and has a row for each of 2 nodes but one for 32", withPrometheus, () => {
+  assertShown(
+    2,
+    [{ members: [1, 2] }],
+    [...headline("Yes", "2 of 2 votes, 2 needed", []), rows(TIMELINE, { n1: "quorum", n2: "quorum" })],
+  );
+  assertShown(
+    32,
+    [{ members: upTo(32) }],
+    [
+      // The query for missing nodes reads more samples than promtool allows.
+      ...headline("Yes", "32 of 32 votes, 17 needed", []).slice(0, 2),
+      rows(TIMELINE, { "Other nodes": "quorum" }),
+      rows(LINKS, { Others: "up" }),
+      ...totals({ Clusters: 1, Nodes: 32, "Clusters that need attention now": 0, "Clusters with a warning": 0 }),
+      [queryOf(cluster, "Firing alerts"), {}],
+    ],
+  );
+});
+
+test(
+  "a node that is cut off is the only one that is missing, and the only one whose link is down",
+  withPrometheus,
+  () => {
+    assertShown(
+      3,
+      [{ members: [1] }, { members: [2, 3] }],
+      [
+        ...headline("Yes, but not on all nodes", "2 of 3 votes, 2 needed", ["n1"]),
+        rows(LINKS, { n1: "DOWN", n2: "up", n3: "up" }),
+      ],
+    );
+    assertShown(
+      32,
+      [{ members: [32] }, { members: upTo(31) }],
+      [
+        rows(TIMELINE, { n32: "NO QUORUM", "Other nodes": "quorum" }),
+        rows(LINKS, { n32: "DOWN", Others: "up" }),
+        // The matrix is sorted by these labels.
+        [
+          `group by (node_name) (${queryOf(cluster, "Who sees whom")} and on (row_rank) label_replace(vector(1), "row_rank", "1001", "", ""))`,
+          { '{node_name="n32"}': 1 },
+        ],
+      ],
+    );
+  },
+);
+
+test("a link that is down between two of three members is up for some", withPrometheus, () => {
+  const downTo = (peer: string) => ({ [`corosync_knet_link_connected peer_name="${peer}",link="0"`]: 0 });
+  const input_series = [downTo("n2"), downTo("n1"), {}].flatMap((more, index) =>
+    seriesOf(3, [{ members: upTo(3), more }]).filter(({ series }) => series.includes(`instance="n${index + 1}"`)),
+  );
+  const [expr, expected] = rows(LINKS, { n1: "up for some", n2: "up for some", n3: "up" });
+  const exp_samples = Object.entries(expected).map(([labels, value]) => ({ labels, value }));
+  assertRuleTests([
+    {
+      interval: "1m",
+      input_series,
+      promql_expr_test: [{ expr: interpolate(expr, "1m"), eval_time: "4m", exp_samples }],
+    },
+  ]);
+});
+
+test("forced quorum is a state of the headline and of the timeline, and has a mark", withPrometheus, () => {
+  const mark = cluster.annotations.list.find(({ name }) => name === "Expected votes changed") ?? assert.fail();
+  assertShown(
+    3,
+    [forcedAlone],
+    [
+      ...headline("Yes, but forced", "1 of 1 votes, 1 needed (3 configured)", ["n2", "n3"]),
+      rows(TIMELINE, { n1: "FORCED QUORUM", n2: "down", n3: "down" }),
+      [`count_over_time((${mark.expr})[10m:1m])`, { '{direction="down"}': 1 }],
+      ...totals({ Nodes: 3, "Clusters that need attention now": 1, "Clusters with a warning": 0 }),
+    ],
+  );
+});
+
+test("a split brain is drawn as one, and the chart shows the node that expects 1 vote", withPrometheus, () => {
+  const votes = cluster.panels.find(({ title }) => title === "Votes");
+  const lowest = votes?.targets.find(({ legendFormat }) => legendFormat === "Lowest expected") ?? assert.fail();
+  assertShown(
+    3,
+    [forcedAlone, { members: [2, 3] }],
+    [
+      ...headline("Split brain", "2 of 3 votes, 2 needed", ["n1"]),
+      rows(TIMELINE, { n1: "SPLIT BRAIN", n2: "SPLIT BRAIN", n3: "SPLIT BRAIN" }),
+      [lowest.expr, { "{}": 1 }],
+    ],
+  );
+  assertShown(
+    32,
+    [forcedAlone, { members: upTo(32).slice(1) }],
+    [rows(TIMELINE, { n1: "SPLIT BRAIN", "Other nodes": "SPLIT BRAIN" })],
+  );
+});
+
+test("a blocked side with an old quorate flag is drawn as blocked, and not as a split brain", withPrometheus, () => {
+  const blocked = { members: [1], more: { votequorum_quorate: 1, votequorum_sync_blocked_seconds: 40 } };
+  assertShown(
+    3,
+    [blocked, { members: [2, 3] }],
+    [
+      ...headline("Services blocked", "2 of 3 votes, 2 needed", ["n1"]),
+      rows(TIMELINE, { n1: "SERVICES BLOCKED", n2: "quorum", n3: "quorum" }),
+    ],
+  );
+});
+
+test("votes that do not fit the configuration are no plain yes, unless they are harmless", withPrometheus, () => {
+  const members = upTo(3);
+  assertShown(
+    3,
+    [{ members, expected: 5, more: finding("expected-votes-raised") }],
+    [
+      ...headline("Yes, but votes are misconfigured", "3 of 5 votes, 3 needed (3 configured)", []),
+      ...totals({ "Clusters that need attention now": 0, "Clusters with a warning": 1 }),
+    ],
+  );
+  assertShown(
+    3,
+    [{ members, more: finding("expected-votes-overridden", "info") }],
+    headline("Yes", "3 of 3 votes, 2 needed", []),
+  );
+});
+
+test("without quorum, wait_for_all needs all votes, and without any node the votes are unknown", withPrometheus, () => {
+  const waiting = { members: [1, 2], more: { votequorum_quorate: 0, 'votequorum_flag flag="wait_for_all"': 1 } };
+  assertShown(3, [waiting], headline("No quorum", "2 of 3 votes, 3 needed", ["n3"]));
+  assertShown(2, [], [...headline("No response", "Unknown", ["Unknown"]), ...totals({ Clusters: 1, Nodes: 2 })]);
+});
