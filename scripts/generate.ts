@@ -46,13 +46,14 @@ Stale values are never served. Quorum, votes and membership are absent unless co
 
 Start with these:
 
-| Metric | Question |
-| --- | --- |
-| \`votequorum_up\` | Does corosync answer? |
-| \`votequorum_quorate\` | Does this node have quorum? |
-| \`votequorum_node_failures_tolerated\` | How many nodes may fail? With 0, the next failure stops the cluster. |
-| \`votequorum_node_state{peer_name,state="member"}\` | Which nodes does this node see? |
-| \`votequorum_quorum_changes_total{to="inquorate"}\` | How often was quorum lost, also between scrapes? |
+- \`votequorum_up\`: does corosync answer?
+- \`votequorum_quorate\`: does this node have quorum?
+- \`votequorum_node_failures_tolerated\`: how many nodes may fail?
+- \`votequorum_node_state{state="member"}\`: which nodes does this node see?
+- \`votequorum_quorum_changes_total{to="inquorate"}\`: how often was quorum lost, also between scrapes?
+- \`votequorum_finding\`: what does \`status\` warn of?
+
+Names that end in \`_total\` are counters, and all others are gauges.
 
 ${metricSections
   .map(
@@ -60,16 +61,13 @@ ${metricSections
 
 ${absent}
 
-| Metric | Type | Labels | Meaning |
-| --- | --- | --- | --- |
-${Object.entries(metrics).map(metricRow).join("\n")}
+${Object.entries(metrics).map(metricItem).join("\n")}
 `,
   )
   .join("\n")}`;
 }
 
-function metricRow([name, { help, labelNames = [] }]: [string, MetricDefinition]): string {
-  const type = name.endsWith("_total") ? "counter" : "gauge";
-  const labels = labelNames.map((label) => `\`${label}\``).join(", ");
-  return `| \`${name}\` | ${type} | ${labels} | ${help} |`;
+function metricItem([name, { help, labelNames = [] }]: [string, MetricDefinition]): string {
+  const labels = labelNames.length === 0 ? "" : `{${labelNames.join(",")}}`;
+  return `- \`${name}${labels}\`: ${help}`;
 }

@@ -5,7 +5,7 @@ import type { MetricSample, MetricSection, ScrapeSnapshot } from "./section.ts";
 export const findingsSection: MetricSection = {
   title: "Findings",
   absent:
-    "A series exists only while its finding holds. While `votequorum_up` is 0, only findings about the exporter remain.",
+    "A series exists only while its finding holds. While `votequorum_up` is 0, only findings about the exporter remain. The [runbooks](../runbooks/README.md#findings) list the codes.",
   metrics: {
     votequorum_finding: {
       help: "1 for each finding that holds on this node (findings of votequorum-exporter status).",

@@ -19,6 +19,15 @@ test("every finding that needs a person names an alert of the rules", () => {
   assert.deepEqual(uncovered, ["no-margin"]);
 });
 
+test("the rules select only codes that exist", () => {
+  const codes = rules.flatMap(({ expr }) => expr.match(/(?<=code=~?")[^"]+/g) ?? []).flatMap((list) => list.split("|"));
+  assert.ok(codes.includes("expected-votes-lowered"));
+  assert.deepEqual(
+    codes.filter((code) => !(code in healthTable)),
+    [],
+  );
+});
+
 /** Two nodes whose configuration hashes differ from the start. */
 function differing(cluster: string, metrics: Node["metrics"]): readonly Node[] {
   return [
