@@ -137,7 +137,11 @@ export const healthTable = {
     headline: "the exporter of a node is down",
     runbook: "VotequorumExporterDown",
   },
-  "alerting-failed": { effect: "unmonitored", headline: "alerting had an internal error", runbook: null },
+  "alerting-failed": {
+    effect: "unmonitored",
+    headline: "alerting had an internal error",
+    runbook: "VotequorumAlertingFailing",
+  },
   "receiver-failing": {
     effect: "unmonitored",
     headline: "notifications are failing",
@@ -153,7 +157,11 @@ export const healthTable = {
     headline: "a certificate needs to be renewed",
     runbook: "VotequorumCertificateExpiring",
   },
-  "listen-address-missing": { effect: "unmonitored", headline: "a listen address is missing", runbook: null },
+  "listen-address-missing": {
+    effect: "unmonitored",
+    headline: "a listen address is missing",
+    runbook: "VotequorumListenAddressMissing",
+  },
   "mtu-differs": { effect: "none", headline: "a link has a smaller MTU", runbook: "CorosyncLinkDegraded" },
   "never-joined": { effect: "none", headline: "a node has never joined", runbook: "CorosyncNodeLost" },
   "corosync-paused": { effect: "none", headline: "corosync was paused", runbook: "CorosyncNotScheduled" },
@@ -164,7 +172,11 @@ export const healthTable = {
     runbook: null,
   },
   "qdevice-needed": { effect: "none", headline: "quorum depends on the quorum device", runbook: null },
-  "part-failed": { effect: "none", headline: "a part of the exporter had an internal error", runbook: null },
+  "part-failed": {
+    effect: "none",
+    headline: "a part of the exporter had an internal error",
+    runbook: "VotequorumAlertingFailing",
+  },
 } as const satisfies Record<string, FindingDefinition>;
 
 export type FindingCode = keyof typeof healthTable;
