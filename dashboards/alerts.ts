@@ -10,9 +10,9 @@ export function firingAlerts(clusters: string): Panel {
   return table({
     title: "Firing alerts",
     description:
-      "Alerts from Prometheus' rules, including silenced ones, and CorosyncQuorumLost from nodes that are still up. Other alerts that nodes send are only in Alertmanager. Click an alert to open its runbook.",
+      "Alerts from Prometheus' rules, including silenced ones, and CorosyncQuorumLost from nodes that are still up. CorosyncQuorumForced is listed while it is pending too. Other alerts that nodes send are only in Alertmanager. Click an alert to open its runbook.",
     columns: [
-      { heading: "Alert", label: "alertname", link: runbookLink, width: 250 },
+      { heading: "Alert", label: "alertname", link: runbookLink, width: 270 },
       ...(clusters === THIS_CLUSTER ? [] : [clusterColumn]),
       { heading: "Node", label: "node_name" },
       { heading: "Instance", label: "instance" },
@@ -36,6 +36,7 @@ function startTimes(clusters: string): string {
 min by (alertname, cluster_name, node_name, instance, severity) (
   ${fromRules(clusters)}
   or ${fromNodes(clusters)}
+  or ${pendingForcedQuorum(clusters)}
 ) * 1000`;
 }
 
@@ -52,6 +53,13 @@ function fromRules(clusters: string): string {
     ALERTS_FOR_STATE{alertname=~"(Corosync|Votequorum).+", ${clusters}}
     or ALERTS_FOR_STATE{alertname="CorosyncQnetdDown"} and on (job, instance) instance:corosync_qnetd_cluster:last{${clusters}}
   ) and ignoring (alertstate) ALERTS{alertstate="firing"}`;
+}
+
+/** Forcing quorum resolves the pages, so the table would be empty for the 10 minutes that this ticket waits. */
+function pendingForcedQuorum(clusters: string): string {
+  return `label_replace(
+    ALERTS_FOR_STATE{alertname="CorosyncQuorumForced", ${clusters}} and ignoring (alertstate) ALERTS{alertstate="pending"},
+    "severity", "$1 (pending)", "severity", "(.*)")`;
 }
 
 /** Prometheus does not see the alerts that nodes send, so this one is derived from the time of the quorum loss. */

@@ -31,8 +31,8 @@ export function clusterDashboard(): Dashboard {
       row(
         3,
         { panel: quorum, width: 8 },
-        { panel: votesNow, width: 9 },
-        { panel: failuresTolerated, width: 3 },
+        { panel: votesNow, width: 8 },
+        { panel: failuresTolerated, width: 4 },
         { panel: lastLoss, width: 4 },
       ),
       row(9, { panel: nodes, width: 17 }, { panel: missingNodes, width: 7 }),
@@ -183,6 +183,7 @@ or ${ofPeers(ofUninterruptedNodes(ALWAYS_MEMBER))} + 3
 or ${KNOWN_NODES} * 5`,
     {
       healthy: 1,
+      silent: [5, 4],
       label: "node_name",
       name: "Other nodes",
       expr: `${SPLIT_BRAIN} * 7 or group(${ofUninterruptedNodes(ALWAYS_QUORATE)} == 1 unless on (node_name) ${LOWERED})`,
@@ -198,7 +199,7 @@ or ${KNOWN_NODES} * 5`,
     { value: 5, text: "no response", colour: colours.unknown },
     { value: 6, text: "SERVICES BLOCKED", colour: colours.bad },
     { value: 7, text: "SPLIT BRAIN", colour: colours.worst },
-    { value: 8, text: "FORCED QUORUM", colour: colours.forced },
+    { value: 8, text: "FORCED QUORUM", colour: colours.bad },
   ],
 });
 

@@ -19,8 +19,6 @@ export const colours = {
   bad: "#D55E00",
   /** For a split brain, which a timeline has to tell from the quorum loss before it. */
   worst: "#8B1A00",
-  /** For forced quorum in a timeline, likewise. Only for backgrounds. */
-  forced: "#E69F00",
   unknown: "#B8609A",
   /** For what is neither good nor bad in itself. */
   neutral: "#56B4E9",

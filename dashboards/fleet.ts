@@ -112,6 +112,7 @@ const clusters = table({
     {
       heading: "Quorum",
       expr: clusterState(ALL_CLUSTERS),
+      width: 260,
       states: clusterStates.map((state) => {
         // Only problems have a colour, because there can be hundreds of rows.
         const isGood = state.colour === colours.good;

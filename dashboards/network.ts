@@ -34,8 +34,6 @@ const FROM_CONNECTED_NODES = `(
   unless on (node_name) ${lowest("votequorum_quorate")} == 0
 )`;
 
-const CONNECTED = ofUninterruptedNodes(lowest("corosync_knet_link_connected"));
-
 const links = timeline({
   title: "Links to each node",
   description: `Whether the other nodes can reach a node over each link, at the worst time in each step. A gap in all rows means that no node responded. Needs the knet transport. ${SHARED_ROW_EXPLAINED}`,
@@ -43,8 +41,13 @@ const links = timeline({
     `
 max by (peer_name, link) ${STAYED_UP} == 0
 or group by (peer_name, link) (${FROM_CONNECTED_NODES} == 0)
-or group by (peer_name, link) ${CONNECTED} * 2`,
-    { healthy: 2, label: "peer_name", name: "Others", expr: `group by (link) (${CONNECTED} == 1) * 2` },
+or group by (peer_name, link) ${ofUninterruptedNodes(lowest("corosync_knet_link_connected"))} * 2`,
+    {
+      healthy: 2,
+      label: "peer_name",
+      name: "Others",
+      expr: `group by (link) ${ofUninterruptedNodes(`corosync_knet_link_connected{${THIS_CLUSTER}} == 1`)} * 2`,
+    },
   ),
   legend: "{{peer_name}} link {{link}}",
   states: [
@@ -71,7 +74,13 @@ ${DEVICE_STATE} < 3
 or (${ofUninterruptedNodes(DEVICE_STATE)} unless on (node_name) ${lowest("votequorum_up")} == 0)
 or group by (node_name) (last_over_time(corosync_qdevice_configured{${THIS_CLUSTER}}[$__range]) == 1) * 5
 or label_replace(max${HAS_DEVICE} == 0, "node_name", "All nodes", "", "") + 4`,
-    { healthy: 3, label: "node_name", name: "Other nodes", expr: `max${ofUninterruptedNodes(DEVICE_STATE)} == 3` },
+    {
+      healthy: 3,
+      silent: [5],
+      label: "node_name",
+      name: "Other nodes",
+      expr: `max${ofUninterruptedNodes(DEVICE_STATE)} == 3`,
+    },
   ),
   legend: "{{node_name}}",
   states: [

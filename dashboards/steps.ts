@@ -50,8 +50,17 @@ export function ofUninterruptedNodes(expr: string): string {
 /** With two links for each of these nodes, a timeline still has room for the label of every row. */
 const MAX_NODES_WITH_OWN_ROW = 8;
 
+/** Counted at the end of the time range, so that all steps are drawn alike. */
+const NODE_COUNT = `count(group by (node_name) (present_over_time(${RESPONDS}[$__range] @ end())))`;
+
 /** Holds for a cluster with too many nodes to draw them all. */
-export const IS_LARGE = `(count(group by (node_name) (present_over_time(${RESPONDS}[$__range]))) > ${MAX_NODES_WITH_OWN_ROW})`;
+export const IS_LARGE = `(${NODE_COUNT} > ${MAX_NODES_WITH_OWN_ROW})`;
+
+/** 1 in the steps in which most nodes of a large cluster did not respond, but not before any was scraped. */
+const MOST_ARE_SILENT = `group(
+  ${IS_LARGE} > 2 * (count(group by (node_name) ${ofUninterruptedNodes(RESPONDS)}) or vector(0))
+  and on () present_over_time(${RESPONDS}[$__range])
+)`;
 
 /** For panel descriptions. */
 export const SHARED_ROW_EXPLAINED = `With more than ${MAX_NODES_WITH_OWN_ROW} nodes, only faults get a row of their own.`;
@@ -59,6 +68,8 @@ export const SHARED_ROW_EXPLAINED = `With more than ${MAX_NODES_WITH_OWN_ROW} no
 interface SharedRow {
   /** The state of a row without a fault. */
   readonly healthy: number;
+  /** The states of nodes that do not respond. The first is that of the shared row, if most nodes are silent. */
+  readonly silent?: readonly number[];
   /** The label that names a row, and its value for the shared one. */
   readonly label: string;
   readonly name: string;
@@ -66,9 +77,15 @@ interface SharedRow {
   readonly expr: string;
 }
 
-/** In a large cluster, leaves out the healthy steps of all rows, and draws one row in their place. */
-export function withSharedRow(rows: string, { healthy, label, name, expr }: SharedRow): string {
+/**
+ * In a large cluster, leaves out the healthy steps of all rows, and draws one row in their place. It also stands for the
+ * silent nodes while they are the majority, or a single outage of the monitoring would give every node a row.
+ */
+export function withSharedRow(rows: string, { healthy, silent = [], label, name, expr }: SharedRow): string {
+  const except = (state: number, condition: string) => `!= scalar(${condition} * ${state} or vector(-1))`;
+  const filters = [except(healthy, `group${IS_LARGE}`), ...silent.map((state) => except(state, MOST_ARE_SILENT))];
+  const shared = [...silent.slice(0, 1).map((state) => `${MOST_ARE_SILENT} * ${state}`), expr].join(" or ");
   return `(${rows}
-) != scalar(group${IS_LARGE} * ${healthy} or vector(-1))
-or label_replace((${expr}) and on () ${IS_LARGE}, "${label}", "${name}", "", "")`;
+) ${filters.join("\n")}
+or label_replace((${shared}) and on () ${IS_LARGE}, "${label}", "${name}", "", "")`;
 }

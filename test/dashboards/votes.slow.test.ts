@@ -68,12 +68,16 @@ function seriesOf(size: number, partitions: readonly Partition[]): readonly Inpu
 type Check = readonly [expr: string, expected: Readonly<Record<string, number>>];
 
 function assertShown(size: number, partitions: readonly Partition[], checks: readonly Check[]): void {
+  assertAnswers(seriesOf(size, partitions), checks);
+}
+
+function assertAnswers(input_series: readonly InputSeries[], checks: readonly Check[]): void {
   const promql_expr_test = checks.map(([expr, expected]) => ({
     expr: interpolate(expr, "1m"),
     eval_time: "4m",
     exp_samples: Object.entries(expected).map(([labels, value]) => ({ labels, value })),
   }));
-  assertRuleTests([{ interval: "1m", input_series: seriesOf(size, partitions), promql_expr_test }]);
+  assertRuleTests([{ interval: "1m", input_series, promql_expr_test }]);
 }
 
 function stateOf(title: string, text: string): number {
@@ -157,15 +161,7 @@ test("a link that is down between two of three members is up for some", withProm
   const input_series = [downTo("n2"), downTo("n1"), {}].flatMap((more, index) =>
     seriesOf(3, [{ members: upTo(3), more }]).filter(({ series }) => series.includes(`instance="n${index + 1}"`)),
   );
-  const [expr, expected] = rows(LINKS, { n1: "up for some", n2: "up for some", n3: "up" });
-  const exp_samples = Object.entries(expected).map(([labels, value]) => ({ labels, value }));
-  assertRuleTests([
-    {
-      interval: "1m",
-      input_series,
-      promql_expr_test: [{ expr: interpolate(expr, "1m"), eval_time: "4m", exp_samples }],
-    },
-  ]);
+  assertAnswers(input_series, [rows(LINKS, { n1: "up for some", n2: "up for some", n3: "up" })]);
 });
 
 test("forced quorum is a state of the headline and of the timeline, and has a mark", withPrometheus, () => {
@@ -176,6 +172,10 @@ test("forced quorum is a state of the headline and of the timeline, and has a ma
     [
       ...headline("Yes, but forced", "1 of 1 votes, 1 needed (3 configured)", ["n2", "n3"]),
       rows(TIMELINE, { n1: "FORCED QUORUM", n2: "down", n3: "down" }),
+      [
+        `group by (severity) ((${queryOf(cluster, "Firing alerts")}) and on (alertname) ALERTS{alertname="CorosyncQuorumForced"})`,
+        { '{severity="warning (pending)"}': 1 },
+      ],
       [`count_over_time((${mark.expr})[10m:1m])`, { '{direction="down"}': 1 }],
       ...totals({ Nodes: 3, "Clusters that need attention now": 1, "Clusters with a warning": 0 }),
     ],
@@ -235,3 +235,15 @@ test("without quorum, wait_for_all needs all votes, and without any node the vot
   assertShown(3, [waiting], headline("No quorum", "2 of 3 votes, 3 needed", ["n3"]));
   assertShown(2, [], [...headline("No response", "Unknown", ["Unknown"]), ...totals({ Clusters: 1, Nodes: 2 })]);
 });
+
+test(
+  "a large cluster has a row for a member without an exporter, but only one row if none responds",
+  withPrometheus,
+  () => {
+    const input_series = seriesOf(12, [{ members: upTo(12) }]).filter(
+      ({ series }) => !series.includes('instance="n12"'),
+    );
+    assertAnswers(input_series, [rows(TIMELINE, { n12: "not monitored", "Other nodes": "quorum" })]);
+    assertShown(12, [], [rows(TIMELINE, { "Other nodes": "no response" })]);
+  },
+);
