@@ -84,8 +84,21 @@ test("if an example entry is uncommented but its parent key is not, the error po
   );
 });
 
-test("an ntfy:// URL is refused with a hint to use ntfy+https://", async (t) => {
-  await assert.rejects(read(folderOf(t), "--notify.url=ntfy://host/topic"), /expected ntfy\+https:/);
+test("a URL in the style of Apprise or Shoutrrr is refused with the form that works for its service", async (t) => {
+  for (const [url, form] of [
+    ["ntfy://host/s3cret", /expected ntfy\+https:/],
+    ["gotifys://push.example.com/s3cret", /gotify\+https:\/\/HOST\?token=/],
+    ["discord://123/s3cret", /https:\/\/discord\.com\/api\/webhooks/],
+    ["slack://T0/B0/s3cret", /https:\/\/hooks\.slack\.com\/services/],
+    ["tgram://123:s3cret/-100", /https:\/\/api\.telegram\.org\/botTOKEN\?chat_id=/],
+    ["mailtos://ops:s3cret@example.com", /smtp:\/\/USER:PASSWORD@HOST:587\?to=/],
+    ["pover://user@s3cret", /not supported/],
+  ] as const) {
+    await assert.rejects(read(folderOf(t), `--notify.url=${url}`), ({ message }: Error) => {
+      assert.match(message, form);
+      return !message.includes("s3cret");
+    });
+  }
 });
 
 test("a webhook's timeout of 60s is not shortened", async (t) => {

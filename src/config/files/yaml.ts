@@ -92,8 +92,7 @@ export async function readYaml(
       const item = { ...itemOf(pair.value), line: key.line };
       const earlier = map.get(name);
       if (skipsMistakes && earlier?.value !== undefined) continue;
-      if (!skipsMistakes && earlier !== undefined)
-        throw invalidItemError(key, `each key once, but line ${earlier.line} has it too`);
+      if (!skipsMistakes && earlier !== undefined) throw repeatedKeyError(name, item, earlier);
       if (name !== "<<") map.set(name, item);
       else if (Array.isArray(item.value)) sources.push(...readList(item));
       else sources.push(item);
@@ -126,6 +125,17 @@ export async function readYaml(
   const [first, second] = items.filter(({ value }) => value !== undefined);
   if (second !== undefined) throw invalidItemError(second, "only one YAML document");
   return first ?? start;
+}
+
+function repeatedKeyError(name: string, item: YamlItem, earlier: YamlItem): UsageError {
+  const hasEntries = [item, earlier].some(({ value }) => typeof value === "object");
+  const advice = hasEntries ? "move these entries there, and delete this line" : "delete one of the two";
+  // As with an unknown key, only a plain word with a value is named, because anything else can be a secret.
+  const isKey = /^[\w-]+$/.test(name) && (item.value ?? earlier.value) !== undefined;
+  return invalidItemError(
+    { ...item, name: isKey ? name : "" },
+    `each key once, but line ${earlier.line} has it too: ${advice}`,
+  );
 }
 
 /**

@@ -11,7 +11,7 @@ import { defaultClient } from "../client/http-client.ts";
 import { type YamlItem, readKnownKeys } from "../files/item.ts";
 import { InvalidValueError } from "../usage-error.ts";
 import { listText } from "../../text.ts";
-import { detectServiceFromUrl, type WebService, webServices } from "./services.ts";
+import { adviceForServiceScheme, detectServiceFromUrl, type WebService, webServices } from "./services.ts";
 import { endpointUrlFormat } from "./webhook-config.ts";
 
 /** A service that is reached by HTTP. Its URL has no prefix such as `ntfy+`. */
@@ -31,7 +31,11 @@ export type NotifierConfig = EndpointConfig<NotifyTarget>;
 export const notifyUrlFormat: ValueFormat<NotifyTarget> = {
   accepted: "a URL that starts with https://, http://, smtp:// or smtps://",
   isSecret: true,
-  parse: (text) => parseMailUrl(text) ?? parseWebUrl(text),
+  parse(text) {
+    const advice = adviceForServiceScheme(text);
+    if (advice !== undefined) throw new InvalidValueError(advice);
+    return parseMailUrl(text) ?? parseWebUrl(text);
+  },
 };
 
 /** An entry of `notify`. */
@@ -43,8 +47,6 @@ export async function readNotifier(item: YamlItem): Promise<NotifierConfig> {
 }
 
 function parseWebUrl(text: string): WebTarget | undefined {
-  const scheme = webServices.find((each) => new RegExp(`^${each}s?://`, "i").test(text.trim()));
-  if (scheme !== undefined) throw new InvalidValueError(`${scheme}+https:// or ${scheme}+http:// before the host`);
   const [, prefix, rest = text] = /^\s*(\w+)\+(.*)$/s.exec(text) ?? [];
   const target = endpointUrlFormat.parse(rest);
   if (target === undefined) return undefined;

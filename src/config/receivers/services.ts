@@ -7,6 +7,28 @@ export type WebService = (typeof webServices)[number];
 /** Matches the hosts of Microsoft Teams webhooks: connectors, Logic Apps and Power Automate. */
 const TEAMS_WEBHOOK_HOST = /\.(?:webhook\.office|logic\.azure|api\.powerplatform)\.com$/;
 
+/** Apprise and Shoutrrr name the service in the scheme, and put its token where a host or a path would be. */
+const formsByScheme: readonly (readonly [scheme: RegExp, form: string])[] = [
+  [/^ntfys?$/, "ntfy+https://HOST/TOPIC or ntfy+http://HOST/TOPIC; the public server is https://ntfy.sh/TOPIC"],
+  [/^gotifys?$/, "gotify+https://HOST?token=TOKEN or gotify+http://HOST?token=TOKEN"],
+  [/^slacks?$/, "the URL of the incoming webhook, https://hooks.slack.com/services/…"],
+  [/^(?:mmosts?|mattermost)$/, "slack+https://HOST/hooks/TOKEN"],
+  [/^(?:gchat|googlechat)$/, "slack+ before the URL of the webhook, https://chat.googleapis.com/v1/spaces/…"],
+  [/^discords?$/, "the URL of the webhook, https://discord.com/api/webhooks/ID/TOKEN"],
+  [/^(?:tgram|telegrams?)$/, "https://api.telegram.org/botTOKEN?chat_id=ID"],
+  [/^mailtos?$/, "smtp://USER:PASSWORD@HOST:587?to=ADDRESS or smtps://USER:PASSWORD@HOST?to=ADDRESS"],
+];
+
+/** Returns what to write in place of a URL whose scheme names a service, or undefined for any other text. */
+export function adviceForServiceScheme(text: string): string | undefined {
+  const scheme = /^\s*(\w+):\/\//.exec(text)?.[1]?.toLowerCase();
+  if (scheme === undefined || /^(?:http|smtp)s?$/.test(scheme)) return undefined;
+  return (
+    formsByScheme.find(([pattern]) => pattern.test(scheme))?.[1] ??
+    "a URL that starts with https://, http://, smtp:// or smtps://, for ntfy, Gotify, Slack, Discord, Telegram or mail. Other services are not supported: reach them by mail or through Alertmanager"
+  );
+}
+
 export function detectServiceFromUrl({ hostname, pathname }: URL): WebService | undefined {
   if (hostname === "ntfy.sh") return "ntfy";
   if (hostname === "api.telegram.org") return "telegram";

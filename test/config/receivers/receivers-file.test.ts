@@ -181,7 +181,7 @@ const mistakes: readonly [name: string, text: string | Buffer, expected: RegExp]
     /:3: scheme: expected either url or scheme, not both$/,
   ],
   ["a code fence", `\`\`\`yaml\n${head}\`\`\`\n`, /:1: expected YAML without/],
-  ["a duplicate key", head + head, /:3: expected each key once, but line 1 has/],
+  ["a duplicate key", head + head, /:3: alertmanagers: expected each key once, but line 1 has it too: move these/],
   ["a key in upper case", "notify:\n  - URL: s3cret\n", /"URL" .* expected url$/],
   ["two documents", `${head}---\n${head}`, /:4: expected only one YAML/],
   [
