@@ -12,6 +12,7 @@ import type { PostRequest, ErrorResponse } from "../formats/post.ts";
 import { slackRequest, slackErrorAdvice } from "../formats/slack.ts";
 import { telegramRequest, telegramErrorAdvice } from "../formats/telegram.ts";
 import { type HttpResponse, isSuccess } from "../../net/client.ts";
+import { fullyQualifiedHostname } from "../../net/own-name.ts";
 import { statusText } from "./answer.ts";
 import {
   assertAcceptedWithoutWarning,
@@ -63,8 +64,8 @@ const loadSmtp = loadOnce(() => import("./smtp.ts"));
 
 export function createNotifyTransport(config: NotifierConfig, deps: ReceiverDeps): NotifyTransport {
   const endpoint = createReceiverEndpoint<NotifyTarget>("notify", config, deps);
-  // The disk can be stuck during an incident, so the module is loaded now. A failure shows with the first mail.
-  if (config.service === "mail") loadSmtp().catch(() => undefined);
+  // The disk and the name servers can fail in an incident, so use them now. A failure shows with the first mail.
+  if (config.service === "mail") void Promise.allSettled([loadSmtp(), fullyQualifiedHostname()]);
 
   async function send(message: NotifyMessage, options: MailOptions = {}): Promise<SendOutcome> {
     let deferred: readonly string[] = [];

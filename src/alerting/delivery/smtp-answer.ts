@@ -95,7 +95,7 @@ function smtpReplyAdvice(reply: SmtpReply): string {
   // Check the text before command and code: Postfix refuses a host, a sender or relaying only at RCPT TO, sometimes with
   // 4xx.
   if (/\b(?:helo|ehlo) (?:command|name)/i.test(response))
-    return "the server refuses this host's name: give the host a fully qualified name, or add a login";
+    return 'the server refuses this host\'s name: make "hostname --fqdn" print a name that the server accepts, or add a login';
   if (/client host|blocked using|(?:block|black) ?list|\b(?:dnsbl|rbl|spamhaus)\b/i.test(response))
     return "the server refuses this host: allow its address there, or send through a relay with a login";
   if (verb === "RCPT" && /\bsender\b/i.test(response)) return CHECK_SENDER_ADVICE;

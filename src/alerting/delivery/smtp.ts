@@ -1,4 +1,5 @@
 // Hands one mail to an SMTP server, on a new connection. Loaded only if mail is configured, because nodemailer takes memory.
+import { isIPv6, type Socket } from "node:net";
 import { hostname } from "node:os";
 import { Readable } from "node:stream";
 import type { ConnectionOptions } from "node:tls";
@@ -9,6 +10,7 @@ import type { MailTarget } from "../../config/receivers/notify-config.ts";
 import { type ConnectionListener, hostOf, openConnection } from "../../net/connection.ts";
 import { withDeadline } from "../../net/deadline.ts";
 import { type Network, loadTlsOptions } from "../../net/network.ts";
+import { fullyQualifiedHostname } from "../../net/own-name.ts";
 import type { Mail } from "../formats/mail.ts";
 import { type MailReceipt, mailReceipt, toDeliveryError, type SmtpStage } from "./smtp-answer.ts";
 
@@ -53,7 +55,8 @@ export async function sendMail(
   const { client } = target;
   const login = smtpLogin(target);
   const server = smtpServerOptions(target, login);
-  const from = target.from ?? defaultSender(login);
+  const ownName = await fullyQualifiedHostname();
+  const from = target.from ?? defaultSender(login, ownName);
   const message = new MailComposer({
     ...mail,
     from,
@@ -87,8 +90,7 @@ export async function sendMail(
     const smtp = new SMTPConnection({
       ...server,
       ...nodemailerTimeouts,
-      // Set the EHLO name. For a host name without a dot, nodemailer would send [127.0.0.1], which some relays refuse.
-      name: hostname(),
+      name: ownName ?? addressLiteral(connection),
       tls,
       connection,
     });
@@ -179,7 +181,12 @@ function smtpLogin({ url, client }: MailTarget): SmtpLogin | undefined {
   return { user, pass: pass.join(":") };
 }
 
+/** A host without a fully qualified name greets with its address (RFC 5321, 4.1.4), because relays refuse a short name. */
+function addressLiteral({ localAddress = "127.0.0.1" }: Socket): string {
+  return isIPv6(localAddress) ? `[IPv6:${localAddress.replace(/%.*/, "")}]` : `[${localAddress}]`;
+}
+
 /** Mail providers refuse a sender other than the address of the account. */
-function defaultSender(login: SmtpLogin | undefined): string {
-  return login?.user.includes("@") ? login.user : `votequorum-exporter@${hostname()}`;
+function defaultSender(login: SmtpLogin | undefined, ownName = hostname()): string {
+  return login?.user.includes("@") ? login.user : `votequorum-exporter@${ownName}`;
 }

@@ -2,7 +2,6 @@
 import assert from "node:assert/strict";
 import { once } from "node:events";
 import { type AddressInfo, connect, createServer, type Socket } from "node:net";
-import { hostname } from "node:os";
 import { test, type TestContext } from "node:test";
 import { createAuthority } from "../../../lab/certificates.ts";
 import { type MailServer, type ReceivedMail, startMailServer } from "../../../lab/smtp.ts";
@@ -18,6 +17,7 @@ import { startNotifyReceiver } from "../../../src/alerting/delivery/notify.ts";
 import { sendMail } from "../../../src/alerting/delivery/smtp.ts";
 import { formatMail } from "../../../src/alerting/formats/mail.ts";
 import { notifyUrlFormat } from "../../../src/config/receivers/notify-config.ts";
+import { fullyQualifiedHostname } from "../../../src/net/own-name.ts";
 import { folderOf } from "../../service/http/serve.ts";
 import { at } from "../../state/quorum/events.ts";
 import { realDeps } from "./receivers.ts";
@@ -234,7 +234,7 @@ test("sending to a mail server that never greets times out, and closes the conne
   await (closed ?? assert.fail());
 });
 
-test("the client greets with the host's name, and ends with QUIT", async (t) => {
+test("the client greets with the host's fully qualified name or else its address, and ends with QUIT", async (t) => {
   await using server = await startMailServer();
   let said = "";
   const relay = createServer((client) => {
@@ -248,5 +248,5 @@ test("the client greets with the host's name, and ends with QUIT", async (t) => 
   const { port } = relay.address() as AddressInfo;
   await send(t, { url: `smtp://127.0.0.1:${port}?to=root` });
   await until("it has said QUIT", () => said.endsWith("QUIT\r\n"));
-  assert.equal(said.split("\r\n")[0], `EHLO ${hostname()}`);
+  assert.equal(said.split("\r\n")[0], `EHLO ${(await fullyQualifiedHostname()) ?? "[127.0.0.1]"}`);
 });
