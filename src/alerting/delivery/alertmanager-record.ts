@@ -1,8 +1,9 @@
 // Tracks which alerts one Alertmanager has accepted, and which are due to be sent, in pure functions. Alertmanager
 // deduplicates alerts but forgets them in a restart, so each alert is resent at intervals.
 import { isDeepStrictEqual } from "node:util";
-import { type Alert, alertKey, type Notification } from "../rules/alert.ts";
+import { type Alert, alertKey, type Labels, type Notification } from "../rules/alert.ts";
 import { routeOfAlert, type AlertRoutes } from "../rules/routes.ts";
+import { heldOpenAlertText } from "../rules/text.ts";
 import type { DueRequest } from "./dispatcher.ts";
 
 const RESEND_INTERVAL_MS = 60_000;
@@ -53,19 +54,35 @@ export function updateAlertmanagerRecord(
     const key = alertKey(alert);
     const known = before.get(key);
     const latest = routeOfAlert(alert, routes).toAlertmanagers ? toAlertVersion(alert) : undefined;
-    const isNew = latest !== undefined && !isDeepStrictEqual(latest, known?.version);
-    const version = isNew ? latest : known?.version;
-    if (version === undefined) continue;
+    // An alert that an earlier process has resolved is idle until the cluster works. Its "resolved" may be undelivered too.
+    const restoredLabels = alert.phase.kind === "idle" ? alert.acceptedLabels : undefined;
+    const wanted = latest ?? known?.version ?? (restoredLabels && heldOpen(alert, restoredLabels));
+    if (wanted === undefined) continue;
+    const hasRelapsed = wanted.endsAtMs !== undefined && (alert.condition ?? "gone") !== "gone";
+    const isHeld = hasRelapsed && wanted.isAwaited && known?.accepted.kind !== "resolved";
+    const next = isHeld ? heldOpen(alert, wanted.labels) : wanted;
+    const isNew = known === undefined || !isDeepStrictEqual(next, known.version);
+    const version = isNew ? next : known.version;
     recorded.set(key, {
       key,
       version,
-      hasRelapsed: version.endsAtMs !== undefined && (alert.condition ?? "gone") !== "gone",
-      accepted: carryOverAcceptedState(known, version),
+      hasRelapsed: hasRelapsed && !isHeld,
+      // A request with "resolved" may have arrived without an answer, so ask Alertmanager before the first renewal.
+      accepted: isHeld && isNew ? { kind: "nothing" } : carryOverAcceptedState(known, version),
       upToDateAtMs: isNew ? undefined : known?.upToDateAtMs,
       error: known?.error,
     });
   }
   return recorded;
+}
+
+/**
+ * While an undelivered "resolved" is held back, the alert has to be renewed. Otherwise it would expire, and Alertmanager
+ * would report it as resolved although the node does not work.
+ */
+function heldOpen({ name, beganAt }: Alert, labels: Labels): AlertVersion {
+  const times = { startsAtMs: beganAt.realtimeMs, endsAtMs: undefined };
+  return { ...heldOpenAlertText(name, labels), ...times, isFiring: false, isAwaited: false };
 }
 
 /**

@@ -7,9 +7,10 @@ import { emptyEvaluation, type AlertEvaluation } from "./evaluation.ts";
 import { type AlertRoute, routeOfAlert } from "./routes.ts";
 
 /**
- * A resolved alert is remembered for this long, because a restarted Alertmanager may not have sent its notification yet.
+ * A resolved alert is remembered for as long as Alertmanager keeps one that is not renewed, because the "resolved" may
+ * not have been delivered.
  */
-const KEEP_RESOLVED_MS = 900_000;
+const KEEP_RESOLVED_MS = 4 * 3_600_000;
 
 /** A time within the years that RFC 3339 can express. */
 export const epochMsSchema = v.pipe(v.number(), v.minValue(0), v.maxValue(Date.UTC(9999, 0)));

@@ -115,6 +115,13 @@ export function alertText(alert: Alert, facts: AlertFacts): Alert["text"] {
   return { labels, annotations };
 }
 
+/** The text of an alert that was over, but could not be reported as resolved before the node failed again. */
+export function heldOpenAlertText(name: AlertName, labels: Labels): NonNullable<Alert["text"]> {
+  const description = `${ownNodePhrase(labels)} had recovered from this, but is not known to work now. The alert resolves once it does.`;
+  const annotations = { summary: alertTemplates[name].summary, description, runbook_url: `${RUNBOOKS_URL}/${name}.md` };
+  return { labels, annotations };
+}
+
 /** @param labels from `nodeLabels` */
 export function testAlertText(labels: Labels, severity: Severity): NonNullable<Alert["text"]> {
   return {
