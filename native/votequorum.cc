@@ -20,6 +20,8 @@ struct Options {
 };
 
 constexpr double kTryAgainMs = 50;
+// Without quorum a page can wait for the next poll, so a longer --corosync.poll-interval does not apply.
+constexpr double kInquoratePollIntervalMs = 1'000;
 // How old the answers about other nodes can be in a cluster without a quorum device. docs/footprint.md states it.
 constexpr double kOthersIntervalMs = 60'000;
 // votequorum_getinfo(3) does not say so, but corosync-qdevice asks for its own node in the same way.
@@ -223,9 +225,14 @@ class Connection {
            now.monotonic_ms - others_asked_ms_ >= kOthersIntervalMs;
   }
 
+  double PollIntervalMs() const {
+    const bool is_quorate = (answers_->infos[0].flags & VOTEQUORUM_INFO_QUORATE) != 0;
+    return is_quorate ? options_.poll_interval_ms : std::min(options_.poll_interval_ms, kInquoratePollIntervalMs);
+  }
+
   std::optional<Failure> ReportPoll(Instant asked_at, Instant at) {
     // From the question, because that is when the answers begin to age.
-    next_poll_ms_ = asked_at.monotonic_ms + options_.poll_interval_ms;
+    next_poll_ms_ = asked_at.monotonic_ms + PollIntervalMs();
     // Handle callbacks that arrived in the meantime first, because they can be older than these answers. They request a
     // new poll.
     if (const auto failure = Dispatch()) return failure;

@@ -30,7 +30,7 @@ const RESET_FIRES_FOR_MS = 3_600_000;
  * for corosync to report the node ID.
  */
 const NODE_IDENTITY_WAIT_MS = 60_000;
-/** A shutdown stops corosync within this time after corosync-qdevice. It is just under the default poll interval. */
+/** A shutdown stops corosync within this time after corosync-qdevice. Without quorum, polls are at most 1 s apart. */
 const QDEVICE_SHUTDOWN_GRACE_MS = 900;
 
 const QUORUM_LOST: AlertSubject = { name: "CorosyncQuorumLost", peers: [] };
