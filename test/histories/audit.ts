@@ -117,6 +117,7 @@ function factsOf({ declared, exporter }: Witness, nodeId: number, hasCrashed: bo
     corosync: quorate === undefined ? absent : running,
     members: [...members].sort((a, b) => a - b),
     exporter: exporter.service.pid,
+    isExporterBlind: false,
     isExporterKilled: false,
     isUnplugged: false,
     hasReceivers: true,

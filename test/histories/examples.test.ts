@@ -42,6 +42,24 @@ const examples: Readonly<Record<string, History>> = {
     ["refuses", RECEIVERS, 40, 130],
     ["crash corosync", [3], 110, 200],
   ),
+  "an alert whose resolved message is held back does not expire in Alertmanager": historyOf(
+    3,
+    ["hang in sync", [3], 10, 100],
+    ["refuses", RECEIVERS, 110, 400],
+    ["reboot", [1, 2], 300, 16_000],
+    ["reboot", [3], 300, 12_000],
+  ),
+  "an alert whose resolved message is held back is renewed while its exporter keeps running": historyOf(
+    3,
+    ["hang in sync", [3], 10, 100],
+    ["refuses", RECEIVERS, 110, 400],
+    ["cut", [3], 300, 16_000],
+  ),
+  "a node pages a webhook in place of two exporters that cannot read corosync": historyOf(
+    7,
+    ["blind exporter", [5, 6], 5, 900],
+    ["split", [5, 6, 7], 200, 800],
+  ),
   "a node that still has no quorum pages when the reporting nodes have recovered": historyOf(
     7,
     ["split", [5, 6], 10, 60],

@@ -141,7 +141,10 @@ export function isMistakenForShutdown(recording: Recording, nodeId: number, ms: 
 
 /** Whether the host went down in this way after its exporter had ended in the other, in the latest incident of that exporter. */
 function wentDownUnseen(recording: Recording, nodeId: number, ms: number, how: "shut down" | "reset"): boolean {
-  const without = periods(recording, (moment) => moment.ms <= ms && factsOf(moment, nodeId).exporter === undefined);
+  const without = periods(recording, (moment) => {
+    const { exporter, isExporterBlind } = factsOf(moment, nodeId);
+    return moment.ms <= ms && exporter === undefined && !isExporterBlind;
+  });
   const sinceMs = incidentStartMs(recording, without.at(-1)?.fromMs ?? ms);
   return without
     .filter(({ fromMs }) => fromMs >= sinceMs)

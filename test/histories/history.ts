@@ -26,7 +26,8 @@ const failures = [
 const plannedWork = ["stop corosync", "reboot"] as const;
 /**
  * The cluster does not notice these. A `reload` happens at both ends of the fault. With a `broken file` the exporter is
- * restarted, and has no receivers until the fault ends, as if it had no copy of the last valid file either.
+ * restarted, and has no receivers until the fault ends, as if it had no copy of the last valid file either. A
+ * `blind exporter` is restarted too, and corosync refuses it until the fault ends.
  */
 const hostFaults = [
   "stop exporter",
@@ -36,6 +37,7 @@ const hostFaults = [
   "disk full",
   "reload",
   "broken file",
+  "blind exporter",
 ] as const;
 /** A receiver that `swallows` acts on requests without answering them. One that `restarts` refuses them meanwhile. */
 export const outages = [

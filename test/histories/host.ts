@@ -16,6 +16,7 @@ export interface HostCircumstances {
   readonly isOn: boolean;
   readonly exporter: "running" | "stopped" | "killed";
   readonly clockOffsetMs: number;
+  readonly isRefusedByCorosync: boolean;
   readonly isDiskFull: boolean;
   readonly configFile: "valid" | "edited" | "broken";
 }
@@ -113,10 +114,20 @@ export function simulateHost({ clock, connect, send, config, createPager }: Host
       if (next.isOn && circumstances?.isOn !== true) bootedMs = clock.nowMs();
       const hasFileChanged = next.configFile !== circumstances?.configFile;
       if (hasFileChanged && next.configFile === "broken") end(true);
+      // corosync checks the user only when it connects.
+      if (next.isRefusedByCorosync && circumstances?.isRefusedByCorosync !== true) end(true);
       circumstances = next;
       if (hasFileChanged) exporter?.pager.reconfigure(structuredClone(config));
       if (next.exporter === "running" && exporter === undefined) start();
     },
-    tell: (news) => exporter?.store.apply(exporter.client(news, now())),
+    tell(news) {
+      const refusal = {
+        kind: "disconnected",
+        at: now(),
+        call: "votequorum_initialize",
+        code: "CS_ERR_ACCESS",
+      } as const;
+      exporter?.store.apply(circumstances?.isRefusedByCorosync === true ? [refusal] : exporter.client(news, now()));
+    },
   };
 }

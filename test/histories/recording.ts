@@ -16,8 +16,10 @@ export interface NodeFacts {
   readonly corosync: Condition;
   /** Sorted by ID. Only the node itself while corosync does not run. */
   readonly members: readonly number[];
-  /** Identifies the process. undefined while there is none. */
+  /** Identifies the process that watches corosync. undefined while there is none. */
   readonly exporter: number | undefined;
+  /** Whether an exporter runs, but corosync refuses it. */
+  readonly isExporterBlind: boolean;
   readonly isExporterKilled: boolean;
   /** Whether it reaches no receiver. */
   readonly isUnplugged: boolean;
@@ -128,7 +130,7 @@ function linesOf({ nodes, failing }: Moment): readonly string[] {
   const ofNodes = nodes.map((node, index) =>
     [
       `node${index + 1}: ${node.corosync} [${node.members.join(" ")}]`,
-      node.exporter === undefined && "no exporter",
+      node.exporter === undefined && (node.isExporterBlind ? "blind exporter" : "no exporter"),
       node.isUnplugged && "unplugged",
       node.isDiskFull && "disk full",
       node.isClockWrong && "clock wrong",

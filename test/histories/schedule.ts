@@ -75,6 +75,7 @@ export function onHost(kinds: readonly FaultKind[]): HostCircumstances {
     isOn: !kinds.includes("reset") && !kinds.includes("reboot"),
     exporter: effectOf(kinds, exporters) ?? "running",
     clockOffsetMs: effectOf(kinds, clockOffsets) ?? 0,
+    isRefusedByCorosync: kinds.includes("blind exporter"),
     isDiskFull: kinds.includes("disk full"),
     configFile: effectOf(kinds, configFiles) ?? "valid",
   };

@@ -2,7 +2,7 @@
 import assert from "node:assert/strict";
 import type { HttpRequest, HttpResponse } from "../../src/net/client.ts";
 import { createPager, type PagerDeps } from "../../src/alerting/delivery/pager.ts";
-import type { PeerStatus } from "../../src/alerting/delivery/peer-watch.ts";
+import type { PeerStatus } from "../../src/alerting/delivery/can-page.ts";
 import type { ReceiversConfig } from "../../src/config/receivers/receivers-file.ts";
 import { simulateClient } from "./client.ts";
 import type { Clock } from "./clock.ts";
@@ -89,7 +89,7 @@ export function createWorld(layout: Layout, clock: Clock, setup: Setup): World {
     if (pager === undefined || isUnplugged(from) || isUnplugged(to))
       return Promise.reject(new Error("connection refused"));
     return Promise.resolve({
-      up: isRunning(ring.nodes[to - 1] ?? assert.fail()),
+      up: isRunning(ring.nodes[to - 1] ?? assert.fail()) && !faultsOf(to).includes("blind exporter"),
       findings: pager.findings(),
       receivers: pager.receivers(),
       watchesPeers: pager.watchesPeers(),
@@ -111,11 +111,13 @@ export function createWorld(layout: Layout, clock: Clock, setup: Setup): World {
 
   function factsOf(node: Corosync): NodeFacts {
     const kinds = faultsOf(node.nodeId);
-    const { isDiskFull, clockOffsetMs } = onHost(kinds);
+    const { isRefusedByCorosync, isDiskFull, clockOffsetMs } = onHost(kinds);
+    const pid = exporterOf(node.nodeId)?.pid;
     return {
       corosync: conditionOf(node),
       members: isRunning(node) ? node.members : [node.nodeId],
-      exporter: exporterOf(node.nodeId)?.pid,
+      exporter: isRefusedByCorosync ? undefined : pid,
+      isExporterBlind: isRefusedByCorosync && pid !== undefined,
       isExporterKilled: kinds.includes("kill exporter"),
       isUnplugged: kinds.includes("unplug"),
       hasReceivers: !kinds.includes("broken file"),
@@ -143,6 +145,7 @@ export function createWorld(layout: Layout, clock: Clock, setup: Setup): World {
 
   return {
     inject(faults) {
+      const blind = ring.nodes.filter(({ nodeId }) => faultsOf(nodeId).includes("blind exporter"));
       active = faults;
       for (const receiver of receivers) if (outageOf(receiver) === "restarts") receiver.restart?.();
       for (const [index, host] of hosts.entries()) host.set(onHost(faultsOf(index + 1)));
@@ -150,6 +153,8 @@ export function createWorld(layout: Layout, clock: Clock, setup: Setup): World {
         (nodeId) => onCorosync(faultsOf(nodeId), nodeId),
         active.every(({ kind }) => kind !== "stop qnetd"),
       );
+      // An exporter that was refused keeps trying to connect.
+      for (const { nodeId } of blind) hosts[nodeId - 1]?.tell("poll");
       record();
     },
     poll() {

@@ -4,7 +4,7 @@ import type { AlertRoutes } from "../rules/routes.ts";
 import type { AlertmanagerStatus } from "../../api/status.ts";
 import type { AlertmanagerConfig } from "../../config/receivers/receivers-file.ts";
 import { errorText } from "../../text.ts";
-import { type AlertmanagerApi, createAlertmanagerApi } from "./alertmanager-api.ts";
+import { createAlertmanagerApi } from "./alertmanager-api.ts";
 import {
   type AcceptedState,
   type AlertVersion,
@@ -19,7 +19,7 @@ import {
 } from "./alertmanager-record.ts";
 import { startDispatcher } from "./dispatcher.ts";
 import { createReceiverEndpoint, type DeliveryOutcome } from "./endpoint.ts";
-import type { ConfiguredReceiver, ReceiverDeps } from "./receiver.ts";
+import type { ConfiguredReceiver, ReceiverDeps, Recorder } from "./receiver.ts";
 
 /** Alertmanager has no rate limit, and a repeated alert notifies nobody, so every failure is retried soon. */
 const MAX_RETRY_DELAY_MS = 5_000;
@@ -31,8 +31,8 @@ const CRITICAL_TEST_DURATION_MS = 60_000;
 const ALERT_DROPPED_ERROR =
   "accepted the alert but dropped it: check its flag --alerts.per-alertname-limit, and do not use a load balancer";
 
-export interface Alertmanager
-  extends ConfiguredReceiver<AlertmanagerConfig>, Pick<AlertmanagerApi, "saved" | "restore"> {
+export interface Alertmanager extends ConfiguredReceiver<AlertmanagerConfig>, Recorder<"alertmanagers"> {
+  readonly kind: "alertmanager";
   /** The requests for alerts that have changed start in this tick. */
   readonly update: (alerts: readonly Alert[], routes: AlertRoutes) => void;
   readonly details: () => AlertmanagerStatus;
@@ -117,8 +117,14 @@ export function startAlertmanager(config: AlertmanagerConfig, deps: Alertmanager
   }
 
   const pending = () => (hasPendingAlerts(undropped()) ? 1 : 0);
+  // The URL of an Alertmanager is no secret, and is its name.
+  const id = () => endpoint.target().name;
 
   return {
+    kind: "alertmanager",
+    recordKey: "alertmanagers",
+    id,
+    savedId: id,
     target: endpoint.target,
     adopt(next) {
       endpoint.adopt(next);

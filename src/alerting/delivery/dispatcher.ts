@@ -4,14 +4,28 @@
 import { isDeepStrictEqual } from "node:util";
 import type { ReceiverEndpoint, DeliveryOutcome } from "./endpoint.ts";
 
-const FIRST_RETRY_DELAY_MS = 250;
-/** The longest pause between retries is long enough to stay below the rate limits of public services. */
-const MAX_RETRY_DELAY_MS = 30_000;
+/** The pauses after failed attempts. */
+interface RetryDelays {
+  /** After a temporary failure, the pause doubles from the first to the longest. */
+  readonly firstMs: number;
+  readonly longestMs: number;
+  /** Even a rejected request is retried, because a proxy can answer 404 or 401 for a moment. */
+  readonly rejectedMs: number;
+  readonly rejectedAgainMs: number;
+}
+
+/** These stay below the rate limits of public services. ntfy allows one failed login a minute. */
+const usualDelays: RetryDelays = { firstMs: 250, longestMs: 30_000, rejectedMs: 60_000, rejectedAgainMs: 60_000 };
 /**
- * Even a rejected request is retried, because a proxy can answer 404 or 401 for a moment. ntfy allows one failed login a
- * minute.
+ * A quiet message can wait, and often reports that this very receiver fails. Servers ban a host that keeps sending a wrong
+ * login, as fail2ban does after five in 10 minutes, and that ban would also stop its pages.
  */
-const REJECTED_RETRY_DELAY_MS = 60_000;
+const quietDelays: RetryDelays = {
+  firstMs: 60_000,
+  longestMs: 300_000,
+  rejectedMs: 600_000,
+  rejectedAgainMs: 7_200_000,
+};
 
 export interface DueRequest {
   /** Requests with the same key keep their order. Those with different keys do not wait for each other. */
@@ -20,6 +34,8 @@ export interface DueRequest {
   readonly version?: unknown;
   /** A firing alert may overtake a non-firing request with the same key, such as the previous "resolved". */
   readonly isFiring?: boolean;
+  /** A quiet message is retried much more slowly. */
+  readonly isQuiet?: boolean;
   /** How long to wait before the first attempt, as Alertmanager's `group_wait`. */
   readonly groupWaitMs?: number;
   /** The earliest time for the request, on the monotonic clock. */
@@ -55,6 +71,7 @@ interface RetryState {
   readonly version: unknown;
   readonly isFiring: boolean;
   readonly failures: number;
+  readonly wasRejected?: boolean;
   readonly nextAttemptMs: number;
 }
 
@@ -63,7 +80,7 @@ export function startDispatcher<Item extends DueRequest, Result extends Delivery
   endpoint: Pick<ReceiverEndpoint, "waitMs" | "forgetError" | "target" | "onError">,
   nowMs: () => number,
 ): Dispatcher {
-  const { isWorking = () => true, longestRetryMs = MAX_RETRY_DELAY_MS } = integration;
+  const { isWorking = () => true, longestRetryMs = usualDelays.longestMs } = integration;
   const inFlight = new Map<Promise<void>, Item>();
   let deliveries = new Map<string, RetryState>();
   let timer: NodeJS.Timeout | undefined;
@@ -143,13 +160,13 @@ export function startDispatcher<Item extends DueRequest, Result extends Delivery
       })
       .then((kind) => {
         inFlight.delete(request);
-        backOff({ key: item.key, version }, kind);
+        backOff({ ...item, version }, kind);
         wakeInBackground();
       });
     inFlight.set(request, item);
   }
 
-  function backOff({ key, version }: DueRequest, kind: DeliveryOutcome["kind"]): void {
+  function backOff({ key, version, isQuiet = false }: DueRequest, kind: DeliveryOutcome["kind"]): void {
     const delivery = deliveries.get(key);
     // Ignore the outcome if the content has changed since this attempt began: it says nothing about the new version.
     if (!delivery || !isDeepStrictEqual(delivery.version, version)) return;
@@ -157,12 +174,12 @@ export function startDispatcher<Item extends DueRequest, Result extends Delivery
       deliveries.delete(key);
       return;
     }
-    const delayMs =
-      kind === "rejected"
-        ? REJECTED_RETRY_DELAY_MS
-        : Math.min(FIRST_RETRY_DELAY_MS * 2 ** delivery.failures, longestRetryMs);
+    const delays = isQuiet ? quietDelays : { ...usualDelays, longestMs: longestRetryMs };
+    const rejectedMs = delivery.wasRejected ? delays.rejectedAgainMs : delays.rejectedMs;
+    const wasRejected = kind === "rejected";
+    const delayMs = wasRejected ? rejectedMs : Math.min(delays.firstMs * 2 ** delivery.failures, delays.longestMs);
     const failures = delivery.failures + 1;
-    deliveries.set(key, { ...delivery, failures, nextAttemptMs: nowMs() + delayMs });
+    deliveries.set(key, { ...delivery, failures, wasRejected, nextAttemptMs: nowMs() + delayMs });
   }
 
   function cancel(): void {

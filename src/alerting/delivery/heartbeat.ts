@@ -11,6 +11,7 @@ import type { ConfiguredReceiver, ReceiverDeps } from "./receiver.ts";
 const INTERVAL_MS = 60_000;
 
 export interface Heartbeat extends ConfiguredReceiver<EndpointConfig> {
+  readonly kind: "heartbeat";
   /** Call after each batch of events. */
   readonly update: () => void;
 }
@@ -55,6 +56,7 @@ export function startHeartbeat(config: EndpointConfig, deps: HeartbeatDeps): Hea
   }
 
   return {
+    kind: "heartbeat",
     target: endpoint.target,
     adopt: endpoint.adopt,
     remove: dispatcher.cancel,

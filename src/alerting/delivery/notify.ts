@@ -13,14 +13,13 @@ import {
   updateMessageLog,
 } from "../messages/log.ts";
 import { updateFailureStartTimes, noFailureStartTimes } from "../messages/onsets.ts";
-import { restoreMessageLog, type SavedMessageLog, saveMessageLog } from "../messages/saved.ts";
+import { restoreMessageLog, saveMessageLog } from "../messages/saved.ts";
 import type { ClusterView } from "../messages/view.ts";
 import type { Warning } from "../messages/warnings.ts";
 import { type DueRequest, startDispatcher } from "./dispatcher.ts";
-import type { ReceiverEndpoint } from "./endpoint.ts";
 import { extendFailureStreak, type FailureStreak, hasReceiverRecovered } from "./failure-streak.ts";
 import { createNotifyTransport, type SendOptions, type SendOutcome } from "./notify-transport.ts";
-import type { ConfiguredReceiver, ReceiverDeps } from "./receiver.ts";
+import type { ConfiguredReceiver, ReceiverDeps, Recorder } from "./receiver.ts";
 import { type PeerReportsFetcher, createSendLock, staggeredSendDelayMs } from "./send-lock.ts";
 
 /** A peer's answer is used for this long. If it has held back a message, that message is then tried again. */
@@ -29,16 +28,11 @@ const PEER_ANSWER_TTL_MS = 10_000;
 const RETRY_DEFERRED_MS = 60_000;
 const MAX_DEFERRALS = 240;
 
-export interface NotifyReceiver extends ConfiguredReceiver<NotifierConfig> {
-  /** Identifies the receiver in the journal and to peers. */
-  readonly id: () => string;
-  readonly savedId: ReceiverEndpoint["savedId"];
+export interface NotifyReceiver extends ConfiguredReceiver<NotifierConfig>, Recorder<"messages"> {
+  readonly kind: "notify";
   /** Call after each evaluation of the rules. */
   readonly update: (view: ClusterView, warnings: readonly Warning[]) => void;
   readonly report: () => ReceiverReport;
-  readonly saved: () => SavedMessageLog;
-  /** Merges the message log from the journal into what this process has recorded since its start. */
-  readonly restore: (saved: SavedMessageLog | undefined) => void;
 }
 
 export interface NotifyDeps extends ReceiverDeps {
@@ -117,8 +111,8 @@ export function startNotifyReceiver(config: NotifierConfig, deps: NotifyDeps): N
       const items: DueTopicRequest[] = [];
       if (message !== undefined) {
         const groupWaitMs = staggeredSendDelayMs(topic, view);
-        const { notBeforeMs } = message;
-        items.push({ key: topic, topic, view, groupWaitMs, notBeforeMs });
+        const { notBeforeMs, priority, version } = message;
+        items.push({ key: topic, topic, view, groupWaitMs, notBeforeMs, version, isQuiet: priority === "quiet" });
       }
       if (deferral !== undefined && !isClosed) {
         const key = `deferred ${topic}`;
@@ -198,6 +192,8 @@ export function startNotifyReceiver(config: NotifierConfig, deps: NotifyDeps): N
   }
 
   return {
+    kind: "notify",
+    recordKey: "messages",
     id: endpoint.id,
     savedId: endpoint.savedId,
     target: endpoint.target,

@@ -18,18 +18,13 @@ import { receiverFindings } from "../../state/health/exporter-findings.ts";
 import type { Finding, Severity } from "../../state/health/finding.ts";
 import type { State } from "../../state/quorum/state.ts";
 import { errorText } from "../../text.ts";
+import type { PeerStatusFetcher } from "./can-page.ts";
 import type { HeartbeatDeps } from "./heartbeat.ts";
 import type { NotifyDeps } from "./notify.ts";
-import { type PeerStatusFetcher, createPeerWatch } from "./peer-watch.ts";
-import {
-  configureReceivers,
-  noReceivers,
-  flattenReceivers,
-  collectDeliveryRecords,
-  restoreReceivers,
-} from "./receiver-set.ts";
-import type { Receiver, ReceiverDeps } from "./receiver.ts";
-import { queueResolvedMessages } from "./records.ts";
+import { createPeerWatch } from "./peer-watch.ts";
+import { collectRecords, configureReceivers, handOutRecords, noReceivers, receiversOfKind } from "./receiver-set.ts";
+import type { Receiver, ReceiverDeps, ReceiverKind } from "./receiver.ts";
+import { queueResolvedMessages, saveRecords } from "./records.ts";
 import { type RestoreOptions, restorePager, type SavedPager } from "./saved.ts";
 import { createWebhookStandIn } from "./stand-in.ts";
 
@@ -104,17 +99,24 @@ export function createPager(firstConfig: ReceiversConfig, deps: PagerDeps): Page
 
   const quorum = () => latestState && currentQuorumState(latestState, now());
   let running = noReceivers;
-  const receivers = () => flattenReceivers(running);
-  const statuses = () =>
-    receivers().map((each): ReceiverStatus => {
-      const status = each.status();
-      return { ...status, error: status.error ?? deps.whyUnreachable?.(each.target()) ?? null };
-    });
-  /** Since when every receiver that pages has had an error. */
-  let failingSinceMs: number | undefined;
-  const peerWatch = createPeerWatch({ askStatus, nowMs, onError });
-  const reachesPeers = () => peerWatch.answeringIds().length > 0;
-  const standIn = createWebhookStandIn({ askStatus, nowMs, onError, reachesPeers, onNeeded: evaluateAgain });
+  const receivers = () => running.receivers;
+  const ofKind = <Kind extends ReceiverKind>(kind: Kind) => receiversOfKind(running, kind);
+  const statuses = () => receivers().map(statusOf);
+  /** Since when each receiver has had an error. */
+  const failingSinceMs = new WeakMap<Receiver, number>();
+  const peerWatch = createPeerWatch({ askStatus, receivers: () => ofKind("notify").map(statusOf), nowMs, onError });
+  const standIn = createWebhookStandIn({
+    askStatus,
+    receivers: () => ofKind("webhook").map(statusOf),
+    nowMs,
+    onError,
+    onNeeded: evaluateAgain,
+  });
+
+  function statusOf(receiver: Receiver): ReceiverStatus {
+    const status = receiver.status();
+    return { ...status, error: status.error ?? deps.whyUnreachable?.(receiver.target()) ?? null };
+  }
 
   function configure(config: ReceiversConfig): void {
     ({ externalLabels } = config);
@@ -127,7 +129,6 @@ export function createPager(firstConfig: ReceiversConfig, deps: PagerDeps): Page
 
   function update(changes: readonly Change[], state: State): void {
     latestState = state;
-    const { alertmanagers, webhooks, notifiers, heartbeats, unlisted } = running;
     const before = evaluation;
     const updated = evaluateAlerts(before, {
       changes,
@@ -136,37 +137,37 @@ export function createPager(firstConfig: ReceiversConfig, deps: PagerDeps): Page
       explainer,
       externalLabels,
       exporterUrl: deps.generatorUrl(),
-      hasAlertmanagers: alertmanagers.length > 0,
+      hasAlertmanagers: ofKind("alertmanager").length > 0,
       isStandIn: standIn.isNeeded(),
     });
     ({ evaluation } = updated);
     const { alerts, routes } = evaluation;
     const hasChanged = alerts !== before.alerts || routes !== before.routes;
     if (hasChanged) updateAlertmanagers();
-    for (const each of webhooks) each.update(alerts, routes, updated.resolved);
-    running = { ...running, unlisted: queueResolvedMessages(unlisted, updated.resolved, evaluation) };
-    if (notifiers.length > 0) updateMessages(changes, state);
+    for (const each of ofKind("webhook")) each.update(alerts, routes, updated.resolved);
+    running = { ...running, unlisted: queueResolvedMessages(running.unlisted, updated.resolved, evaluation) };
+    if (ofKind("notify").length > 0) updateMessages(changes, state);
     // Peers need no monitoring if all alerts go to Alertmanagers, because then Prometheus notices a dead exporter.
-    if (webhooks.length + notifiers.length > 0) watchPeers(state);
-    for (const each of heartbeats) each.update();
+    if (receivers().some(({ kind }) => kind === "webhook" || kind === "notify")) watchPeers(state);
+    for (const each of ofKind("heartbeat")) each.update();
     if (hasChanged) onChange();
   }
 
   function updateAlertmanagers(): void {
-    for (const each of running.alertmanagers) each.update(evaluation.alerts, evaluation.routes);
+    for (const each of ofKind("alertmanager")) each.update(evaluation.alerts, evaluation.routes);
   }
 
   function updateMessages(changes: readonly Change[], state: State): void {
     const view = buildClusterView({ ...evaluation, changes, state, quorum: quorum(), now: now(), externalLabels });
     if (view === undefined) return;
     warnings = updateWarnings(warnings, state, view.quorum, now(), concerns);
-    for (const each of running.notifiers) each.update(view, warnings.present);
+    for (const each of ofKind("notify")) each.update(view, warnings.present);
   }
 
   function watchPeers({ infos, known }: State): void {
     const ownId = infos[0]?.nodeId;
     peerWatch.update(ownId, quorum());
-    if (running.webhooks.length > 0) standIn.update(evaluation, ownId, known.members ?? []);
+    if (ofKind("webhook").length > 0) standIn.update(evaluation, ownId, known.members ?? []);
   }
 
   function concerns(): readonly WarningCandidate[] {
@@ -179,11 +180,14 @@ export function createPager(firstConfig: ReceiversConfig, deps: PagerDeps): Page
    * request renews the errors.
    */
   function isMute(): boolean {
-    const paging = statuses().filter(({ kind }) => kind !== "heartbeat");
-    const isFailing = paging.every(({ error }) => error !== null);
-    failingSinceMs = isFailing ? (failingSinceMs ?? nowMs()) : undefined;
+    const paging = receivers().filter(({ kind }) => kind !== "heartbeat");
+    for (const each of paging) {
+      if (statusOf(each).error === null) failingSinceMs.delete(each);
+      else if (!failingSinceMs.has(each)) failingSinceMs.set(each, nowMs());
+    }
     return (
-      nowMs() - (failingSinceMs ?? Infinity) >= STOP_HEARTBEAT_AFTER_MS && paging.some(({ pending }) => pending > 0)
+      paging.every((each) => nowMs() - (failingSinceMs.get(each) ?? Infinity) >= STOP_HEARTBEAT_AFTER_MS) &&
+      paging.some((each) => each.status().pending > 0)
     );
   }
 
@@ -218,21 +222,22 @@ export function createPager(firstConfig: ReceiversConfig, deps: PagerDeps): Page
     reloadTargets: () => Promise.all(receivers().map((each) => each.reload())),
     saved: () => ({
       ...saveEvaluation(evaluation),
-      ...collectDeliveryRecords(running),
+      ...saveRecords(collectRecords(running)),
       answeringPeerIds: peerWatch.answeringIds(),
     }),
     restore(saved, options) {
       const restored = restorePager(saved, options, now());
       evaluation = mergeEvaluations(evaluation, restored.evaluation);
-      running = restoreReceivers(running, restored.records);
+      running = { ...running, unlisted: handOutRecords(receivers(), restored.records) };
       peerWatch.restore(restored.answeringPeerIds);
     },
-    reports: () => running.notifiers.map((each) => each.report()),
-    alertmanagers: () => running.alertmanagers.map((each) => each.details()),
+    reports: () => ofKind("notify").map((each) => each.report()),
+    alertmanagers: () => ofKind("alertmanager").map((each) => each.details()),
     receivers: statuses,
     targets: () => receivers().map((each) => each.target()),
     findings: () => concerns().flatMap(({ finding, peerName }) => (peerName === undefined ? finding : [])),
-    watchesPeers: () => reachesPeers() && statuses().some(({ kind, error }) => kind === "notify" && error === null),
+    watchesPeers: () =>
+      peerWatch.answeringIds().length > 0 && ofKind("notify").some((each) => statusOf(each).error === null),
     missed: () => evaluation.missed,
     test: (severity) => Promise.all(receivers().map((each) => test(each, severity))),
     async close() {

@@ -1,12 +1,12 @@
 // Notices a member whose exporter has stopped answering, or cannot page. Each node watches the next member by ID,
-// wrapping from the highest to the lowest, and also the following ones until it finds one that watches in turn. So it
-// usually watches one member, in a cluster of any size.
-import type { StatusDocument } from "../../api/status.ts";
+// wrapping from the highest to the lowest, and also the following ones until it finds one that can page and watches in
+// turn. So it usually watches one member, in a cluster of any size.
 import { silentExporterFindings } from "../../state/health/exporter-findings.ts";
 import { hasCode } from "../../state/health/table.ts";
 import { type CurrentQuorum, isMember, type SeenNode } from "../../state/quorum/current.ts";
 import { errorText } from "../../text.ts";
 import type { WarningCandidate } from "../messages/warnings.ts";
+import { canPage, type NamedReceiver, type PeerStatus, type PeerStatusFetcher } from "./can-page.ts";
 
 /** The first status request to a peer waits this long, so that exporters that were started together are listening. */
 const FIRST_QUERY_DELAY_MS = 5_000;
@@ -24,11 +24,6 @@ const FORGET_PEER_AFTER_MS = 7 * 86_400_000;
 /** At most this many findings of a peer are used, because they have to fit into one message. */
 const MAX_FINDINGS = 8;
 
-export type PeerStatus = Pick<StatusDocument, "up" | "findings" | "receivers" | "watchesPeers">;
-
-/** Rejects with the reason if the exporter of that node cannot be queried. */
-export type PeerStatusFetcher = (nodeId: number) => Promise<PeerStatus>;
-
 interface PeerWatch {
   /** Call after each batch of events. Requests the status of one peer if the interval has passed. */
   readonly update: (ownId: number | undefined, quorum: CurrentQuorum | undefined) => void;
@@ -44,6 +39,8 @@ interface PeerWatch {
 
 export interface PeerWatchDeps {
   readonly askStatus: PeerStatusFetcher;
+  /** The receivers of this node that a peer needs, to take over from it. */
+  readonly receivers: () => readonly NamedReceiver[];
   /** The time on the monotonic clock. */
   readonly nowMs: () => number;
   readonly onError: (error: unknown) => void;
@@ -53,7 +50,7 @@ type LastQueryResult =
   | { readonly kind: "answered"; readonly status: PeerStatus }
   | { readonly kind: "silent"; readonly sinceMs: number; readonly forMs: number; readonly reason: string };
 
-export function createPeerWatch({ askStatus, nowMs, onError }: PeerWatchDeps): PeerWatch {
+export function createPeerWatch({ askStatus, receivers, nowMs, onError }: PeerWatchDeps): PeerWatch {
   const askedAtMs = new Map<number, number>();
   const answers = new Map<number, LastQueryResult>();
   let answeringIds = new Set<number>();
@@ -66,7 +63,8 @@ export function createPeerWatch({ askStatus, nowMs, onError }: PeerWatchDeps): P
     const known = successors.filter(({ nodeId }) => answeringIds.has(nodeId));
     const last = known.findIndex(({ nodeId }) => {
       const answer = answers.get(nodeId);
-      return answer?.kind === "answered" && answer.status.watchesPeers;
+      const status = answer?.kind === "answered" ? answer.status : undefined;
+      return status?.watchesPeers === true && receivers().every((each) => canPage(status, each));
     });
     return last < 0 ? known : known.slice(0, last + 1);
   }
@@ -89,10 +87,9 @@ export function createPeerWatch({ askStatus, nowMs, onError }: PeerWatchDeps): P
   }
 
   function noteStatus(nodeId: number, status: PeerStatus): void {
-    if (status.up) {
-      answeringIds.add(nodeId);
-      answers.set(nodeId, { kind: "answered", status });
-    } else noteSilence(nodeId, "it runs, but cannot read corosync");
+    answeringIds.add(nodeId);
+    if (status.up) answers.set(nodeId, { kind: "answered", status });
+    else noteSilence(nodeId, "it runs, but cannot read corosync");
   }
 
   function noteSilence(nodeId: number, reason: string): void {
@@ -110,7 +107,9 @@ export function createPeerWatch({ askStatus, nowMs, onError }: PeerWatchDeps): P
         return [];
       case "answered":
         return answer.status.findings
-          .filter((each) => hasCode(each, "config-invalid", "receiver-failing", "certificate-expiring"))
+          .filter((each) =>
+            hasCode(each, "alerting-failed", "config-invalid", "receiver-failing", "certificate-expiring"),
+          )
           .slice(0, MAX_FINDINGS)
           .map((finding) => ({ finding, peerName: name }));
       case "silent": {

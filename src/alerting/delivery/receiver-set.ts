@@ -5,42 +5,26 @@ import type { ReceiverTarget } from "../../config/receivers/endpoint-config.ts";
 import { type Alertmanager, type AlertmanagerDeps, startAlertmanager } from "./alertmanager.ts";
 import { type Heartbeat, type HeartbeatDeps, startHeartbeat } from "./heartbeat.ts";
 import { type NotifyDeps, type NotifyReceiver, startNotifyReceiver } from "./notify.ts";
-import { emptyOutbox } from "./outbox.ts";
-import type { ConfiguredReceiver } from "./receiver.ts";
-import {
-  mergeReceiverRecords,
-  noReceiverRecords,
-  type ReceiverRecords,
-  unconfiguredReceiverRecords,
-} from "./records.ts";
+import type { ConfiguredReceiver, ReceiverKind, Recorder } from "./receiver.ts";
+import { keepOpenRecords, type ReceiverRecord, type RecordKey } from "./records.ts";
 import { startWebhook, type Webhook, type WebhookDeps } from "./webhook.ts";
 
 type AnyReceiver = Alertmanager | Webhook | NotifyReceiver | Heartbeat;
+type ReceiverOfKind<Kind extends ReceiverKind> = Extract<AnyReceiver, { readonly kind: Kind }>;
 
 interface ReceiverSet {
-  readonly alertmanagers: readonly Alertmanager[];
-  readonly webhooks: readonly Webhook[];
-  readonly notifiers: readonly NotifyReceiver[];
-  readonly heartbeats: readonly Heartbeat[];
+  readonly receivers: readonly AnyReceiver[];
   /** The records of receivers that are not configured now. */
-  readonly unlisted: ReceiverRecords;
+  readonly unlisted: readonly ReceiverRecord[];
 }
 
-export const noReceivers: ReceiverSet = {
-  alertmanagers: [],
-  webhooks: [],
-  notifiers: [],
-  heartbeats: [],
-  unlisted: noReceiverRecords,
-};
+export const noReceivers: ReceiverSet = { receivers: [], unlisted: [] };
 
-export function flattenReceivers({
-  alertmanagers,
-  webhooks,
-  notifiers,
-  heartbeats,
-}: ReceiverSet): readonly AnyReceiver[] {
-  return [...alertmanagers, ...webhooks, ...notifiers, ...heartbeats];
+export function receiversOfKind<Kind extends ReceiverKind>(
+  { receivers }: ReceiverSet,
+  kind: Kind,
+): readonly ReceiverOfKind<Kind>[] {
+  return receivers.filter((each): each is ReceiverOfKind<Kind> => each.kind === kind);
 }
 
 /**
@@ -52,62 +36,54 @@ export function configureReceivers(
   config: ReceiversConfig,
   deps: AlertmanagerDeps & WebhookDeps & NotifyDeps & HeartbeatDeps,
 ): ReceiverSet {
-  const after: ReceiverSet = {
-    ...before,
-    alertmanagers: reconcileReceivers(before.alertmanagers, config.alertmanagers, (each) =>
+  const receivers = [
+    ...reconcile(receiversOfKind(before, "alertmanager"), config.alertmanagers, (each) =>
       startAlertmanager(each, deps),
     ),
-    webhooks: reconcileReceivers(before.webhooks, config.webhooks, (each) => startWebhook(each, deps)),
-    notifiers: reconcileReceivers(before.notifiers, config.notifiers, (each) => startNotifyReceiver(each, deps)),
-    heartbeats: reconcileReceivers(before.heartbeats, config.heartbeats, (each) => startHeartbeat(each, deps)),
-  };
-  const removed = subtractReceivers(before, after);
-  for (const each of flattenReceivers(removed)) each.remove();
-  const { unlisted } = restoreReceivers(subtractReceivers(after, before), collectDeliveryRecords(removed));
-  return { ...after, unlisted };
+    ...reconcile(receiversOfKind(before, "webhook"), config.webhooks, (each) => startWebhook(each, deps)),
+    ...reconcile(receiversOfKind(before, "notify"), config.notifiers, (each) => startNotifyReceiver(each, deps)),
+    ...reconcile(receiversOfKind(before, "heartbeat"), config.heartbeats, (each) => startHeartbeat(each, deps)),
+  ];
+  const removed = before.receivers.filter((each) => !receivers.includes(each));
+  const added = receivers.filter((each) => !before.receivers.includes(each));
+  for (const each of removed) each.remove();
+  return { receivers, unlisted: handOutRecords(added, collectRecords({ ...before, receivers: removed })) };
 }
 
-/** Hands each receiver its record from the journal, and keeps the records of receivers that are not configured now. */
-export function restoreReceivers(set: ReceiverSet, records: ReceiverRecords): ReceiverSet {
-  const { webhooks, alertmanagers, messages } = records;
-  const webhookId = ({ savedId }: Webhook) => savedId(Object.keys(webhooks));
-  const notifierId = ({ savedId }: NotifyReceiver) => savedId(Object.keys(messages));
-  for (const each of set.webhooks) each.restore(webhooks[webhookId(each)] ?? emptyOutbox);
-  for (const each of set.alertmanagers) each.restore(alertmanagers[alertmanagerId(each)] ?? {});
-  for (const each of set.notifiers) each.restore(messages[notifierId(each)]);
-  const unlisted = unconfiguredReceiverRecords(records, {
-    webhooks: set.webhooks.map(webhookId),
-    alertmanagers: set.alertmanagers.map(alertmanagerId),
-    messages: set.notifiers.map(notifierId),
-  });
-  return { ...set, unlisted };
+/** Hands each receiver its record, and returns the other records, as far as they are worth keeping. */
+export function handOutRecords(
+  receivers: readonly AnyReceiver[],
+  records: readonly ReceiverRecord[],
+): readonly ReceiverRecord[] {
+  const taken = recordersOf(receivers).flatMap((each) => takeRecords(each, records));
+  return keepOpenRecords(records.filter((record) => !taken.includes(record)));
 }
 
-export function collectDeliveryRecords(set: ReceiverSet): ReceiverRecords {
-  return mergeReceiverRecords(set.unlisted, {
-    webhooks: Object.fromEntries(set.webhooks.map(({ id, saved }) => [id(), saved()])),
-    alertmanagers: Object.fromEntries(set.alertmanagers.map((each) => [alertmanagerId(each), each.saved()])),
-    messages: Object.fromEntries(set.notifiers.map(({ id, saved }) => [id(), saved()])),
-  });
+export function collectRecords({ receivers, unlisted }: ReceiverSet): readonly ReceiverRecord[] {
+  return [...unlisted, ...recordersOf(receivers).map(recordOf)];
 }
 
-function alertmanagerId({ target }: Alertmanager): string {
-  return target().name;
+function recordersOf(receivers: readonly AnyReceiver[]): readonly Recorder[] {
+  return receivers.filter((each) => each.kind !== "heartbeat");
 }
 
-function subtractReceivers(set: ReceiverSet, other: ReceiverSet): ReceiverSet {
-  const isOwn = (each: AnyReceiver) => !flattenReceivers(other).includes(each);
-  return {
-    ...set,
-    alertmanagers: set.alertmanagers.filter(isOwn),
-    webhooks: set.webhooks.filter(isOwn),
-    notifiers: set.notifiers.filter(isOwn),
-    heartbeats: set.heartbeats.filter(isOwn),
-  };
+function recordOf<Key extends RecordKey>({ recordKey, id, saved }: Recorder<Key>): ReceiverRecord<Key> {
+  return { key: recordKey, id: id(), value: saved() };
+}
+
+function takeRecords<Key extends RecordKey>(
+  { recordKey, savedId, restore }: Recorder<Key>,
+  records: readonly ReceiverRecord[],
+): readonly ReceiverRecord<Key>[] {
+  const alike = records.filter((each): each is ReceiverRecord & ReceiverRecord<Key> => each.key === recordKey);
+  const ownId = savedId(alike.map(({ id }) => id));
+  const own: readonly ReceiverRecord<Key>[] = alike.filter(({ id }) => id === ownId);
+  for (const { value } of own) restore(value);
+  return own;
 }
 
 /** Returns one receiver per entry of `configs`, in their order. A running receiver with the same URL is reused. */
-function reconcileReceivers<Config extends ReceiverTarget, Kind extends ConfiguredReceiver<Config>>(
+function reconcile<Config extends ReceiverTarget, Kind extends ConfiguredReceiver<Config>>(
   running: readonly Kind[],
   configs: readonly Config[],
   start: (config: Config) => Kind,

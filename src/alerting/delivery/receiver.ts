@@ -6,12 +6,15 @@ import type { HasClientConfig, HttpSender } from "../../net/client.ts";
 import type { Network } from "../../net/network.ts";
 import type { ReceiverTarget } from "../../config/receivers/endpoint-config.ts";
 import type { Instant } from "../../instant.ts";
+import type { RecordKey, RecordValues } from "./records.ts";
 
 export type ReceiverKind = "alertmanager" | "webhook" | "notify" | "heartbeat";
 
 /** Each receiver has its own dispatcher, so that none can delay another. */
 export interface Receiver {
   readonly status: () => ReceiverStatus;
+  /** The settings in force. */
+  readonly target: () => ReceiverTarget;
   /** Reads the receiver's files again. It neither rejects, nor waits for a stuck disk. */
   readonly reload: () => Promise<ReceiverTarget>;
   /** Sends one test notification, and rejects with the reason if that fails. */
@@ -21,13 +24,25 @@ export interface Receiver {
 }
 
 export interface ConfiguredReceiver<Config> extends Receiver {
-  /** The settings in force. */
-  readonly target: () => ReceiverTarget;
   /** Takes new settings for the same URL. */
   readonly adopt: (config: Config) => void;
   /** Stops a receiver that has left the configuration. Unlike `close`, this makes no last attempt. */
   readonly remove: () => void;
 }
+
+/** A receiver whose deliveries are kept in the journal. */
+export type Recorder<Key extends RecordKey = RecordKey> = {
+  [Each in Key]: {
+    readonly recordKey: Each;
+    /** Identifies the receiver, whatever its position in the configuration. */
+    readonly id: () => string;
+    /** Returns the ID under which this receiver was saved, given the IDs of all records with its key. */
+    readonly savedId: (ids: readonly string[]) => string;
+    readonly saved: () => RecordValues[Each];
+    /** Merges a saved record into what this process has recorded since its start. */
+    readonly restore: (saved: RecordValues[Each]) => void;
+  };
+}[Key];
 
 export interface ReceiverDeps {
   readonly log: Log;

@@ -1,64 +1,82 @@
 // The record of what each receiver has been sent. It is kept when the receiver leaves the configuration, because a file
 // can be broken, empty or missing for a while, and a receiver that got "firing" still needs "resolved" afterwards.
-import type { SavedMessageLog } from "../messages/saved.ts";
+import * as v from "valibot";
+import { type SavedMessageLog, savedMessageLogSchema } from "../messages/saved.ts";
 import type { Alert } from "../rules/alert.ts";
 import type { AlertEvaluation } from "../rules/evaluation.ts";
 import {
   findAnnouncedAlert,
   enqueueResolvedMessage,
   type Outbox,
+  outboxSchema,
   pruneClosedAlerts,
   resolvedMessage,
 } from "./outbox.ts";
 import type { OpenAlertLabels } from "./relabelling.ts";
 
-/** This many records of each kind are kept for receivers that are not configured. The oldest go first. */
-const MAX_UNCONFIGURED_RECORDS = 8;
+/** This many records are kept for receivers that are not configured. The oldest go first. */
+const MAX_UNCONFIGURED_RECORDS = 24;
 
-export type ByReceiverId<Value> = Readonly<Record<string, Value>>;
-
-export interface ReceiverRecords {
-  readonly webhooks: ByReceiverId<Outbox>;
-  /** The ID of an Alertmanager is its URL. */
-  readonly alertmanagers: ByReceiverId<OpenAlertLabels>;
-  readonly messages: ByReceiverId<SavedMessageLog>;
+/** What each kind of receiver records, by its key in the journal. A heartbeat records nothing. */
+export interface RecordValues {
+  readonly webhooks: Outbox;
+  readonly alertmanagers: OpenAlertLabels;
+  readonly messages: SavedMessageLog;
 }
 
-type ReceiverIds = Readonly<Record<keyof ReceiverRecords, readonly string[]>>;
+export type RecordKey = keyof RecordValues;
 
-export const noReceiverRecords: ReceiverRecords = { webhooks: {}, alertmanagers: {}, messages: {} };
+export type ReceiverRecord<Key extends RecordKey = RecordKey> = {
+  [Each in Key]: { readonly key: Each; readonly id: string; readonly value: RecordValues[Each] };
+}[Key];
 
-export function mergeReceiverRecords(older: ReceiverRecords, newer: ReceiverRecords): ReceiverRecords {
-  return {
-    webhooks: { ...older.webhooks, ...newer.webhooks },
-    alertmanagers: { ...older.alertmanagers, ...newer.alertmanagers },
-    messages: { ...older.messages, ...newer.messages },
-  };
+/** The records as the journal holds them: by key, and then by the ID of the receiver. */
+export type SavedRecords = Readonly<Record<RecordKey, Readonly<Record<string, RecordValues[RecordKey]>>>>;
+
+interface RecordFormat<Value> {
+  readonly schema: v.GenericSchema<unknown, Value>;
+  /** Whether the receiver still has to be told that something has ended. */
+  readonly isOpen: (value: Value) => boolean;
 }
 
-/** The records of receivers that are not in `listed` and still have something open. */
-export function unconfiguredReceiverRecords(
-  { webhooks, alertmanagers, messages }: ReceiverRecords,
-  listed: ReceiverIds,
-): ReceiverRecords {
-  return {
-    webhooks: openUnconfiguredRecords(
-      webhooks,
-      listed.webhooks,
-      ({ announced, resolved }) => announced.length + resolved.length > 0,
-    ),
-    alertmanagers: openUnconfiguredRecords(alertmanagers, listed.alertmanagers, (open) => Object.keys(open).length > 0),
-    messages: openUnconfiguredRecords(messages, listed.messages, ({ problems }) => problems.length > 0),
-  };
+const formats: { readonly [Key in RecordKey]: RecordFormat<RecordValues[Key]> } = {
+  webhooks: { schema: outboxSchema, isOpen: ({ announced, resolved }) => announced.length + resolved.length > 0 },
+  alertmanagers: {
+    schema: v.record(v.string(), v.record(v.string(), v.string())),
+    isOpen: (labelsByAlert) => Object.keys(labelsByAlert).length > 0,
+  },
+  messages: { schema: savedMessageLogSchema, isOpen: ({ problems }) => problems.length > 0 },
+};
+
+const objectSchema = v.fallback(v.record(v.string(), v.unknown()), {});
+
+export function saveRecords(records: readonly ReceiverRecord[]): SavedRecords {
+  const byId = (wanted: RecordKey) =>
+    Object.fromEntries(records.filter(({ key }) => key === wanted).map(({ id, value }) => [id, value]));
+  return { webhooks: byId("webhooks"), alertmanagers: byId("alertmanagers"), messages: byId("messages") };
 }
 
-function openUnconfiguredRecords<Value>(
-  records: ByReceiverId<Value>,
-  listedIds: readonly string[],
-  isOpen: (record: Value) => boolean,
-): ByReceiverId<Value> {
-  const kept = Object.entries(records).filter(([id, record]) => !listedIds.includes(id) && isOpen(record));
-  return Object.fromEntries(kept.slice(-MAX_UNCONFIGURED_RECORDS));
+/** Skips damaged records. That can repeat a message or lose an all-clear, but never sends a false one. */
+export function restoreRecords(saved: unknown): readonly ReceiverRecord[] {
+  const parse = <Key extends RecordKey>(key: Key): readonly ReceiverRecord<Key>[] =>
+    Object.entries(v.parse(objectSchema, v.parse(objectSchema, saved)[key])).flatMap(([id, record]) => {
+      const parsed = v.safeParse(formats[key].schema, record);
+      return parsed.success ? [{ key, id, value: parsed.output }] : [];
+    });
+  return [...parse("webhooks"), ...parse("alertmanagers"), ...parse("messages")];
+}
+
+/** Chooses which of the records of receivers that are not configured are worth keeping. */
+export function keepOpenRecords(records: readonly ReceiverRecord[]): readonly ReceiverRecord[] {
+  const isOpen = <Key extends RecordKey>({ key, value }: ReceiverRecord<Key>) => formats[key].isOpen(value);
+  return records.filter(isOpen).slice(-MAX_UNCONFIGURED_RECORDS);
+}
+
+export function mapOutboxes(
+  records: readonly ReceiverRecord[],
+  change: (outbox: Outbox) => Outbox,
+): readonly ReceiverRecord[] {
+  return records.map((record) => (record.key === "webhooks" ? { ...record, value: change(record.value) } : record));
 }
 
 /**
@@ -66,16 +84,15 @@ function openUnconfiguredRecords<Value>(
  * their records later.
  */
 export function queueResolvedMessages(
-  records: ReceiverRecords,
+  records: readonly ReceiverRecord[],
   resolved: readonly Alert[],
   { alerts, routes }: AlertEvaluation,
-): ReceiverRecords {
+): readonly ReceiverRecord[] {
   if (resolved.length === 0) return records;
-  const outboxes = Object.entries(records.webhooks).map(([id, outbox]) => {
+  return mapOutboxes(records, (outbox) => {
     const ends = resolved
       .filter((alert) => findAnnouncedAlert(alert, outbox) !== undefined)
       .flatMap((alert) => resolvedMessage(outbox, alert, routes) ?? []);
-    return [id, pruneClosedAlerts(ends.reduce(enqueueResolvedMessage, outbox), alerts)] as const;
+    return pruneClosedAlerts(ends.reduce(enqueueResolvedMessage, outbox), alerts);
   });
-  return { ...records, webhooks: Object.fromEntries(outboxes) };
 }

@@ -1,9 +1,10 @@
 // Only the two members with the lowest IDs report to webhooks (rules/reporters.ts). While a page is left to them, the others
-// check that some member with a lower ID has an exporter with a webhook, and otherwise send the page themselves.
+// check that some member with a lower ID can page each webhook, and otherwise send the page themselves.
 import { isOpen } from "../rules/alert.ts";
 import type { AlertEvaluation } from "../rules/evaluation.ts";
 import { routeOfAlert } from "../rules/routes.ts";
 import { isCriticalAlert } from "../rules/text.ts";
+import { canPage } from "./can-page.ts";
 import type { PeerWatchDeps } from "./peer-watch.ts";
 
 /** The first check waits this long too, so that an exporter that is being restarted answers again. */
@@ -16,16 +17,14 @@ interface WebhookStandIn {
 }
 
 interface WebhookStandInDeps extends PeerWatchDeps {
-  /** Whether the exporter of any other node has ever answered this one. */
-  readonly reachesPeers: () => boolean;
   /** Called when `isNeeded` has become true. */
   readonly onNeeded: () => void;
 }
 
 export function createWebhookStandIn({
   askStatus,
+  receivers,
   nowMs,
-  reachesPeers,
   onNeeded,
   onError,
 }: WebhookStandInDeps): WebhookStandIn {
@@ -33,19 +32,10 @@ export function createWebhookStandIn({
   let nextCheckMs: number | undefined;
   let isNeeded = false;
 
-  function reports(nodeId: number): Promise<boolean> {
-    return askStatus(nodeId).then(
-      ({ receivers }) => receivers.some(({ kind }) => kind === "webhook"),
-      () => false,
-    );
-  }
-
-  async function check(ownId: number, memberIds: readonly number[]): Promise<void> {
-    // If exporters cannot query each other, all of them would send the page. So only the member with the highest ID does.
-    if (!reachesPeers() && memberIds.some((nodeId) => nodeId > ownId)) return;
-    const lowerIds = memberIds.filter((nodeId) => nodeId < ownId);
-    const answers = await Promise.all(lowerIds.map(reports));
-    isNeeded = nextCheckMs !== undefined && !answers.includes(true);
+  async function check(lowerIds: readonly number[]): Promise<void> {
+    const statuses = await Promise.all(lowerIds.map((nodeId) => askStatus(nodeId).catch(() => undefined)));
+    const isCovered = receivers().every((webhook) => statuses.some((status) => canPage(status, webhook)));
+    isNeeded = nextCheckMs !== undefined && !isCovered;
     if (isNeeded) onNeeded();
   }
 
@@ -62,7 +52,7 @@ export function createWebhookStandIn({
       nextCheckMs ??= nowMs() + CHECK_INTERVAL_MS;
       if (nowMs() < nextCheckMs) return;
       nextCheckMs = nowMs() + CHECK_INTERVAL_MS;
-      check(ownId, memberIds).catch(onError);
+      check(memberIds.filter((nodeId) => nodeId < ownId)).catch(onError);
     },
     isNeeded: () => isNeeded,
   };

@@ -11,12 +11,7 @@ import { webhookFormatWarning } from "../../config/receivers/services.ts";
 import type { WebhookConfig } from "../../config/receivers/webhook-config.ts";
 import { statusText } from "./answer.ts";
 import { type DueRequest, startDispatcher } from "./dispatcher.ts";
-import {
-  assertAcceptedWithoutWarning,
-  createReceiverEndpoint,
-  type ReceiverEndpoint,
-  type DeliveryOutcome,
-} from "./endpoint.ts";
+import { assertAcceptedWithoutWarning, createReceiverEndpoint, type DeliveryOutcome } from "./endpoint.ts";
 import {
   dueMessages,
   emptyOutbox,
@@ -32,7 +27,7 @@ import {
   resolvedMessage,
   type WebhookMessage,
 } from "./outbox.ts";
-import type { ConfiguredReceiver, ReceiverDeps } from "./receiver.ts";
+import type { ConfiguredReceiver, ReceiverDeps, Recorder } from "./receiver.ts";
 import { webhookBody } from "./webhook-body.ts";
 
 /**
@@ -43,15 +38,10 @@ const WAIT_FOR_DETAILS_MS = 100;
 /** A test alert fires for long enough for a phone to ring. */
 const TEST_ALERT_DURATION_MS = 30_000;
 
-export interface Webhook extends ConfiguredReceiver<WebhookConfig> {
-  /** Identifies the webhook in the journal, whatever its position in the configuration. */
-  readonly id: () => string;
-  readonly savedId: ReceiverEndpoint["savedId"];
+export interface Webhook extends ConfiguredReceiver<WebhookConfig>, Recorder<"webhooks"> {
+  readonly kind: "webhook";
   /** Call after each evaluation of the rules. @param resolved the alerts that it has resolved */
   readonly update: (alerts: readonly Alert[], routes: AlertRoutes, resolved: readonly Alert[]) => void;
-  readonly saved: () => Outbox;
-  /** Call before the first `update`. */
-  readonly restore: (saved: Outbox) => void;
 }
 
 export interface WebhookDeps extends ReceiverDeps {
@@ -161,6 +151,8 @@ export function startWebhook(config: WebhookConfig, deps: WebhookDeps): Webhook 
   }
 
   return {
+    kind: "webhook",
+    recordKey: "webhooks",
     id: endpoint.id,
     savedId: endpoint.savedId,
     target: endpoint.target,

@@ -6,6 +6,8 @@ import { findJsonInteger, type PostRequest, type ErrorResponse } from "./post.ts
 /** ntfy turns a message of 4,096 bytes or more into an attachment. */
 const MAX_BYTES = 4_095;
 
+const CHECK_LOGIN_ADVICE = "check USER:PASSWORD@ or :TOKEN@ before the host";
+
 const priorities: Readonly<Record<MessagePriority, string>> = { urgent: "5", high: "4", normal: "3", quiet: "2" };
 
 export function ntfyRequest(message: NotifyMessage, url: string): PostRequest {
@@ -31,7 +33,8 @@ export function ntfyRequest(message: NotifyMessage, url: string): PostRequest {
  */
 export function ntfyErrorAdvice(refusal: ErrorResponse): string | undefined {
   const code = findJsonInteger(refusal, "code") ?? "";
-  if (code === "40101") return "ntfy does not know this login: check USER:PASSWORD@ or :TOKEN@ before the host";
+  if (code === "40101") return `ntfy does not know this login: ${CHECK_LOGIN_ADVICE}`;
+  if (code === "42909") return `ntfy has seen too many failed logins from this address: ${CHECK_LOGIN_ADVICE}`;
   if (code === "40301")
     return 'this topic needs write access: add :TOKEN@ before the host, or grant it with "ntfy access"';
   if (code === "40010") return "ntfy reserves this name for its own pages: choose another topic";

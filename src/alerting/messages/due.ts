@@ -25,6 +25,8 @@ export interface DueMessage {
   readonly priority: MessagePriority;
   /** The earliest time for the message, on the monotonic clock. */
   readonly notBeforeMs: number;
+  /** When this changes, the message reports something new, and does not wait for the retry of a failed attempt. */
+  readonly version?: string;
   /** What to add to the log once the message is delivered. */
   readonly entries: readonly SentMessage[];
 }
@@ -162,15 +164,17 @@ function warningMessage(input: MessageInput): DueMessage | undefined {
     ...log.problems.map(({ phaseSinceMs }) => phaseSinceMs),
     ...log.sent.flatMap(({ topic, atMs }) => (topic === "warning" ? [] : atMs)),
   );
-  const first = warnings.find(
+  const news = warnings.filter(
     ({ subject, sinceMs }) =>
       findLogEntry(log.sent, subject, "warning") === undefined &&
       nowMs - Math.max(sinceMs, lastNewsMs) >= WARN_AFTER_MS,
   );
+  const [first] = news;
   if (first === undefined) return undefined;
   return {
     text: warningText(first, warnings, view),
     priority: "quiet",
+    version: [...new Set(news.map(({ subject }) => subject))].sort().join(),
     notBeforeMs: earliestResendTimeMs("warning", [first], log),
     entries: sentLogEntries("warning", warnings, input),
   };

@@ -2,7 +2,7 @@
 import * as v from "valibot";
 import { type MessageLog, messageLogSchema } from "../../api/messages.ts";
 import type { Instant } from "../../instant.ts";
-import { emptyMessageLog, exportMessageLog, resumeMessageLog } from "./log.ts";
+import { exportMessageLog, resumeMessageLog } from "./log.ts";
 
 export interface SavedMessageLog extends MessageLog {
   /** When the log was saved, by CLOCK_REALTIME. The other times are relative to that. */
@@ -18,7 +18,6 @@ export function saveMessageLog(log: MessageLog, now: Instant): SavedMessageLog {
   return { ...exportMessageLog(log, now.monotonicMs), savedAtMs: now.realtimeMs };
 }
 
-export function restoreMessageLog(log: SavedMessageLog | undefined, now: Instant): MessageLog {
-  if (log === undefined) return emptyMessageLog;
+export function restoreMessageLog(log: SavedMessageLog, now: Instant): MessageLog {
   return resumeMessageLog(log, now.realtimeMs - log.savedAtMs, now.monotonicMs);
 }

@@ -22,6 +22,7 @@ const answers: Readonly<Record<WebService, readonly Row[]>> = {
     [403, { code: 40301, http: 403 }, /needs write access/],
     [400, { code: 40010, http: 400 }, /choose another topic/],
     [400, { code: 40001, http: 400 }, /error 40001.+remove parameters/],
+    [429, { code: 42909, http: 429 }, /failed logins from this address: check USER:PASSWORD@/],
     [429, { code: 42901, http: 429 }, /visitor-request-limit-exempt-hosts/],
     // Of a proxy before it.
     [400, "The plain HTTP request was sent to HTTPS port", /use https:/],

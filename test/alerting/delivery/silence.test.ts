@@ -1,8 +1,13 @@
 // Silence is announced: who tells that a node can no longer page, and who pages in its place.
 import assert from "node:assert/strict";
 import { test } from "node:test";
+import type { PagerDeps } from "../../../src/alerting/delivery/pager.ts";
+import { notifyUrlFormat } from "../../../src/config/receivers/notify-config.ts";
+import { alertmanagerFromUrl } from "../../../src/config/receivers/receivers-file.ts";
 import { webhookUrlFormat } from "../../../src/config/receivers/webhook-config.ts";
 import { configFindings } from "../../../src/state/health/exporter-findings.ts";
+import { toFindings } from "../../../src/state/health/table.ts";
+import { respond } from "../../histories/receivers.ts";
 import { onlyPhone, type PhoneCluster, startPhoneCluster } from "./phone-cluster.ts";
 
 const EXPORTER_DOWN = "prod: the exporter of a node is down";
@@ -10,6 +15,15 @@ const webhook = webhookUrlFormat.parse("http://webhook/") ?? assert.fail();
 const heartbeat = webhookUrlFormat.parse("http://heartbeat/") ?? assert.fail();
 const onlyWebhook = { ...onlyPhone, notifiers: [], webhooks: [webhook] };
 const firewalled = () => ({ askStatus: () => Promise.reject(new Error("no answer")) });
+
+/** These nodes answer their peers that alerting has failed, and send nothing. */
+function withFailedAlerting(nodeIds: readonly number[]) {
+  const findings = toFindings([{ code: "alerting-failed", message: "A bug.", nextSteps: [] }]);
+  return (nodeId: number, { askStatus = assert.fail() }: PagerDeps): Partial<PagerDeps> => ({
+    askStatus: async (peerId) => ({ ...(await askStatus(peerId)), ...(nodeIds.includes(peerId) && { findings }) }),
+    ...(nodeIds.includes(nodeId) && { createClient: () => () => new Promise(() => undefined) }),
+  });
+}
 
 function webhookPages({ deliveries }: PhoneCluster): readonly string[] {
   return deliveries
@@ -113,15 +127,90 @@ for (const outage of ["refuses", "hangs", "answers 401"] as const) {
   });
 }
 
-test("the heartbeat stops within 30 minutes if the only receiver rejects every request, and resumes when that works again", async () => {
+test("the heartbeat stops within 30 minutes if the only receiver rejects every request, and resumes after a test-alert that works", async () => {
   using cluster = startPhoneCluster(1, { ...onlyPhone, heartbeats: [heartbeat] });
   const lastBeat = () => cluster.deliveries.findLast(({ host }) => host === "heartbeat")?.minute ?? 0;
   await cluster.pass(1, { "answers 401": [1] });
   await cluster.pager(1).test("info");
   await cluster.pass(59, { "answers 401": [1] });
   assert.ok(lastBeat() >= 20 && lastBeat() <= 27, String(lastBeat()));
-  await cluster.pass(3);
+  await cluster.pass(1);
+  await cluster.pager(1).test("info");
+  await cluster.pass(1);
   assert.ok(lastBeat() > 60);
+});
+
+test("the heartbeat goes on for 20 minutes after a reload has added a failing receiver", async () => {
+  const onlyHeartbeat = { ...onlyPhone, notifiers: [], heartbeats: [heartbeat] };
+  using cluster = startPhoneCluster(1, onlyHeartbeat);
+  await cluster.pass(30);
+  cluster
+    .pager(1)
+    .reconfigure({ ...onlyHeartbeat, alertmanagers: [alertmanagerFromUrl("http://phone") ?? assert.fail()] });
+  await cluster.pass(30, { refuses: [1] });
+  const lastBeat = cluster.deliveries.at(-1)?.minute ?? 0;
+  assert.ok(lastBeat >= 49 && lastBeat <= 52, String(lastBeat));
+});
+
+/** A node whose phone answers every request with this status. Returns the minutes of the requests. */
+async function refusedAttempts(
+  status: number,
+  play: (cluster: PhoneCluster) => Promise<void>,
+): Promise<readonly number[]> {
+  const minutes: number[] = [];
+  using cluster = startPhoneCluster(2, onlyPhone, (nodeId, { now }) => ({
+    createClient: () => () => {
+      if (nodeId === 1) minutes.push(Math.floor(now().monotonicMs / 60_000));
+      return respond({ status });
+    },
+  }));
+  await cluster.pass(1);
+  await cluster.pager(1).test("info");
+  await play(cluster);
+  return minutes.slice(1);
+}
+
+test("a quiet message that the receiver rejects is repeated after 10 minutes, and then every 2 hours", async () => {
+  assert.deepEqual(await refusedAttempts(401, (cluster) => cluster.pass(270)), [11, 21, 141, 261]);
+});
+
+test("a quiet message that the receiver defers is repeated ever more slowly, up to every 5 minutes", async () => {
+  assert.deepEqual(await refusedAttempts(429, (cluster) => cluster.pass(30)), [11, 12, 14, 18, 23, 28]);
+});
+
+test("a rejected page is sent at once and repeated every minute, although a quiet message is waiting", async () => {
+  const minutes = await refusedAttempts(401, async (cluster) => {
+    await cluster.pass(29);
+    await cluster.pass(3, { reset: [2] });
+  });
+  assert.deepEqual(minutes, [11, 21, 30, 31, 32]);
+});
+
+test("a peer reports that alerting fails on a node", async () => {
+  using cluster = startPhoneCluster(3, onlyPhone, withFailedAlerting([2]));
+  await cluster.pass(30);
+  assert.deepEqual(
+    cluster.deliveries.map(({ body }) => body.split("\n")[0]),
+    ["On node2: A bug."],
+  );
+});
+
+test("an exporter that has never been able to read corosync is reported", async () => {
+  using cluster = startPhoneCluster(3);
+  await cluster.pass(30, { "blind exporter": [2] });
+  assert.deepEqual(cluster.titles(), [EXPORTER_DOWN]);
+  assert.match(cluster.deliveries[0]?.body ?? "", /node2 is a member.*cannot read corosync/);
+});
+
+test("a dead exporter is reported although the node that watches it sends to another receiver", async () => {
+  using cluster = startPhoneCluster(3);
+  await cluster.pass(1);
+  cluster
+    .pager(2)
+    .reconfigure({ ...onlyPhone, notifiers: [notifyUrlFormat.parse("ntfy+http://webhook/a") ?? assert.fail()] });
+  await cluster.pass(10);
+  await cluster.pass(40, { "stop exporter": [3] });
+  assert.ok(cluster.deliveries.some(({ host, headers }) => host === "phone" && headers["Title"] === EXPORTER_DOWN));
 });
 
 test("a --notify.url that has hung for hours gets the urgent message within 10 minutes of its recovery", async () => {
@@ -132,16 +221,34 @@ test("a --notify.url that has hung for hours gets the urgent message within 10 m
   assert.deepEqual(cluster.titles(), ["prod: node1 has lost quorum"]);
 });
 
-for (const [title, stopped, depsOf, senders] of [
-  ["only the two lowest IDs of a partition page a webhook", [], undefined, [6, 7]],
-  ["the next node pages a webhook if the exporters of the two lowest IDs are stopped", [6, 7], undefined, [8]],
-  ["the highest ID pages a webhook too if exporters cannot query each other", [6, 7], firewalled, [9]],
+const dead = { "stop exporter": [6, 7] };
+const withoutRoute = (nodeId: number): Partial<PagerDeps> =>
+  [6, 7].includes(nodeId) ? { createClient: () => () => Promise.reject(new Error("no route")) } : {};
+
+for (const [title, faults, depsOf, senders] of [
+  ["only the two lowest IDs of a partition page a webhook", {}, undefined, [6, 7]],
+  ["the next node pages a webhook if the exporters of the two lowest IDs are stopped", dead, undefined, [8]],
+  [
+    "the next node pages a webhook if the two lowest IDs cannot read corosync",
+    { "blind exporter": [6, 7] },
+    undefined,
+    [8],
+  ],
+  ["the next node pages a webhook if the two lowest IDs cannot reach it", {}, withoutRoute, [8]],
+  [
+    "the next node pages a webhook although it has never had an answer from a peer",
+    dead,
+    (nodeId: number) => (nodeId === 8 ? firewalled() : {}),
+    [8],
+  ],
+  ["the next node pages a webhook if alerting fails on the two lowest IDs", {}, withFailedAlerting([6, 7]), [8]],
+  ["every node pages a webhook if exporters cannot query each other", dead, firewalled, [8, 9]],
 ] as const) {
   test(title, async () => {
     using cluster = startPhoneCluster(9, onlyWebhook, depsOf);
     await cluster.pass(1);
-    await cluster.pass(3, { "stop exporter": stopped, split: [6, 7, 8, 9] });
-    await cluster.pass(3, { "stop exporter": stopped });
+    await cluster.pass(3, { ...faults, split: [6, 7, 8, 9] });
+    await cluster.pass(3, faults);
     assert.deepEqual(
       webhookPages(cluster),
       ["firing", "resolved"].flatMap((status) => senders.map((nodeId) => `${status} node${nodeId}`)),

@@ -38,7 +38,8 @@ function step(before: MessageLog, topic: MessageTopic, view: ClusterView, nowMs:
 
 function restorePhone(saved: unknown, nowMs: number): MessageLog {
   const { records } = restorePager(saved, { isStale: false }, at(nowMs));
-  return restoreMessageLog(records.messages["phone"], at(nowMs));
+  const [record] = records;
+  return record?.key === "messages" ? restoreMessageLog(record.value, at(nowMs)) : emptyMessageLog;
 }
 
 function restart(log: MessageLog, savedMs: number, nowMs: number): MessageLog {
