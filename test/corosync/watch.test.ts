@@ -19,6 +19,7 @@ import {
   CS_ERR_NOT_EXIST,
   CS_ERR_TRY_AGAIN,
   CS_OK,
+  nodeInfo,
   type Standin,
   startStandin,
 } from "../native/standin.ts";
@@ -39,6 +40,20 @@ test("an unknown message does not end the connection, and the next one is handle
   await corosync.next("quorum", ({ quorate }) => !quorate);
   await corosync.next("poll");
   assert.ok(!corosync.all().some(({ kind }) => kind === "disconnected"));
+});
+
+test("without quorum, polls do not wait for a long poll interval, because a page can depend on them", async (t) => {
+  await using standin = await startStandin();
+  process.env["POLL_INTERVAL_MS"] = "3600000";
+  t.after(() => delete process.env["POLL_INTERVAL_MS"]);
+  const corosync = watch(standin);
+  await corosync.next("poll");
+  standin.answers["votequorum_getinfo"] = (nodeId) => nodeInfo(nodeId === "0" ? "1" : nodeId, { isQuorate: false });
+  standin.send("quorum 0 1 1 2 2");
+  await corosync.next("quorum", ({ quorate }) => !quorate);
+  const first = await corosync.next("poll");
+  const second = await corosync.next("poll");
+  assert.ok(second.at.monotonicMs > first.at.monotonicMs);
 });
 
 test("a quorum loss is reported even if corosync freezes right after it, and shutdown does not wait for it", async () => {

@@ -18,7 +18,7 @@ const log = { debug: logs("debug"), info: logs("info"), warn: logs("warn"), erro
 
 const corosync = watchCorosync(
   {
-    pollIntervalMs: 100,
+    pollIntervalMs: Number(process.env["POLL_INTERVAL_MS"] ?? 100),
     timeoutMs: TIMEOUT_MS,
     collectCmap: true,
     addonDirectory: resolve(process.env["ADDON_DIRECTORY"] ?? "native/build/Release"),

@@ -117,8 +117,8 @@ export async function startStandin(): Promise<Standin> {
   };
 }
 
-/** The answer of `votequorum_getinfo` for a member of a quorate cluster with two nodes. */
-function nodeInfo(nodeId: string): string {
+/** The answer of `votequorum_getinfo` for a member of a cluster with two nodes. */
+export function nodeInfo(nodeId: string, { isQuorate = true } = {}): string {
   const info = {
     nodeId,
     state: 1,
@@ -127,7 +127,7 @@ function nodeInfo(nodeId: string): string {
     highestExpected: 2,
     totalVotes: 2,
     quorum: 2,
-    flags: 2,
+    flags: isQuorate ? 2 : 0,
     qdeviceVotes: 0,
   };
   return [CS_OK, ...Object.values(info)].join(" ");
