@@ -95,10 +95,10 @@ test("restoring randomly damaged alerts on a healthy node never fires an alert o
   );
 });
 
-test("an alert keeps the labels that Alertmanager accepted across a restart, until 15 minutes after it resolved", () => {
+test("an alert keeps the labels that Alertmanager accepted across a restart, until 4 hours after it resolved", () => {
   for (const [seconds, name] of [
-    [800, "prod"],
-    [1_000, "new"],
+    [14_300, "prod"],
+    [14_500, "new"],
   ] as const) {
     const node = scriptedNode();
     node.cutTo([1]);
