@@ -62,6 +62,23 @@ jobs:
           docker run --rm --privileged --init --volume "$PWD:/src" --workdir /src --env TEST_STRICT=1 \
             node:22-bookworm npm run test:debian ${{ matrix.release }}
 
+  # The newest LTS of Node.js, which no Debian has yet. docs/platforms.md names it.
+  node-lts:
+    runs-on: ubuntu-latest
+    timeout-minutes: 30
+    steps:
+      - uses: actions/checkout@v4
+        with:
+          persist-credentials: false
+      - name: Allow user namespaces without root
+        run: sudo sysctl --ignore --write kernel.apparmor_restrict_unprivileged_userns=0
+      - name: Run npm test with Node.js 26
+        run: |
+          docker run --rm --privileged --init --volume "$PWD:/src" --workdir /src --env TEST_STRICT=1 \
+            node:26-bookworm sh -ec '
+              git config --global --add safe.directory "*"
+              npm test'
+
   image:
     runs-on: ubuntu-latest
     steps:
