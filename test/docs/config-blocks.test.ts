@@ -32,7 +32,7 @@ const shipped = readFileSync(join(ROOT, "packaging/config.yml"), "utf8");
 const phoneSteps = readFileSync(join(ROOT, PHONE_PAGE), "utf8");
 const phoneLine = /echo '(.+)' \| ssh/.exec(phoneSteps)?.[1] ?? assert.fail();
 const heartbeat = blocks.find(({ path }) => path === PHONE_PAGE) ?? assert.fail();
-const withPhone = `${shipped}${phoneLine}\n`;
+const withPhone = shipped.replace(/^notify:\n/m, `$&${phoneLine}\n`);
 const withHeartbeat = paste(withPhone, heartbeat.yaml);
 
 for (const block of blocks) {

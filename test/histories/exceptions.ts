@@ -1,4 +1,4 @@
-// Where the judge does not apply a rule. Each exception is a limit in the manual, covers only the node, receiver and
+// Where the judge does not apply a rule. Each exception is listed in README.md, covers only the node, receiver and
 // incident that it is about, and has a test in exceptions.test.ts.
 import { isDeepStrictEqual } from "node:util";
 import { canTell, covers, during, factsOf, incidentStartMs, momentAt, outageStartMs, periods } from "./periods.ts";
