@@ -69,7 +69,7 @@ export function updateAlertmanagerRecord(
       hasRelapsed: hasRelapsed && !isHeld,
       // A request with "resolved" may have arrived without an answer, so ask Alertmanager before the first renewal.
       accepted: isHeld && isNew ? { kind: "nothing" } : carryOverAcceptedState(known, version),
-      upToDateAtMs: isNew ? undefined : known?.upToDateAtMs,
+      upToDateAtMs: isNew ? undefined : known.upToDateAtMs,
       error: known?.error,
     });
   }
