@@ -29,16 +29,37 @@ interface FailureEpisode {
   readonly isNearIncident: boolean;
 }
 
-const lowPriorityEventKinds: ReadonlySet<string> = new Set<ChangeKind>([
-  "link-down",
-  "link-up",
-  "token-late",
-  "token-lost",
-  "token-back",
-  "ring-renewed",
-  "ring-degraded",
-  "corosync-paused",
-]);
+/** `noise` goes first, unless it is near an `incident`. A `marker` stays, but is no incident. */
+type EvictionRank = "noise" | "incident" | "marker";
+
+const rankByKind: Readonly<Record<ChangeKind, EvictionRank>> = {
+  "ring-renewed": "noise",
+  "link-up": "noise",
+  "link-down": "noise",
+  "corosync-paused": "noise",
+  "token-late": "noise",
+  "token-lost": "noise",
+  "token-back": "noise",
+  "ring-degraded": "noise",
+  "quorum-lost": "incident",
+  "quorum-gained": "incident",
+  "expected-votes-changed": "incident",
+  "total-votes-changed": "incident",
+  "node-joined": "incident",
+  "node-left": "incident",
+  "node-added": "incident",
+  "qdevice-vote-gained": "incident",
+  "qdevice-vote-lost": "incident",
+  "corosync-lost": "incident",
+  "corosync-exited": "incident",
+  "corosync-back": "incident",
+  "host-booted": "incident",
+  "exporter-started": "incident",
+  "observation-started": "incident",
+  "totem-configured": "incident",
+  "identity-changed": "incident",
+  "events-evicted": "marker",
+};
 
 /**
  * Events within this time of an incident count as part of it. corosync drops a node within this time after its links have
@@ -89,7 +110,7 @@ function findEvictableEpisodes(events: readonly RecordedEvent[], end: number): r
   /** The index of each `link-down` or `token-lost` event whose recovery has not been seen yet, by link or "token". */
   const open = new Map<string, number>();
   events.slice(0, end).forEach((event, index) => {
-    if (!isKnownEvent(event) || !lowPriorityEventKinds.has(event.kind)) return;
+    if (!isKnownEvent(event) || rankOf(event) !== "noise") return;
     const isOfLink = event.kind === "link-down" || event.kind === "link-up";
     const add = (indexes: readonly number[], from: number) =>
       episodes.push({ indexes, isOfLink, isNearIncident: isNearIncident(from, index) });
@@ -110,12 +131,17 @@ function findEvictableEpisodes(events: readonly RecordedEvent[], end: number): r
   return episodes;
 }
 
+/** An event of a newer version may be important. */
+function rankOf(event: RecordedEvent): EvictionRank {
+  return isKnownEvent(event) ? rankByKind[event.kind] : "incident";
+}
+
 /** Returns a function that tells whether any important event lies between two positions, or shortly before or after them. */
 function createNearIncidentCheck(events: readonly RecordedEvent[]): (from: number, to: number) => boolean {
   const significant: RecordedEvent[] = [];
   const countsBefore = events.map((event) => {
     const count = significant.length;
-    if (!lowPriorityEventKinds.has(event.kind) && event.kind !== "events-evicted") significant.push(event);
+    if (rankOf(event) === "incident") significant.push(event);
     return count;
   });
   return (from, to) => {
