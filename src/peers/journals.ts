@@ -1,14 +1,8 @@
 // Collects what `why` needs from the exporters of all nodes: journals, clocks, timers and current views.
 import type { StatusDocument } from "../api/status.ts";
+import { isQdeviceConfigured, qdeviceSyncTimeoutMs } from "../state/cmap/qdevice.ts";
 import { significantClockOffsetMs, medianClock } from "../why/clocks/offsets.ts";
-import {
-  type ClusterRecords,
-  type CurrentNodeView,
-  isTwoNode,
-  type NodeId,
-  type NodeRecord,
-  syncTimeoutMs,
-} from "../why/records.ts";
+import { type ClusterRecords, type CurrentNodeView, isTwoNode, type NodeId, type NodeRecord } from "../why/records.ts";
 import { fetchExporterStatus, type ReachedExporter } from "./exporter.ts";
 import type { QueryFailure } from "./failure.ts";
 import { fetchPeerJournal } from "./journal-paging.ts";
@@ -74,12 +68,14 @@ export async function fetchClusterJournals(
     if (isDamaged) damaged.push(nodeId);
   }
   const configs = reached.flatMap(({ status }) => status.config ?? []);
+  const withQdevice = configs.find(({ quorum }) => isQdeviceConfigured(quorum));
   const cluster = {
     nodeIds: answers.map(({ nodeId }) => nodeId),
     records,
     totem: configs.find(({ totem }) => totem)?.totem ?? undefined,
     isTwoNode: configs.some(({ quorum }) => isTwoNode(quorum)),
-    syncTimeoutMs: configs.map(({ quorum }) => syncTimeoutMs(quorum)).find((ms) => ms !== undefined),
+    hasQdevice: configs.some(({ quorum }) => "quorum.provider" in quorum) ? withQdevice !== undefined : undefined,
+    syncTimeoutMs: qdeviceSyncTimeoutMs(withQdevice?.quorum),
     nowMs,
   };
   return { cluster, sinceMs, unread, damaged };

@@ -4,6 +4,7 @@ import type { Cause } from "../api/incidents.ts";
 import { wereOldestEventsEvicted } from "../state/history/eviction.ts";
 import { eventsOfCurrentIdentity } from "../state/history/identity.ts";
 import { totemSettings } from "../state/cmap/cluster-config.ts";
+import { qdeviceSyncTimeoutMs } from "../state/cmap/qdevice.ts";
 import { displayName } from "../state/quorum/names.ts";
 import type { State } from "../state/quorum/state.ts";
 import type { Fault } from "./causes/fault.ts";
@@ -19,7 +20,6 @@ import {
   type NodeJournal,
   type NodeNameLookup,
   type NodeId,
-  syncTimeoutMs,
 } from "./records.ts";
 import { type ExplainedIncident, explainFault, explainIncident } from "./text/text.ts";
 import { buildTimeline } from "./timeline/build.ts";
@@ -114,7 +114,8 @@ function localAnalysisInput(state: State, events: NodeJournal, limit: number): L
     records: new Map([[ownId, record]]),
     totem: totemSettings(config),
     nowMs: now.realtimeMs,
-    syncTimeoutMs: syncTimeoutMs(config?.quorum ?? {}),
+    hasQdevice: config?.hasQdevice,
+    syncTimeoutMs: qdeviceSyncTimeoutMs(config?.quorum),
     isTwoNode: isTwoNode(config?.quorum ?? {}),
   };
   const self = { nodeId: ownId, name: "This node" };

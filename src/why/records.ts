@@ -15,7 +15,9 @@ export interface ClusterRecords {
   /** The current settings, used if no journal has any. */
   readonly totem: TotemSettings | undefined;
   readonly isTwoNode: boolean;
-  /** How long corosync waits for the quorum device, if that is configured. */
+  /** Whether a quorum device is configured now. undefined if no exporter knows the configuration. */
+  readonly hasQdevice?: boolean | undefined;
+  /** How long corosync waits for the quorum device. */
   readonly syncTimeoutMs?: number | undefined;
   /** When the journals were read, by the cluster's clock. */
   readonly nowMs: number;
@@ -56,9 +58,4 @@ export type NodeNameLookup = (nodeId: NodeId) => string;
  */
 export function isTwoNode(quorum: CmapValues): boolean {
   return quorum["runtime.votequorum.two_node"] === 1;
-}
-
-export function syncTimeoutMs(quorum: CmapValues): number | undefined {
-  const timeoutMs = Number(quorum["quorum.device.sync_timeout"]);
-  return timeoutMs > 0 ? timeoutMs : undefined;
 }

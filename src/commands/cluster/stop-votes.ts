@@ -2,6 +2,7 @@
 // (qdevices/qnetd-algo-*.c).
 import type { NamedNode } from "../../api/node-names.ts";
 import type { StatusConfig, StatusDocument, StatusQuorum } from "../../api/status.ts";
+import { mayVoteWithoutQnetd, qdeviceAlgorithm } from "../../state/cmap/qdevice.ts";
 
 export interface Voter extends Omit<NamedNode, "addresses"> {
   readonly votes: number;
@@ -85,14 +86,8 @@ export function countRemainingVotes(partition: Partition, leaving: readonly Vote
   };
 }
 
-/**
- * Whether the quorum device's vote may be stale. With lms and wait_for_all, corosync-qdevice keeps voting without qnetd,
- * but only until the membership changes.
- */
-export function mayDeviceVoteBeStale(partition: Partition): boolean {
-  const { quorum, settings } = partition;
-  const waitsForAll = quorum.flags.includes("wait_for_all") || Number(settings["quorum.wait_for_all"]) > 0;
-  return qdeviceAlgorithm(partition) === "lms" && waitsForAll;
+export function mayDeviceVoteBeStale({ quorum, settings }: Partition): boolean {
+  return mayVoteWithoutQnetd(settings, quorum.flags.includes("wait_for_all"));
 }
 
 /**
@@ -124,16 +119,12 @@ export function hasNode(
  * and lms the largest partition.
  */
 function winsDeviceVote(partition: Partition, size: number, rivalSize: number): boolean {
-  return qdeviceAlgorithm(partition) === "ffsplit" ? size * 2 >= nodeCount(partition) : size > rivalSize;
+  return qdeviceAlgorithm(partition.settings) === "ffsplit" ? size * 2 >= nodeCount(partition) : size > rivalSize;
 }
 
 /** Without a node list, each vote that belongs to no known node may be one more node. */
 function nodeCount({ nodes, quorum }: Partition): number {
   return nodes.length + (quorum.unknownVotes ?? 0);
-}
-
-function qdeviceAlgorithm({ settings }: Partition): string {
-  return String(settings["quorum.device.net.algorithm"] ?? "ffsplit");
 }
 
 function countNeededVotes(

@@ -1,5 +1,6 @@
 // Checks that corosync can form a new membership, and that pmxcfs answers, before a watchdog resets the node.
 import type { StatusDocument } from "../../api/status.ts";
+import { qdeviceSyncTimeoutMs } from "../../state/cmap/qdevice.ts";
 import { type CheckResult, passed, warning } from "./check.ts";
 import type { HostAccess } from "./host.ts";
 
@@ -9,7 +10,6 @@ const PROXMOX_LIMIT_SECONDS = 45;
 /** Above this, Proxmox VE's manual suggests lowering the token coefficient. */
 const PROXMOX_SUGGESTED_SECONDS = 30;
 const DEFAULT_SBD_WATCHDOG_SECONDS = 5;
-const DEFAULT_SYNC_TIMEOUT_MS = 30_000;
 const SBD_MARGIN_SECONDS = 5;
 
 /** A hanging pmxcfs (Proxmox VE's /etc/pve) needs its own warning, because corosync looks healthy meanwhile. */
@@ -69,7 +69,7 @@ function checkPingTimeout({ config }: StatusDocument): readonly CheckResult[] {
 async function checkSbd(host: HostAccess, { config, quorum }: StatusDocument): Promise<readonly CheckResult[]> {
   if (config === null || !quorum?.qdevice) return [];
   const watchdogSeconds = await sbdWatchdogSeconds(host);
-  const syncSeconds = Number(config.quorum["quorum.device.sync_timeout"] ?? DEFAULT_SYNC_TIMEOUT_MS) / 1_000;
+  const syncSeconds = qdeviceSyncTimeoutMs(config.quorum) / 1_000;
   if (watchdogSeconds === undefined || syncSeconds <= watchdogSeconds) return [];
   const advisedSeconds = Math.ceil(syncSeconds) + SBD_MARGIN_SECONDS;
   return [

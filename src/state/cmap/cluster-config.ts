@@ -1,4 +1,5 @@
 // The running configuration of corosync, from cmap.
+import { isQdeviceConfigured } from "./qdevice.ts";
 
 /** Values by cmap key, without keys that do not exist. */
 export type CmapValues = Readonly<Record<string, string | number>>;
@@ -152,7 +153,7 @@ export function parseClusterConfig(values: CmapValues): ClusterConfig {
     ownNodeId: ownNodeId(values),
     nodes,
     ...(nodes.length === 0 && { discoveredNodes: discoveredNodes(values) }),
-    hasQdevice: cmapString(values, "quorum.device.model") !== undefined,
+    hasQdevice: isQdeviceConfigured(values),
     isWaitingForAll: cmapBoolean(values, "runtime.votequorum.wait_for_all_status"),
     isReloadFailed: isReloadFailed(values),
     quorum: Object.fromEntries(Object.entries(values).filter(([key]) => /^(quorum|runtime\.votequorum)\./.test(key))),

@@ -2,13 +2,14 @@
 import { listText } from "../../text.ts";
 import type { ClusterConfig } from "../cmap/cluster-config.ts";
 import type { CmapStats } from "../cmap/cmap-stats.ts";
+import { mayVoteWithoutQnetd } from "../cmap/qdevice.ts";
 import { type CurrentQuorum, isMember, lacksQdeviceVote } from "../quorum/current.ts";
 import type { Finding } from "./finding.ts";
 import { type MissingNodesReason, wasNodeStoppedCleanly } from "./redundancy-findings.ts";
 import { transportAdvice } from "./transport.ts";
 import { type DetectedFinding, type FindingCode, toFindings } from "./table.ts";
 import { adaptsExpectedVotes, hasFlag, isQdeviceVoting } from "../quorum/flags.ts";
-import { configuredExpectedVotes, configuredVotes, nodeListVotes, mayVoteWithoutQnetd } from "../quorum/margin.ts";
+import { configuredExpectedVotes, configuredVotes, nodeListVotes } from "../quorum/margin.ts";
 import { displayName } from "../quorum/names.ts";
 import type { State } from "../quorum/state.ts";
 
@@ -266,7 +267,7 @@ function detectPeersWithoutQdeviceVote({ state, quorum }: QuorumFacts): Optional
 }
 
 function detectUnconfirmedQdeviceVote({ config, quorum: { flags } }: QuorumFacts): OptionalFinding {
-  if (!isQdeviceVoting(flags) || !mayVoteWithoutQnetd(flags, config)) return undefined;
+  if (!isQdeviceVoting(flags) || !mayVoteWithoutQnetd(config?.quorum, hasFlag(flags, "wait_for_all"))) return undefined;
   return {
     code: "qdevice-unconfirmed",
     message:

@@ -1,5 +1,6 @@
 // How many nodes may fail before quorum is lost.
 import type { ClusterConfig } from "../cmap/cluster-config.ts";
+import { mayVoteWithoutQnetd, qdeviceAlgorithm } from "../cmap/qdevice.ts";
 import { MEMBER, type NodeInfo } from "./corosync-event.ts";
 import { hasFlag, isQdeviceVoting } from "./flags.ts";
 
@@ -48,19 +49,8 @@ export function nodeFailuresTolerated(
 
 /** How many nodes have to survive for the quorum device to go on voting for them. */
 function minSurvivorsForQdeviceVote({ flags }: NodeInfo, config: ClusterConfig | undefined): number {
-  if (mayVoteWithoutQnetd(flags, config)) return Infinity;
-  return usesLmsAlgorithm(config) ? 1 : (config?.nodes.length ?? 0) / 2;
-}
-
-/** With lms and wait_for_all, corosync-qdevice keeps voting without qnetd, but only until the membership changes. */
-export function mayVoteWithoutQnetd(flags: number, config: ClusterConfig | undefined): boolean {
-  const waitsForAll = hasFlag(flags, "wait_for_all") || Number(config?.quorum["quorum.wait_for_all"]) > 0;
-  return usesLmsAlgorithm(config) && waitsForAll;
-}
-
-/** Whether the quorum device uses the lms (last man standing) algorithm instead of the default, ffsplit. */
-function usesLmsAlgorithm(config: ClusterConfig | undefined): boolean {
-  return config?.quorum["quorum.device.net.algorithm"] === "lms";
+  if (mayVoteWithoutQnetd(config?.quorum, hasFlag(flags, "wait_for_all"))) return Infinity;
+  return qdeviceAlgorithm(config?.quorum) === "lms" ? 1 : (config?.nodes.length ?? 0) / 2;
 }
 
 /** All votes in the node list of corosync.conf. */

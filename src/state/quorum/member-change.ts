@@ -3,6 +3,7 @@
 // back late or not at all, so two more signs count as a running change: totem's gather counter rises, or a read of cmap
 // times out, because cmap is not read during a sync.
 import { CMAP_INTERVAL_MS, type CmapStats } from "../cmap/cmap-stats.ts";
+import { qdeviceSyncTimeoutMs } from "../cmap/qdevice.ts";
 import type { Instant } from "../../instant.ts";
 import type { MemberChange, State } from "./state.ts";
 
@@ -10,8 +11,6 @@ import type { MemberChange, State } from "./state.ts";
 const SYNC_STUCK_AFTER_MS = 10_000;
 /** Membership counts as stuck after this time plus the consensus timeout, which allows for several failures in a row. */
 const GATHER_STUCK_AFTER_MS = 20_000;
-/** The value of `VOTEQUORUM_QDEVICE_DEFAULT_SYNC_TIMEOUT`. */
-const QDEVICE_SYNC_TIMEOUT_MS = 30_000;
 
 /**
  * Whether totem has started gathering members since votequorum's last callback. It stays true until the next callback.
@@ -50,8 +49,7 @@ export function trackMembershipChange(
 /** Since when membership has been stuck: changing for longer than failures or a quorum device explain. */
 export function membershipStuckSince(state: State): Instant | undefined {
   const { memberChange, sync, calledBackAt, countedUntil, config } = state;
-  const { "quorum.device.sync_timeout": timeoutMs = QDEVICE_SYNC_TIMEOUT_MS } = config?.quorum ?? {};
-  const heldMs = config?.hasQdevice === true ? Number(timeoutMs) + 5000 : 0;
+  const heldMs = config?.hasQdevice === true ? qdeviceSyncTimeoutMs(config.quorum) + 5000 : 0;
   const syncMs = countedUntil.monotonicMs - calledBackAt.monotonicMs;
   const isBlocked =
     (sync === "running" && syncMs > Math.max(SYNC_STUCK_AFTER_MS, heldMs)) ||

@@ -1,12 +1,11 @@
 // corosync's timeouts as they were at the time, and the durations that follow from them.
 import type { TotemSettings } from "../../state/cmap/cluster-config.ts";
+import { qdeviceSyncTimeoutMs } from "../../state/cmap/qdevice.ts";
 import { countStartedBy } from "../periods.ts";
 import type { ClusterRecords } from "../records.ts";
 import { CROSS_NODE_SKEW_MS } from "../tolerances.ts";
 import type { JournalEntry } from "./segments.ts";
 
-/** The value of `VOTEQUORUM_QDEVICE_DEFAULT_SYNC_TIMEOUT`. */
-const QDEVICE_SYNC_TIMEOUT_MS = 30_000;
 /**
  * Allow at least this long for a dead link to be recorded as down. Even with a short token timeout, the exporter reads
  * the links only at intervals.
@@ -41,7 +40,7 @@ export function createTimersLookup(entries: readonly JournalEntry[], cluster: Cl
 }
 
 /** How long a node can keep its old quorum state while it waits for the quorum device. */
-export function qdeviceWaitMs({ syncTimeoutMs = QDEVICE_SYNC_TIMEOUT_MS }: ClusterRecords): number {
+export function qdeviceWaitMs({ syncTimeoutMs = qdeviceSyncTimeoutMs() }: ClusterRecords): number {
   return syncTimeoutMs + CROSS_NODE_SKEW_MS;
 }
 
