@@ -158,6 +158,21 @@ components:
             - $ref: "#/components/schemas/Quorum"
             - type: "null"
           description: Null while corosync does not answer
+        lastExit:
+          type: object
+          properties:
+            time:
+              type: string
+              format: date-time
+            hasCrashed:
+              anyOf:
+                - type: boolean
+                - type: "null"
+              description: Null if not known
+          required:
+            - time
+            - hasCrashed
+          description: Only if the exporter saw corosync exit, and it has not been back since
         config:
           anyOf:
             - type: object
@@ -414,6 +429,9 @@ components:
                   - warning
                   - info
                 type: string
+              subject:
+                type: string
+                description: The nodes or links that it is about, for people
               message:
                 type: string
               nextSteps:
@@ -1038,6 +1056,7 @@ components:
         - node-joined
         - node-left
         - node-added
+        - config-changed
         - ring-renewed
         - qdevice-vote-gained
         - qdevice-vote-lost
@@ -1282,6 +1301,58 @@ components:
             - nodeName
             - isMember
           description: The node list has a new entry. Earlier events with its ID are about another node
+        - type: object
+          properties:
+            id:
+              type: integer
+              minimum: 0
+              description: Increases, also across restarts
+            time:
+              type: string
+              format: date-time
+            since:
+              type: string
+              format: date-time
+              description: "Set if the change was not observed directly: it happened between `since` and `time`"
+            monotonicSeconds:
+              type: number
+              minimum: 0
+              maximum: 10000000000
+              description: "CLOCK_MONOTONIC at `time`: it cannot be set, and starts anew with each boot"
+            kind:
+              const: config-changed
+            subject:
+              enum:
+                - node
+                - votes
+                - link
+                - option
+                - qdevice
+              type: string
+            action:
+              enum:
+                - added
+                - changed
+                - removed
+              type: string
+            name:
+              type: string
+              description: The name of the node or option, or the number of the link. Empty for the quorum device
+            nodeId:
+              type: integer
+              minimum: 0
+              description: For a node and its votes
+            value:
+              type: string
+              description: The new value of an option or of the votes
+          required:
+            - id
+            - time
+            - kind
+            - subject
+            - action
+            - name
+          description: corosync runs with another configuration, after a reload or a start between `since` and `time`
         - type: object
           properties:
             id:

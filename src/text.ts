@@ -38,10 +38,21 @@ export function printable(text: string): string {
   );
 }
 
+/** Escapes "|" like a control character. In any line of a Nagios check, it would begin the performance data. */
+export function withoutPipes(text: string): string {
+  return text.replaceAll("|", String.raw`\u007c`);
+}
+
 /** Joins items, as in "a, b and c". */
 export function listText(items: readonly string[], conjunction: "and" | "or" = "and"): string {
   if (items.length < 2) return items.join();
   return `${items.slice(0, -1).join(", ")} ${conjunction} ${items.at(-1)}`;
+}
+
+/** Joins the first items and counts the rest, as in "a, b and 3 more". */
+export function abbreviatedListText(items: readonly string[], maxItems: number): string {
+  const more = items.length - maxItems;
+  return listText(more > 0 ? [...items.slice(0, maxItems), `${more} more`] : items);
 }
 
 /** Joins names, as in "node1, node2 and node3". */

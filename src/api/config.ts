@@ -16,3 +16,6 @@ export const configReportSchema = v.object({
 });
 
 export type ConfigReport = Parsed<typeof configReportSchema>;
+
+/** Ends the problem of an invalid configuration in the status, which must not quote the files. */
+export const SEE_DOCTOR_ADVICE = 'Run "votequorum-exporter doctor" as root on that node to see the mistake.';

@@ -1,5 +1,6 @@
 // Events, as GET /api/v1/events returns them and the journal stores them.
 import * as v from "valibot";
+import { editActions, editSubjects } from "../state/cmap/config-edits.ts";
 import { degradationSigns } from "../state/ring/degradation.ts";
 import { type ChangeKind, isChangeKind, type KnownEvent, type RecordedEvent } from "../state/quorum/change.ts";
 import {
@@ -100,6 +101,19 @@ export const eventSchemas: EventSchemas = {
     eventSchemaOfKind("node-added", {
       ...peerFields,
       isMember: described("Whether it has joined already", v.boolean()),
+    }),
+  ),
+  "config-changed": described(
+    "corosync runs with another configuration, after a reload or a start between `since` and `time`",
+    eventSchemaOfKind("config-changed", {
+      subject: v.picklist(editSubjects),
+      action: v.picklist(editActions),
+      name: described(
+        "The name of the node or option, or the number of the link. Empty for the quorum device",
+        v.string(),
+      ),
+      nodeId: v.exactOptional(described("For a node and its votes", countSchema)),
+      value: v.exactOptional(described("The new value of an option or of the votes", v.string())),
     }),
   ),
   "ring-renewed": described(

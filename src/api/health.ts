@@ -8,6 +8,8 @@ import {
   severityOf,
   sortFindingsWorstFirst,
 } from "../state/health/table.ts";
+import { mayHaveEnoughVotes } from "../state/quorum/flags.ts";
+import { abbreviatedListText } from "../text.ts";
 import type { StatusDocument } from "./status.ts";
 
 export type NagiosHealth = "OK" | "WARNING" | "CRITICAL" | "UNKNOWN";
@@ -18,26 +20,45 @@ export const healthOfSeverity: Readonly<Record<Severity, NagiosHealth>> = {
   info: "OK",
 };
 
+const MAX_SUBJECTS = 3;
+
 export function healthOf(status: StatusDocument): NagiosHealth {
   if (status.quorum === null) return "UNKNOWN";
   const worst = worstFinding(status);
   return worst === undefined ? "OK" : healthOfSeverity[severityOf(worst)];
 }
 
-/** One line that gives the reason for `healthOf()`. */
+/** One line that gives the reason for `healthOf()`, with the nodes or links that are affected. */
 export function healthSummary(status: StatusDocument): string {
+  const { summary, findings } = status;
   const worst = worstFinding(status);
-  if (worst === undefined) return status.summary;
+  if (worst === undefined) return summary;
   const { headline, isInSummary } = findingDefinitionOf(worst);
-  if (isInSummary) return status.summary;
+  const missing = hasCode(worst, "node-missing") ? "" : subjectsOf(findings, "node-missing");
+  const suffix = missing === "" ? "" : `; missing: ${missing}`;
+  if (isInSummary) return summary + suffix;
   const conjunction = hasFinding(status, "no-margin") ? "and" : "but";
-  return `${status.summary}, ${conjunction} ${headline}`;
+  const subjects = subjectsOf(findings, worst.code);
+  return `${summary}, ${conjunction} ${headline}${subjects && `: ${subjects}`}${suffix}`;
+}
+
+/** What the findings with this code are about, such as "link 1 to node2". Empty if they do not say. */
+export function subjectsOf(findings: readonly Finding[], code: string): string {
+  const subjects = findings.flatMap((each) => (each.code === code ? (each.subject ?? []) : []));
+  return abbreviatedListText([...new Set(subjects)], MAX_SUBJECTS);
 }
 
 /** Whether the services that need corosync can work on this node. */
 export function isClusterWorking(status: StatusDocument): boolean {
   const health = healthOf(status);
   return health === "OK" || health === "WARNING";
+}
+
+/** Whether the node has quorum and works with it. Up to version 0.5.0, an old flag with too few votes is no finding. */
+export function hasWorkingQuorum(status: StatusDocument): boolean {
+  const { quorum } = status;
+  if (quorum === null || !isClusterWorking(status)) return false;
+  return !quorum.syncInProgress || mayHaveEnoughVotes(quorum, quorum.flags.includes("auto_tie_breaker"));
 }
 
 /** The most urgent finding, or undefined if no finding has an effect. */

@@ -32,6 +32,7 @@ export const causeCodes = [
   "qdevice",
   "expected",
   "quorum",
+  "reconfigured",
 ] as const;
 
 const impactCodes = ["split-brain", "all-down", "quorum-moved", "quorum-lost", "quorum-kept", "unknown"] as const;

@@ -158,6 +158,7 @@ const listenerSchema = v.looseObject({
 const findingSchema = v.looseObject({
   code: described("Stable, for programs", v.string()),
   severity: enumWithFallback(severities, "warning"),
+  subject: v.exactOptional(described("The nodes or links that it is about, for people", v.string())),
   message: v.string(),
   nextSteps: stringListSchema,
 });
@@ -171,6 +172,12 @@ export const statusSchema = v.looseObject({
   up: described("Whether corosync answers", v.boolean()),
   summary: described("One line for people", v.string()),
   quorum: described("Null while corosync does not answer", v.nullable(quorumSchema)),
+  lastExit: v.exactOptional(
+    described(
+      "Only if the exporter saw corosync exit, and it has not been back since",
+      v.looseObject({ time: timestampSchema, hasCrashed: described("Null if not known", v.nullable(v.boolean())) }),
+    ),
+  ),
   config: described("Null until the configuration has been read once", v.nullable(configSchema)),
   links: described("From this node to the others", v.array(linkSchema)),
   counters: described(

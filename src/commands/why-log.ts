@@ -28,7 +28,15 @@ const SEARCH_BEFORE_INCIDENT_MS = 120_000;
  * These causes need no log entry to explain them. The log is still searched, because a fence agent can shut a node down
  * cleanly.
  */
-const selfExplanatoryCauses: readonly Cause[] = ["shut-down", "stopped", "removed", "expected", "qdevice", "paused"];
+const selfExplanatoryCauses: readonly Cause[] = [
+  "shut-down",
+  "stopped",
+  "removed",
+  "reconfigured",
+  "expected",
+  "qdevice",
+  "paused",
+];
 
 export async function readLogFacts(
   { faults }: Incident,

@@ -80,7 +80,7 @@ function nextStepsNotYetShown({ nextSteps }: ExplainedFault, earlier: readonly E
 }
 
 function recoveryTimeText({ cause, startMs, endMs }: ExplainedFault): string {
-  if (endMs === Infinity || cause === "expected") return "";
+  if (endMs === Infinity || cause === "expected" || cause === "reconfigured") return "";
   const isSameDay = dayOf(startMs) === dayOf(endMs);
   return ` Back at ${isSameDay ? timeOfDay(endMs) : dateText(endMs)}.`;
 }

@@ -7,11 +7,11 @@ import {
   encryptionKeys,
   isReloadFailed,
   knetLinkKeys,
+  linkOptionKeys,
   memberAddressesKey,
   nodeIdKey,
   nodeKeys,
   ownNodeId,
-  pingTimeoutKeys,
   settingKeys,
   totemTransport,
 } from "../state/cmap/cluster-config.ts";
@@ -95,7 +95,7 @@ async function readConfigValues(
   const addressedIds = new Set([ownNodeId(values) ?? 0, ...(listedIds.length === 0 ? seenNodeIds : [])]);
   const links = await ask("icmap", [
     ...[...addressedIds].map((nodeId) => memberAddressesKey(values, nodeId)),
-    ...pingTimeoutKeys(values),
+    ...linkOptionKeys(values),
   ]);
   if (links === undefined) return undefined;
   const names = withStats

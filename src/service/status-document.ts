@@ -7,12 +7,13 @@ import {
   currentQuorumState,
   currentStats,
   isMember,
+  lastExit,
   type SeenNode,
 } from "../state/quorum/current.ts";
 import { type ClusterConfig, totemSettings } from "../state/cmap/cluster-config.ts";
 import type { Instant } from "../instant.ts";
 import { DEAD, LEAVING } from "../state/quorum/corosync-event.ts";
-import { detectAllFindings, nonMemberNames, quorumSummaryText } from "../state/health/explain.ts";
+import { detectAllFindings, lastExitText, nonMemberNames, quorumSummaryText } from "../state/health/explain.ts";
 import { assessLinks, LOSS_WINDOW_MS } from "../state/ring/degradation.ts";
 import { type Finding, findingText } from "../state/health/finding.ts";
 import { type MissingNodesReason, wasNodeStoppedCleanly } from "../state/health/redundancy-findings.ts";
@@ -55,6 +56,7 @@ export function statusDocument(sources: StatusSources, now: Instant): StatusDocu
   const quorum = currentQuorumState(state, now);
   const { clusterName, nodeName: ownName } = ownClusterAndNodeName(state);
   const found = quorum === undefined ? [] : detectAllFindings(state, quorum, now, absences);
+  const exit = lastExit(state);
   return {
     version,
     time: new Date(now.realtimeMs).toISOString(),
@@ -64,6 +66,9 @@ export function statusDocument(sources: StatusSources, now: Instant): StatusDocu
     up: quorum !== undefined,
     summary: quorum === undefined ? explainUnknownQuorum(state) : quorumSummaryText(quorum),
     quorum: quorum === undefined ? null : statusQuorum(state, quorum, found, absences),
+    ...(exit && {
+      lastExit: { time: new Date(exit.at.realtimeMs).toISOString(), hasCrashed: exit.hasCrashed ?? null },
+    }),
     config: state.config === undefined ? null : statusConfig(state.config),
     links: statusLinks(state, now),
     counters: isRestored
@@ -87,7 +92,10 @@ export function statusDocument(sources: StatusSources, now: Instant): StatusDocu
 }
 
 /** Explains why the current quorum state is unknown. */
-export function explainUnknownQuorum({ connection, isUndeclared }: State): string {
+export function explainUnknownQuorum(state: State): string {
+  const { connection, isUndeclared } = state;
+  const exit = lastExit(state);
+  if (exit !== undefined) return lastExitText(exit);
   if (connection.kind === "answering" && isUndeclared) {
     return "corosync is forming a new membership";
   }

@@ -10,6 +10,7 @@ const analyzedEventKinds = [
   "node-joined",
   "node-left",
   "node-added",
+  "config-changed",
   "ring-renewed",
   "qdevice-vote-gained",
   "qdevice-vote-lost",

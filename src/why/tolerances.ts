@@ -21,3 +21,6 @@ export const QUORUM_LAG_MS = 3_000;
 
 /** A fault that returns within this time is flapping, and is reported once. */
 export const FAULT_REPEAT_WINDOW_MS = 20_000;
+
+/** pcs, crmsh and pvecm stop a node or corosync-qdevice within this time of the reload that removes it. */
+export const ADMIN_STEP_GAP_MS = 60_000;

@@ -38,6 +38,7 @@ export const meanings: Readonly<Record<Cause, Meaning>> = {
   expected: decided(["expect one vote"], "any node"),
   // No chain does these.
   removed: decided([]),
+  reconfigured: decided([]),
   path: decided([]),
   "packet-loss": decided([]),
 

@@ -1,7 +1,7 @@
 // Runs `why` as if from another machine, at the time of a recording, against servers that repeat the recorded answers.
 import { once } from "node:events";
 import { mkdtemp, rm, writeFile } from "node:fs/promises";
-import { createServer } from "node:http";
+import { createServer, type ServerResponse } from "node:http";
 import type { AddressInfo } from "node:net";
 import { tmpdir } from "node:os";
 import { mock } from "node:test";
@@ -16,10 +16,21 @@ export async function replayIncidents(recording: Recording): Promise<readonly In
   return v.parse(incidentsSchema, JSON.parse(await replay(recording, ["--json"])));
 }
 
+/** The node on which `why` is to run, instead of another machine. */
+export interface LocalNode {
+  readonly nodeId: number;
+  /** Where `why` finds journalctl. */
+  readonly path: string;
+}
+
 /** One at a time, because it stops the clock of this process. */
-export async function replay({ truth, answers }: Recording, args: readonly string[] = []): Promise<string> {
+export async function replay(
+  { truth, answers }: Recording,
+  args: readonly string[] = [],
+  local?: LocalNode,
+): Promise<string> {
   const nowMs = truth.startMs + truth.askedMs;
-  const server = createServer(({ url = "" }, response) => {
+  function respond(url: string, response: ServerResponse): void {
     const answer = answers.find(({ nodeId }) => url.startsWith(`/${nodeId}/`));
     if (answer === undefined) {
       response.destroy();
@@ -29,7 +40,9 @@ export async function replay({ truth, answers }: Recording, args: readonly strin
       ? { events: answer.events.toReversed() }
       : statusAt(answer.status, nowMs + answer.clockAheadMs);
     response.end(JSON.stringify(body));
-  });
+  }
+  const server = createServer(({ url = "" }, response) => respond(url, response));
+  const control = createServer(({ url = "" }, response) => respond(`/${local?.nodeId}${url}`, response));
   await once(server.listen(0, "127.0.0.1"), "listening");
   const url = `http://127.0.0.1:${(server.address() as AddressInfo).port}`;
   const peers = Array.from({ length: truth.nodes }, (_, index) => `  "${index + 1}": ${url}/${index + 1}\n`);
@@ -39,10 +52,15 @@ export async function replay({ truth, answers }: Recording, args: readonly strin
   const stopwatch = mock.method(performance, "now", () => 0);
   try {
     await writeFile(`${folder}/client.yml`, `peers:\n${peers.join("")}`);
-    const argv = [`--url=${url}/${answers[0]?.nodeId}`, `--http.config.file=${folder}/client.yml`, ...args];
+    await once(control.listen(`${folder}/control.sock`), "listening");
+    const argv = [
+      ...(local ? [] : [`--url=${url}/${answers[0]?.nodeId}`]),
+      `--http.config.file=${folder}/client.yml`,
+      ...args,
+    ];
     const lines: string[] = [];
     await command.run(readCommandLine(argv, command.flags), {
-      env: {},
+      env: local ? { RUNTIME_DIRECTORY: folder, PATH: local.path } : {},
       addonDirectory: "",
       build: { version: "", revision: "" },
       print: (line) => lines.push(line),
@@ -52,6 +70,7 @@ export async function replay({ truth, answers }: Recording, args: readonly strin
     clock.mock.restore();
     stopwatch.mock.restore();
     server.close();
+    control.close();
     await rm(folder, { recursive: true });
   }
 }

@@ -77,7 +77,11 @@ const begins = (peer: string): Lines => [
   ...meets(10, peer),
 ];
 const misses = (peer: string, from: number, until: number) =>
-  merged(stall(from, from + 7), [[from + 7, "node-left", { nodeName: peer, isTokenLost: true }]], meets(until, peer));
+  merged(
+    stall(from, from + 7),
+    [[from + 7, "node-left", { nodeName: peer, isTokenLost: true, ringId: `${peer}.${from}` }]],
+    meets(until, peer),
+  );
 /** n2 leaves cleanly at 90 s. */
 const seesStopUntil = (until: number) =>
   merged(begins("n2"), [[90, "node-left", { nodeName: "n2", isTokenLost: false }]], meets(until, "n2"));

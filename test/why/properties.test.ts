@@ -4,6 +4,7 @@ import { test } from "node:test";
 import fc from "fast-check";
 import * as v from "valibot";
 import { incidentsSchema } from "../../src/api/incidents.ts";
+import { editActions, editSubjects } from "../../src/state/cmap/config-edits.ts";
 import { changeKinds, type KnownEvent } from "../../src/state/quorum/change.ts";
 import { incidentDocument } from "../../src/why/text/document.ts";
 import { findIncidents } from "../../src/why/incidents/incidents.ts";
@@ -56,6 +57,9 @@ const line = fc
       previous: { clusterName: "old", nodeId: 1 },
       current: { clusterName: "prod", nodeId: 1 },
       isFromJournal: flag,
+      subject: editSubjects[amount % editSubjects.length],
+      action: editActions[uptime % editActions.length],
+      name: nodeName,
       scope: flag ? "links" : "noise",
     },
   ]);

@@ -43,6 +43,7 @@ const sentences: Readonly<Record<Cause, RegExp>> = {
   qdevice: /^The quorum device stopped voting for n3/,
   expected: /^Expected votes were changed on n3/,
   quorum: /^n3 lost quorum for an unknown reason/,
+  reconfigured: /^The configuration changed on n3: /,
 };
 
 test("the message for each cause states what is known and lists the remaining possibilities", () => {

@@ -199,3 +199,41 @@ test("the advice after a reset fits the cluster manager", () => {
   assert.match(advice("proxmox"), /watchdog-mux/);
   assert.doesNotMatch(advice("proxmox") + advice("unknown"), /stonith_admin/);
 });
+
+test("sides for which votequorum has not announced a ring are blocked, and no split brain", () => {
+  const drops = (peers: readonly string[], ring: object, later: Lines = []): Lines =>
+    merged(
+      [[10, "ring-renewed", { ringId: "1.9" }]],
+      stall(93, 100),
+      peers.map((nodeName) => [100, "node-left", { nodeName, isTokenLost: true, ...ring }]),
+      later,
+    );
+  const split = (...rest: [ring: object, later?: Lines]) =>
+    headlines({ n1: drops(["n2"], ...rest), n2: drops(["n1"], ...rest) }).join();
+  assert.match(split({ ringId: "1.d" }), /^Split brain/);
+  assert.match(split({}), /^The cluster is blocked although it reports quorum/);
+  assert.match(
+    split({}, [
+      [180, "ring-renewed", { ringId: "1.d" }],
+      [180, "quorum-lost"],
+    ]),
+    /lost quorum .* blocked for at least 87 s/,
+  );
+});
+
+test("a quorum device that is removed leaves no incident open, and a failure before that is still reported", () => {
+  const edit = (at: number, action: string): Lines => [
+    [at, "config-changed", { since: at - 5, subject: "qdevice", action, name: "" }],
+  ];
+  function told(lostAt: number, ...later: readonly Lines[]): readonly string[] {
+    const n1 = merged([[lostAt, "qdevice-vote-lost"]], edit(1000, "removed"), ...later);
+    const incidents = findIncidents({ ...clusterOf({ n1 }, totemOf(3)), hasQdevice: later.length > 0 });
+    assert.ok(incidents.every(({ endMs }) => endMs < Infinity));
+    return incidents.flatMap(({ faults }) => faults.map(({ cause }) => cause));
+  }
+  assert.deepEqual(told(960), ["reconfigured"]);
+  assert.deepEqual(told(1040), ["reconfigured"]);
+  assert.deepEqual(told(2000), ["reconfigured"]);
+  assert.deepEqual(told(990, edit(5000, "added"), [[5003, "qdevice-vote-gained"]]), ["reconfigured", "reconfigured"]);
+  assert.deepEqual(told(500), ["qdevice", "reconfigured"]);
+});

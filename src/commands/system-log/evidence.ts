@@ -4,7 +4,7 @@ import { printable } from "../../text.ts";
 import { ringInterfaces } from "./interfaces.ts";
 import { readSystemLog, type SystemLog } from "./journalctl.ts";
 import { findInterfaceFailures, findOomKills } from "./kernel.ts";
-import { findPacemakerFencing } from "./pacemaker.ts";
+import { findPacemakerFencing, findPacemakerSelfStops } from "./pacemaker.ts";
 import { type RunTool, createToolRunner } from "../subprocess.ts";
 import type { NodeFailureEvidence, EvidenceQuery, LogNode, LogReport } from "./types.ts";
 import { findLocalNodeFencing, findProxmoxFencingAcks } from "./watchdog.ts";
@@ -26,7 +26,8 @@ export async function readEvidence(
   const [log, interfaces] = await Promise.all([readSystemLog(query, run), ringInterfaces(local.addresses, run)]);
   const { entries } = log;
   const evidence = [
-    ...affected.flatMap((node) => findPacemakerFencing(entries, node, local)),
+    ...affected.flatMap((node) => findPacemakerFencing(entries, node, local, query.wasReset)),
+    ...findPacemakerSelfStops(entries, local),
     ...affected.flatMap((node) => findProxmoxFencingAcks(entries, node)),
     ...findLocalNodeFencing(entries, local, query),
     ...findOomKills(entries, local),

@@ -4,7 +4,15 @@ import { type LogEntry, parseEntries } from "./entry.ts";
 import type { RunTool, ToolFailure } from "../subprocess.ts";
 import type { TimeRange } from "./types.ts";
 
-const DAEMONS = ["pacemaker-fenced", "pacemaker-controld", "pacemaker-schedulerd", "sbd", "watchdog-mux", "pve-ha-crm"];
+const DAEMONS = [
+  "pacemakerd",
+  "pacemaker-fenced",
+  "pacemaker-controld",
+  "pacemaker-schedulerd",
+  "sbd",
+  "watchdog-mux",
+  "pve-ha-crm",
+];
 /** Some of Pacemaker's daemons run as this user. */
 const PACEMAKER_USER = "hacluster";
 

@@ -27,6 +27,13 @@ const FENCED_BUT_RUNNING: LogPattern = {
   identifier: "pacemaker-controld",
   pattern: /^crit: We were allegedly just fenced by (?<executor>\S+) for /,
 };
+const CLUSTER_SHUTDOWN: LogPattern = {
+  identifier: "pacemakerd",
+  pattern: /^warning: Shutting cluster down because /,
+};
+
+/** pacemakerd reacts at once when the controller exits. */
+const MAX_SHUTDOWN_DELAY_MS = 10_000;
 
 interface FencingReason {
   /** The text that is appended to "node2 was fenced by node1". */
@@ -39,11 +46,12 @@ export function findPacemakerFencing(
   entries: readonly LogEntry[],
   victim: LogNode,
   local: LogNode,
+  wasLocalReset = false,
 ): readonly NodeFailureEvidence[] {
   const about = (kind: LogPattern) =>
     findMatchingEntries(entries, kind).filter(({ fields }) => matchesNodeName(victim, fields["victim"]));
   const results = about(FENCING_SUCCEEDED);
-  if (results.length === 0 && victim === local) return findFencedButRunning(entries, local);
+  if (results.length === 0 && victim === local) return findFencedButRunning(entries, local, wasLocalReset);
   const plans = about(FENCING_PLANNED);
   const failedStops = about(STOP_FAILED);
   const assumptions = about(SELF_FENCING_ASSUMED);
@@ -114,7 +122,29 @@ function clientFencingReason(client: string, origin: string): FencingReason {
   return { clause, isCause: isManual, entries: [] };
 }
 
-function findFencedButRunning(entries: readonly LogEntry[], local: LogNode): readonly NodeFailureEvidence[] {
+/** By default, Pacemaker stops itself and corosync when it learns that its own node was fenced. */
+export function findPacemakerSelfStops(entries: readonly LogEntry[], local: LogNode): readonly NodeFailureEvidence[] {
+  const shutdowns = findMatchingEntries(entries, CLUSTER_SHUTDOWN);
+  return findMatchingEntries(entries, FENCED_BUT_RUNNING).flatMap((notice) => {
+    const shutdown = shutdowns.find(({ timeMs }) => Math.abs(timeMs - notice.timeMs) < MAX_SHUTDOWN_DELAY_MS);
+    if (shutdown === undefined) return [];
+    return {
+      kind: "self-stop",
+      nodeId: local.nodeId,
+      timeMs: notice.timeMs,
+      isCause: true,
+      message: "Pacemaker stopped itself and corosync, because it learned that its own node had been fenced.",
+      quotes: [notice, shutdown].map(formatLogEntry),
+    };
+  });
+}
+
+/** A node that boots quickly is back before the others have confirmed its fencing, and logs the same. */
+function findFencedButRunning(
+  entries: readonly LogEntry[],
+  local: LogNode,
+  wasReset: boolean,
+): readonly NodeFailureEvidence[] {
   return findMatchingEntries(entries, FENCED_BUT_RUNNING).map((entry) => {
     const { executor = "" } = entry.fields;
     return {
@@ -122,7 +152,7 @@ function findFencedButRunning(entries: readonly LogEntry[], local: LogNode): rea
       nodeId: local.nodeId,
       timeMs: entry.timeMs,
       isCause: false,
-      message: `${local.name} was fenced by ${executor}, but was still running afterwards.`,
+      message: `${local.name} was fenced by ${executor}${wasReset ? "" : ", but was still running afterwards"}.`,
       quotes: [formatLogEntry(entry)],
       reasonOn: executor,
     };

@@ -25,8 +25,8 @@ export interface EvidenceQuery extends TimeRange {
 }
 
 export interface NodeFailureEvidence {
-  /** A network card that hangs counts as a lost carrier. */
-  readonly kind: "fenced" | "watchdog" | "oom-kill" | "carrier-lost";
+  /** A network card that hangs counts as a lost carrier. `self-stop`: Pacemaker learned that its node was fenced. */
+  readonly kind: "fenced" | "self-stop" | "watchdog" | "oom-kill" | "carrier-lost";
   /** The ID of the affected node. */
   readonly nodeId: number;
   readonly timeMs: number;

@@ -1,4 +1,5 @@
 // The journal as a table: its newest events on the status page, and older ones on pages of their own.
+import { configEditText } from "../../state/cmap/config-edits.ts";
 import {
   logFormatByKind,
   type DegradedLink,
@@ -98,6 +99,8 @@ function eventDetailsText(change: KnownEvent, nodes: Nodes): string {
       return peerName(change, nodes) + (since ? `, some time after ${since}` : "");
     case "node-added":
       return peerName(change, nodes);
+    case "config-changed":
+      return configEditText(change);
     case "link-up":
     case "link-down":
       return `${peerName(change, nodes)}, link ${change.link}`;

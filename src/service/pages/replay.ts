@@ -151,6 +151,7 @@ function replayEvent(replay: ReplayState, change: KnownEvent): void {
     case "ring-renewed":
     case "total-votes-changed":
     case "totem-configured":
+    case "config-changed":
     case "ring-degraded":
       break;
     default:

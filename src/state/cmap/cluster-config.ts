@@ -26,6 +26,8 @@ export interface ClusterConfig {
   readonly transport?: string | undefined;
   /** The configured link numbers. */
   readonly links?: readonly number[] | undefined;
+  /** `knet_link_priority` by link number, where it is set. */
+  readonly linkPriorities?: Readonly<Record<number, number>> | undefined;
   /** Whether all nodes need the same authkey. */
   readonly isAuthenticated?: boolean | undefined;
   /** The addresses that corosync uses on this node. */
@@ -147,6 +149,7 @@ export function parseClusterConfig(values: CmapValues): ClusterConfig {
     knetPingTimeoutSeconds: longestPingTimeoutSeconds(values),
     transport: totemTransport(values),
     links: linkNumbers(values),
+    linkPriorities: linkPriorities(values),
     isAuthenticated: isAuthenticated(values),
     boundAddresses: memberAddresses(values, ownNodeId(values) ?? 0),
     isReloaded: "config.reload_in_progress" in values,
@@ -230,7 +233,26 @@ function linkFromKnetStatsKey(values: CmapValues, key: string): LinkId | undefin
   return { nodeId: Number(nodeId), link: Number(link) };
 }
 
-export function pingTimeoutKeys(values: CmapValues): readonly string[] {
+/** The keys of the options that each link has for itself. */
+export function linkOptionKeys(values: CmapValues): readonly string[] {
+  if (totemTransport(values) !== "knet") return [];
+  return [...pingTimeoutKeys(values), ...linkNumbers(values).map(linkPriorityKey)];
+}
+
+function linkPriorityKey(link: number): string {
+  return `totem.interface.${link}.knet_link_priority`;
+}
+
+function linkPriorities(values: CmapValues): Readonly<Record<number, number>> {
+  const priorities: Record<number, number> = {};
+  for (const link of linkNumbers(values)) {
+    const priority = cmapNumber(values, linkPriorityKey(link));
+    if (priority !== undefined) priorities[link] = priority;
+  }
+  return priorities;
+}
+
+function pingTimeoutKeys(values: CmapValues): readonly string[] {
   if (totemTransport(values) !== "knet") return [];
   return linkNumbers(values).map((link) => `runtime.config.totem.interface.${link}.knet_ping_timeout`);
 }

@@ -93,6 +93,7 @@ export function silentExporterFindings(nodeName: string, forMs: number, reason: 
   return toFindings([
     {
       code: "exporter-silent",
+      subject: nodeName,
       message: `${nodeName} is a member, but its exporter has not reported for ${durationText(forMs)}: ${reason}. If that node loses quorum, it may page nobody.`,
       nextSteps: [`Run "votequorum-exporter doctor" on ${nodeName}.`],
     },

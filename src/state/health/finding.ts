@@ -2,6 +2,8 @@
 export interface Finding<Code extends string = string> {
   readonly code: Code;
   readonly severity: Severity;
+  /** The nodes or links that it is about, such as "link 1 to node2". It follows the headline in the line of `status`. */
+  readonly subject?: string;
   /** What was found, in whole sentences. */
   readonly message: string;
   /** What to check or do, one sentence each. */

@@ -261,6 +261,7 @@ function detectPeersWithoutQdeviceVote({ state, quorum }: QuorumFacts): Optional
   const names = listText(peers.map(({ nodeId }) => displayName(state.config, nodeId)));
   return {
     code: "qdevice-not-voting-for-peer",
+    subject: `not for ${names}`,
     message: `The quorum device does not vote for ${names}, so it cannot keep quorum there if other nodes fail.`,
     nextSteps: [`Check "systemctl status corosync-qdevice" and "corosync-qdevice-tool -s" on ${names}.`],
   };

@@ -57,7 +57,13 @@ function detectMissingNodes(facts: RedundancyFacts): readonly DetectedFinding[] 
         : `${unknownVotes} expected votes belong to nodes that have`;
     messages.push(`${votes} not joined since corosync started on this node.`);
   }
-  return messages.map((message) => ({ code: "node-missing", message, nextSteps: [] }));
+  const subject = listNames(nodes.filter(({ isMember }) => !isMember));
+  return messages.map((message) => ({
+    code: "node-missing",
+    ...(subject !== "" && { subject }),
+    message,
+    nextSteps: [],
+  }));
 }
 
 function detectNoFailureTolerated(facts: RedundancyFacts): DetectedFinding | undefined {
@@ -94,6 +100,7 @@ function detectLinksDown({ nodes, links }: RedundancyFacts): readonly DetectedFi
   });
   return [...groupBy(down, ({ link }) => link)].map(([link, peers]) => ({
     code: "link-down",
+    subject: `link ${link} to ${listNames(peers)}`,
     message: `Link ${link} to ${listNames(peers)} is down, while another link still works.`,
     nextSteps: ["Check its cables, switch ports and firewall."],
   }));

@@ -9,6 +9,7 @@ import {
 } from "../ring/degradation.ts";
 import type { CmapStats } from "../cmap/cmap-stats.ts";
 import type { Instant } from "../../instant.ts";
+import { abbreviatedListText, listText } from "../../text.ts";
 import { type CurrentQuorum, currentStats } from "../quorum/current.ts";
 import type { Finding } from "./finding.ts";
 import { transportAdvice } from "./transport.ts";
@@ -57,6 +58,7 @@ export function detectUnreachableMembers(unreachable: readonly string[]): Option
   if (unreachable.length === 0) return undefined;
   return {
     code: "member-unreachable",
+    subject: listText(unreachable),
     message: `All links to ${unreachable.join(", ")} are down. corosync still counts the votes of an unreachable member until the token and consensus timeouts have passed.`,
     nextSteps: [],
   };
@@ -67,6 +69,7 @@ function detectFaultyRings(stats: CmapStats | undefined): OptionalFinding {
   if (faulty.length === 0) return undefined;
   return {
     code: "ring-faulty",
+    subject: listText(faulty.map(({ ring }) => `ring ${ring}`)),
     message: faulty.map(({ ring }) => `Ring ${ring} is faulty.`).join(" "),
     nextSteps: ["Check its network on all nodes."],
   };
@@ -95,6 +98,7 @@ function detectLinkPacketLoss(state: State, links: readonly LinkAssessment[]): O
   const worstFirst = [...links].sort((a, b) => b.loss.lost - a.loss.lost);
   return {
     code: "link-loss",
+    subject: linkNames(state, worstFirst),
     message: describeLinks(
       state,
       worstFirst,
@@ -108,6 +112,7 @@ function detectSlowLinks(state: State, links: readonly LinkAssessment[]): Option
   if (links.length === 0) return undefined;
   return {
     code: "link-slow",
+    subject: linkNames(state, links),
     message: describeLinks(
       state,
       links,
@@ -151,6 +156,11 @@ function detectMtuMismatch(state: State, links: readonly LinkAssessment[]): Opti
     ),
     nextSteps: ["Compare the MTU of the interfaces and switch ports."],
   };
+}
+
+function linkNames({ config }: State, links: readonly LinkAssessment[]): string {
+  const names = links.map(({ link: { link, nodeId } }) => `link ${link} to ${displayName(config, nodeId)}`);
+  return abbreviatedListText(names, MAX_NAMED_LINKS);
 }
 
 /** Returns one sentence per link for up to `MAX_NAMED_LINKS` links, followed by the total if there are more. */

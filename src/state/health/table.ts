@@ -209,9 +209,10 @@ const urgencyRankByCode = new Map([...definitionsByCode.keys()].map((code, rank)
 export function toFindings(detected: readonly (DetectedFinding | undefined)[]): readonly Finding<FindingCode>[] {
   return detected
     .filter((each) => each !== undefined)
-    .map(({ code, message, nextSteps, isHarmless = false }) => ({
+    .map(({ code, subject, message, nextSteps, isHarmless = false }) => ({
       code,
       severity: isHarmless ? "info" : severityOfEffect[healthTable[code].effect],
+      ...(subject !== undefined && { subject }),
       message,
       nextSteps,
     }));

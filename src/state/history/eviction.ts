@@ -48,6 +48,7 @@ const rankByKind: Readonly<Record<ChangeKind, EvictionRank>> = {
   "node-joined": "incident",
   "node-left": "incident",
   "node-added": "incident",
+  "config-changed": "incident",
   "qdevice-vote-gained": "incident",
   "qdevice-vote-lost": "incident",
   "corosync-lost": "incident",

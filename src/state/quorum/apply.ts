@@ -67,28 +67,31 @@ function stateAfterEvent(state: State, event: CorosyncEvent): State {
         known: { ...state.known, members: event.members },
         ringNodeId: event.ringNodeId,
         ringId: ringIdOfEvent(event)?.ringId,
+        ringSequence: event.ringSequence,
         // The first callback after connecting reports the current members, not the start of a sync.
         sync: state.connection.kind === "connected" ? "none" : "running",
         calledBackAt: at,
         isGathering: false,
       };
     case "poll":
-      return { ...applyPoll(state, event.nodes, event.askedAt), exit: undefined };
+      return { ...applyPoll(state, event.nodes, event.askedAt), exit: undefined, closedAt: undefined };
     case "timeout":
       return { ...state, isLost, connection: { kind: "timeout" } };
     case "disconnected": {
       const { call, code } = event;
       const errors = state.connectionErrors;
       const isUnprovided = code === "CS_ERR_LIBRARY" && lacksQuorumProvider(state, at);
+      const wasConnected = ["answering", "timeout"].includes(state.connection.kind);
       const reason = isUnprovided ? "NO_PROVIDER" : code;
       return {
         ...state,
         isLost,
         exit: classifyCorosyncExit(state.exit, event, {
-          wasConnected: ["answering", "timeout"].includes(state.connection.kind),
+          wasConnected,
           hadPidFile: state.hadPidFile === true,
         }),
         hadPidFile: false,
+        ...(wasConnected && { closedAt: code === "CS_ERR_LIBRARY" ? at : undefined }),
         absentAt: code === "CS_ERR_LIBRARY" ? at : state.absentAt,
         // Forget the link states. All links are down when corosync starts again, which must not be recorded as a failure.
         stats: undefined,

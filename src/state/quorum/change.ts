@@ -1,5 +1,6 @@
 // Changes, which the journal, the log and the API report. The API calls them events.
 import type { TotemSettings } from "../cmap/cluster-config.ts";
+import type { ConfigEdit } from "../cmap/config-edits.ts";
 import type { Instant, ObservationTime } from "../../instant.ts";
 import type { DegradationSign } from "../ring/degradation.ts";
 import type { TokenChangePayload } from "../ring/token-change.ts";
@@ -32,6 +33,8 @@ export type ChangePayload =
       /** Whether the new node is already a member, since it can join before the exporter reads the node list again. */
       readonly isMember: boolean;
     } & PeerEventFields)
+  /** corosync runs with another configuration, after a reload or a start between `since` and `at`. */
+  | ({ readonly kind: "config-changed" } & ConfigEdit)
   /** A new ring with the same members. Others may have dropped this node meanwhile, without it noticing. */
   | { readonly kind: "ring-renewed"; readonly ringId: string }
   | { readonly kind: "qdevice-vote-gained" | "qdevice-vote-lost" }
@@ -136,6 +139,7 @@ export const logFormatByKind: Readonly<Record<ChangeKind, ChangeLogFormat>> = {
   "node-joined": { level: "info", message: "Node joined" },
   "node-left": { level: "warn", message: "Node left" },
   "node-added": { level: "info", message: "Node added to corosync.conf" },
+  "config-changed": { level: "info", message: "Configuration changed" },
   "ring-renewed": { level: "debug", message: "New ring, same members" },
   "qdevice-vote-gained": { level: "info", message: "The quorum device votes" },
   "qdevice-vote-lost": { level: "warn", message: "The quorum device does not vote" },

@@ -120,6 +120,7 @@ function counterUpdatesFor(before: Counters, change: Change): Partial<Counters> 
     case "exporter-started":
     case "observation-started":
     case "totem-configured":
+    case "config-changed":
     case "token-late":
     case "token-lost":
     case "token-back":

@@ -3,7 +3,7 @@ import { type ClusterConfig, totemTimeouts } from "../cmap/cluster-config.ts";
 import { CMAP_INTERVAL_MS, type CmapStats } from "../cmap/cmap-stats.ts";
 import type { Instant } from "../../instant.ts";
 import { DEAD, MEMBER, type NodeInfo } from "./corosync-event.ts";
-import { hasFlag, isQdeviceVoting } from "./flags.ts";
+import { hasFlag, isQdeviceVoting, mayHaveEnoughVotes } from "./flags.ts";
 import { nodeFailuresTolerated } from "./margin.ts";
 import { membershipStuckSince, isMembershipChanging } from "./member-change.ts";
 import { displayName, nodeName } from "./names.ts";
@@ -66,6 +66,12 @@ export interface SeenNode {
   readonly hasQdeviceVote: boolean;
 }
 
+export interface LastExit {
+  readonly at: Instant;
+  /** undefined unless the PID file shows it. */
+  readonly hasCrashed: boolean | undefined;
+}
+
 /** Returns undefined unless corosync answered a poll within `freshForMs`. */
 export function currentQuorumState(state: State, now: Instant): CurrentQuorum | undefined {
   const { known, infos } = state;
@@ -76,7 +82,7 @@ export function currentQuorumState(state: State, now: Instant): CurrentQuorum | 
   }
   return {
     quorate,
-    isQuorumPending: quorate && isMembershipChanging(state) && !hasFlag(own.flags, "quorate"),
+    isQuorumPending: quorate && isMembershipChanging(state) && lacksVotes(own),
     expectedVotes: own.expectedVotes,
     highestExpectedVotes: own.highestExpected,
     totalVotes: own.totalVotes,
@@ -101,8 +107,22 @@ export function currentQuorumState(state: State, now: Instant): CurrentQuorum | 
   };
 }
 
+/** votequorum clears the flag only when it recalculates, which it does not while one membership follows another. */
+function lacksVotes({ flags, totalVotes, expectedVotes, quorum }: NodeInfo): boolean {
+  const votes = { totalVotes, expectedVotes, quorumVotes: quorum };
+  return !hasFlag(flags, "quorate") || !mayHaveEnoughVotes(votes, hasFlag(flags, "auto_tie_breaker"));
+}
+
 export function isCorosyncAnswering(state: State, now: Instant): boolean {
   return state.connection.kind === "answering" && isNoOlderThan(state.polledAt, state.freshForMs, now);
+}
+
+/** The exit of corosync that the exporter has seen, for as long as nothing suggests that corosync runs again. */
+export function lastExit({ connection, closedAt, exit }: State): LastExit | undefined {
+  if (closedAt === undefined || connection.kind !== "disconnected") return undefined;
+  const hasNewPidFile = exit?.hasCrashed === false && connection.hasPidFile === true;
+  if (connection.code !== "CS_ERR_LIBRARY" || hasNewPidFile) return undefined;
+  return { at: closedAt, hasCrashed: exit?.hasCrashed };
 }
 
 export function currentConfig(state: State, now: Instant): ClusterConfig | undefined {

@@ -20,6 +20,14 @@ export function hasFlag(flags: number, flag: VotequorumFlag): boolean {
   return (flags & flagBits[flag]) !== 0;
 }
 
+/** Whether the votes can be enough for quorum. With auto_tie_breaker, half of them can. */
+export function mayHaveEnoughVotes(
+  votes: { readonly totalVotes: number; readonly quorumVotes: number; readonly expectedVotes: number },
+  hasTieBreaker: boolean,
+): boolean {
+  return votes.totalVotes >= votes.quorumVotes || (hasTieBreaker && 2 * votes.totalVotes >= votes.expectedVotes);
+}
+
 /** CAST_VOTE is only valid while a quorum device is registered. */
 export function isQdeviceVoting(flags: number): boolean {
   return hasFlag(flags, "qdevice_registered") && hasFlag(flags, "qdevice_cast_vote");

@@ -1,6 +1,7 @@
 // Follows corosync's node list while nodes are added, replaced and removed, and while a reload is refused.
 import type { Instant } from "../../instant.ts";
-import type { ClusterConfig, ConfiguredNode } from "../cmap/cluster-config.ts";
+import type { ClusterConfig } from "../cmap/cluster-config.ts";
+import { configEdits, isSameNode } from "../cmap/config-edits.ts";
 import type { Change, ClusterIdentity } from "./change.ts";
 import type { State } from "./state.ts";
 
@@ -22,7 +23,7 @@ export function applyConfig(state: State, read: ClusterConfig, at: Instant): Sta
 /** The first configuration that is read is not reported as a change. */
 export function configChanges(before: State, after: State, at: Instant): readonly Change[] {
   const identities = changedIdentity(before.config, after.config);
-  if (identities === undefined) return addedNodes(before, after, at);
+  if (identities === undefined) return [...addedNodes(before, after, at), ...editedSettings(before, after, at)];
   const isFromJournal = before.configAt === undefined;
   return [{ kind: "identity-changed", ...identities, isFromJournal, at, since: after.connectedAt }];
 }
@@ -57,13 +58,20 @@ function addedNodes(before: State, after: State, at: Instant): readonly Change[]
     }));
 }
 
-/**
- * Two entries are the same node if they share the ID and either the name or an address, which allows for a rename or a
- * move to another network. The ID alone is not enough, because `pvecm add` reuses the lowest free ID.
- */
-function isSameNode(a: ConfiguredNode, b: ConfiguredNode): boolean {
-  const sharesAddress = a.addresses.some((each) => b.addresses.includes(each));
-  return a.nodeId === b.nodeId && (a.name === b.name || sharesAddress);
+/** Reports nothing if it is unknown when the configuration changed: at some time while no exporter ran. */
+function editedSettings(before: State, after: State, at: Instant): readonly Change[] {
+  const { config: from, configAt: readAt } = before;
+  const { config: to, startedAfter } = after;
+  // A new corosync process has read the file at its start.
+  const isRestarted = startedAfter !== undefined && startedAfter.monotonicMs > (readAt?.monotonicMs ?? -Infinity);
+  const since = isRestarted ? startedAfter : readAt;
+  if (from === undefined || to === undefined || from === to || since === undefined || to.isReloadFailed) return [];
+  return (
+    configEdits(from, to)
+      // A refused reload can have deleted keys from cmap, and their return is no edit.
+      .filter(({ action }) => from.isReloadFailed !== true || action === "removed")
+      .map((edit) => ({ kind: "config-changed", ...edit, at, since }))
+  );
 }
 
 /**
@@ -78,6 +86,7 @@ function runningConfig(last: ClusterConfig | undefined, read: ClusterConfig): Cl
     configVersion: last.configVersion,
     transport: last.transport,
     links: last.links,
+    linkPriorities: last.linkPriorities,
     isAuthenticated: last.isAuthenticated,
     nodes: last.nodes,
     hasQdevice: last.hasQdevice,

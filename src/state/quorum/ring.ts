@@ -12,6 +12,7 @@ import { addGap, reportLateTokens } from "../ring/token-gaps.ts";
 import { tokenAfterMembership, tokenAfterPoll, tokenAfterSample, type TokenUpdate } from "../ring/token.ts";
 
 const MAX_REPORTED_LINKS = 4;
+const RING_SEQUENCE_STEP = 4;
 
 /**
  * Updates the token state for an event, and returns the resulting changes.
@@ -42,7 +43,8 @@ function applyEventToToken(before: State, after: State, event: CorosyncEvent): T
   if (timers === undefined || after.connection.kind === "disconnected") {
     return { token, changes: [] };
   }
-  const haveMembersChanged = hasMemberMissingFrom(before, after) || hasMemberMissingFrom(after, before);
+  const haveMembersChanged =
+    hasMemberMissingFrom(before, after) || hasMemberMissingFrom(after, before) || hasMemberRestarted(before, event);
   if (event.kind === "nodelist" || haveMembersChanged) {
     const wasWatched = isCorosyncAnswering(before, event.at);
     return tokenAfterMembership(token, { haveMembersChanged, wasWatched }, timers, event.at);
@@ -50,6 +52,15 @@ function applyEventToToken(before: State, after: State, event: CorosyncEvent): T
   if (event.kind === "token") return tokenAfterSample(token, event.sample, timers, event.at);
   if (event.kind === "poll") return tokenAfterPoll(token, timers, event.at);
   return { token, changes: [] };
+}
+
+/**
+ * Whether corosync was started anew on a member, as after a boot that was quicker than the timeouts. The member list does
+ * not show that, but the ring ID does: a new ring adds 4 to its sequence, and a start of corosync 3 adds 1.
+ */
+function hasMemberRestarted({ ringSequence }: State, event: CorosyncEvent): boolean {
+  if (event.kind !== "nodelist" || event.ringSequence === undefined || ringSequence === undefined) return false;
+  return (event.ringSequence - ringSequence) % RING_SEQUENCE_STEP !== 0;
 }
 
 /** Whether `state` has a member that `other` is known to lack. */

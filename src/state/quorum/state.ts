@@ -48,6 +48,7 @@ interface CorosyncProcessState {
   readonly isUndeclared: boolean;
   readonly ringNodeId: number | undefined;
   readonly ringId: string | undefined;
+  readonly ringSequence: number | undefined;
   /** corosync has started after this time. undefined if it was running when the exporter started. */
   readonly startedAfter: Instant | undefined;
   /** Whether cmap has not answered the latest read in time. */
@@ -76,6 +77,8 @@ export interface State extends CorosyncProcessState, StateOptions {
   /** Whether `corosync-lost` was reported, and `corosync-back` not yet. */
   readonly isLost: boolean;
   readonly exit?: CorosyncExit | undefined;
+  /** When corosync closed the connection, until it answers again. */
+  readonly closedAt?: Instant | undefined;
   /** Whether corosync's PID file was there when the current connection was made. */
   readonly hadPidFile?: boolean;
   /** Identifies one run of corosync, from its start to its exit. The journal stores it under this name. */
@@ -133,6 +136,7 @@ export const emptyCorosyncProcessState: CorosyncProcessState = {
   areInfosProvisional: false,
   ringNodeId: undefined,
   ringId: undefined,
+  ringSequence: undefined,
   startedAfter: undefined,
   isCmapSilent: false,
   isGathering: false,

@@ -41,5 +41,6 @@ export function createFaultWithCause(
     decisions: [{ rule: name, nodes: extent.nodes, evidence }],
     degradations: [],
     forcedQuorum: [],
+    configChanges: [],
   };
 }

@@ -2,7 +2,7 @@
 import type { Cause } from "../../api/incidents.ts";
 import { nodesOf } from "../periods.ts";
 import type { NodeId } from "../records.ts";
-import type { NetworkDegradation, DowntimeKind, ExpectedVotesChange } from "../timeline/timeline.ts";
+import type { ConfigChange, NetworkDegradation, DowntimeKind, ExpectedVotesChange } from "../timeline/timeline.ts";
 import type { FaultExtent } from "./extent.ts";
 
 /** A failure of some nodes with its cause. Only `createFaultByRules()` creates a fault, and nothing changes the cause afterwards. */
@@ -15,6 +15,8 @@ export interface Fault extends FaultExtent {
   readonly degradations: readonly NetworkDegradation[];
   /** The decreases of expected votes that restored quorum while the fault lasted. */
   readonly forcedQuorum: readonly ExpectedVotesChange[];
+  /** The edits of corosync.conf of which the fault consists. */
+  readonly configChanges: readonly ConfigChange[];
 }
 
 /** Which rule decided a cause, for `why --debug`. */
@@ -71,6 +73,7 @@ export const canBeNetworkFailure: Readonly<Record<Cause, boolean>> = {
   qdevice: false,
   expected: false,
   quorum: false,
+  reconfigured: false,
 };
 
 /** Whether the fault makes corosync form one membership after another, because nodes reach each other only partly. */

@@ -3,11 +3,13 @@ import { indexPeriods } from "../periods.ts";
 import type { Timeline } from "../timeline/timeline.ts";
 import { findMembershipBreakups } from "./breakups.ts";
 import { addDegradationAndForcedQuorum } from "./circumstances.ts";
+import { configChangeFaults } from "./config-changes.ts";
 import type { Fault } from "./fault.ts";
 import { addDowntimeFaults } from "./history.ts";
 import { findersOfUnexplainedFaults } from "./leftovers.ts";
 import { missingNodeFaults } from "./missing-rules.ts";
 import { networkFaults } from "./network-rules.ts";
+import { recordedRemovals } from "./removal.ts";
 import { mergeRepeatedFaults, mergeSimultaneousFaults } from "./repeats.ts";
 import { extendUntilNodesReturn } from "./returns.ts";
 import { unexplainedDropFaults } from "./silent-rules.ts";
@@ -25,8 +27,10 @@ export function findFaults(timeline: Timeline): readonly Fault[] {
   const joined = mergeRepeatedFaults(mergeSimultaneousFaults(single)).map((fault) =>
     extendUntilNodesReturn(fault, timeline),
   );
-  let faults = addUndatedDowntimes(joined, timeline);
-  for (const search of [failedToRejoinFaults, missingNodeFaults, ...findersOfUnexplainedFaults])
+  let faults = addUndatedDowntimes(joined, timeline).map((fault) =>
+    fault.cause === "removed" ? { ...fault, configChanges: recordedRemovals(fault, timeline) } : fault,
+  );
+  for (const search of [failedToRejoinFaults, missingNodeFaults, configChangeFaults, ...findersOfUnexplainedFaults])
     faults = [...faults, ...search({ faults: indexPeriods(faults), timeline })];
   return addDegradationAndForcedQuorum(faults, timeline);
 }

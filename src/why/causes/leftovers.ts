@@ -147,8 +147,10 @@ function lastingLinkFailureFaults(known: KnownFaults): readonly Fault[] {
  */
 function qdeviceVoteLossFaults(known: KnownFaults): readonly Fault[] {
   const { timeline } = known;
+  const isOfRemovedDevice = ({ nodes, startMs }: Period) =>
+    nodes.some((node) => timeline.qdeviceRemovals.of(node, startMs, startMs).length > 0);
   const losses = timeline.qdeviceLosses.all.filter(
-    (loss) => wasStartRecorded(loss) && !beginsInUndatedPause(timeline, loss),
+    (loss) => wasStartRecorded(loss) && !beginsInUndatedPause(timeline, loss) && !isOfRemovedDevice(loss),
   );
   return groupUnexplainedPeriods(losses, faultBehindQdeviceLoss, known).map((group) =>
     createFaultWithCause({ name: "device-stopped-voting", cause: "qdevice" }, faultExtentOf(group)),
@@ -159,7 +161,7 @@ function lastingQdeviceLossFaults(known: KnownFaults): readonly Fault[] {
   const { timeline } = known;
   const losses = timeline.qdeviceLosses.all
     .filter(wasStartRecorded)
-    .flatMap((loss) => lossRemainingAfterFault(loss, timeline.qdeviceWaitMs, known));
+    .flatMap((loss) => lossRemainingAfterFault(loss, timeline.qdeviceWaitMs, known, timeline.qdeviceRemovals));
   return groupByTime(losses, () => SAME_FAULT_WINDOW_MS).map((group) =>
     createFaultWithCause({ name: "device-stayed-away", cause: "qdevice" }, faultExtentOf(group)),
   );
@@ -193,17 +195,20 @@ function groupUnexplainedPeriods<Item extends Period>(
 /**
  * A link or vote that failed together with a node becomes a fault of its own if it is still missing `recoveryMs` after
  * the node is back.
+ * @param removals the times in which it was not configured
  */
 function lossRemainingAfterFault<Item extends Period>(
   loss: Item,
   recoveryMs: number,
   { faults, timeline }: KnownFaults,
+  removals?: PeriodIndex<Period>,
 ): readonly Item[] {
   const { nodes, startMs } = loss;
   const endMs = Math.min(loss.endMs, timeline.nowMs);
   const explained = nodes.flatMap((node) => [
     ...faults.of(node, startMs, endMs),
     ...downtimesAndGaps(timeline, node, startMs, endMs),
+    ...(removals?.of(node, startMs, endMs) ?? []),
   ]);
   const rest = subtractPeriods({ nodes, startMs, endMs }, explained).find((part) => periodLengthMs(part) > recoveryMs);
   return rest ? [{ ...loss, startMs: rest.startMs }] : [];

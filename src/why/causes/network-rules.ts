@@ -8,7 +8,7 @@ import type { MembershipBreakup } from "./breakups.ts";
 import { createFaultByRules, type RuleTable } from "./decide.ts";
 import { type FaultExtent, extentOfDropByTimeout } from "./extent.ts";
 import type { Fault } from "./fault.ts";
-import { haveExpectedVotesFallen } from "./removal.ts";
+import { seemRemoved } from "./removal.ts";
 import {
   hadLinkUp,
   partitionsFromLinkStates,
@@ -22,7 +22,7 @@ interface NetworkEvidence {
   readonly linksUp: "all" | "some" | "none" | "evicted";
   /** The kind of partition to blame, or undefined if the nodes did not split into clear partitions. */
   readonly suspect: SuspectPartition["kind"] | undefined;
-  readonly haveVotesFallen: boolean;
+  readonly seemsRemoved: boolean;
   /** The source from which the sides were derived, for `--debug`. */
   readonly sidesFrom?: "links" | "quorum-device" | "memberships";
   readonly signsOfLife: readonly string[];
@@ -50,7 +50,7 @@ const networkRules: RuleTable<NetworkEvidence> = {
     {
       // knet drops the links to a node that is taken out of the node list, which looks like a cut.
       name: "cut-off-as-votes-fell",
-      when: ({ suspect, haveVotesFallen }) => suspect === "one-node" && haveVotesFallen,
+      when: ({ suspect, seemsRemoved }) => suspect === "one-node" && seemsRemoved,
       cause: "removed",
     },
     ...partitionRules.rules,
@@ -75,7 +75,7 @@ export function networkFaults(
   if (sides === undefined) {
     // If only some pairs lost their links, the other separations merely follow from that.
     const broken = linksUp === "all" ? separations : separations.filter((each) => !hadLinkUp(each));
-    const evidence = { linksUp, suspect: undefined, haveVotesFallen: false, signsOfLife };
+    const evidence = { linksUp, suspect: undefined, seemsRemoved: false, signsOfLife };
     return [createFaultByRules(networkRules, evidence, { ...extentOfDropByTimeout(broken, timeline), separations })];
   }
   return sides.suspects.map(({ kind, nodes }) => {
@@ -87,7 +87,7 @@ export function networkFaults(
     const evidence = {
       linksUp,
       suspect: kind,
-      haveVotesFallen: haveExpectedVotesFallen(extent, timeline),
+      seemsRemoved: seemRemoved(extent, timeline),
       sidesFrom: sides.from,
       signsOfLife,
     };

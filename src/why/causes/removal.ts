@@ -1,18 +1,35 @@
 // The evidence that a node was removed from corosync.conf.
+import { originalNodeId } from "../former-nodes.ts";
 import type { NodeId } from "../records.ts";
 import { wasStartRecordedBy, tokenStateBeforeDrops } from "../timeline/losses.ts";
-import type { Timeline } from "../timeline/timeline.ts";
-import { QUORUM_LAG_MS, RECORDING_LAG_MS } from "../tolerances.ts";
+import type { ConfigChange, Timeline } from "../timeline/timeline.ts";
+import { ADMIN_STEP_GAP_MS, QUORUM_LAG_MS, RECORDING_LAG_MS } from "../tolerances.ts";
 import type { FaultExtent } from "./extent.ts";
 
-/** "pcs cluster node remove" stops the node first, and has the others reload the shorter node list within this time. */
-const RELOAD_AFTER_STOP_MS = 60_000;
+/** Whether the nodes left because they were removed, by a record of that or by what the votes did. */
+export function seemRemoved(extent: FaultExtent, timeline: Timeline): boolean {
+  return recordedRemovals(extent, timeline).length > 0 || haveExpectedVotesFallen(extent, timeline);
+}
+
+/**
+ * The records that all these nodes were removed as they left. Empty for a node that failed, and was removed
+ * later.
+ */
+export function recordedRemovals(extent: FaultExtent, { configChanges }: Timeline): readonly ConfigChange[] {
+  const { startMs, noticedMs, separations } = extent;
+  const nodeIds = extent.nodes.map(originalNodeId);
+  const delayMs = tokenStateBeforeDrops(separations) === "kept" ? ADMIN_STEP_GAP_MS : RECORDING_LAG_MS;
+  const removals = configChanges
+    .during(startMs - RECORDING_LAG_MS, noticedMs + delayMs)
+    .filter(({ edit }) => edit.subject === "node" && edit.action === "removed" && nodeIds.includes(edit.nodeId ?? 0));
+  return nodeIds.every((nodeId) => removals.some(({ edit }) => edit.nodeId === nodeId)) ? removals : [];
+}
 
 /**
  * Whether a node's expected votes fell just as it dropped these nodes, which suggests their removal from corosync.conf. A
  * node without quorum does not count, because administrators lower expected votes by hand to restore it.
  */
-export function haveExpectedVotesFallen(
+function haveExpectedVotesFallen(
   { nodes, startMs, noticedMs, separations }: FaultExtent,
   { expectedVotes, quorumLosses, nodeIds }: Timeline,
 ): boolean {
@@ -20,7 +37,7 @@ export function haveExpectedVotesFallen(
   const wasQuorate = (node: NodeId, atMs: number) => quorumLosses.of(node, atMs - QUORUM_LAG_MS, atMs).length === 0;
   const wereStoppedForIt =
     tokenStateBeforeDrops(separations) === "kept" && !nodes.some((node) => nodeIds.includes(node));
-  const delayMs = wereStoppedForIt ? RELOAD_AFTER_STOP_MS : RECORDING_LAG_MS;
+  const delayMs = wereStoppedForIt ? ADMIN_STEP_GAP_MS : RECORDING_LAG_MS;
   return expectedVotes
     .during(startMs - RECORDING_LAG_MS, noticedMs + delayMs)
     .some(

@@ -9,7 +9,7 @@ import { type NodeDeparture, departureExtent } from "./departure.ts";
 import { earliestFailureTimeMs, OWN_FAILURE_RECORD_LAG_MS } from "./downtime-match.ts";
 import { type FaultExtent, mergeFaultExtents, lastTokenTimeMs } from "./extent.ts";
 import type { Fault } from "./fault.ts";
-import { haveExpectedVotesFallen } from "./removal.ts";
+import { seemRemoved } from "./removal.ts";
 import { beganTogether, groupSimultaneous } from "./repeats.ts";
 
 /** The evidence about nodes that left together, and in the same way. */
@@ -18,7 +18,7 @@ interface UnexplainedDropEvidence {
   readonly appearance: DepartureSeenByPeers;
   /** Whether several nodes left, and the node that reports them has no other member left. */
   readonly areAllOthers: boolean;
-  readonly haveVotesFallen: boolean;
+  readonly seemsRemoved: boolean;
   /** The downtimes that were ruled out, which are kept only for `--debug`. */
   readonly ruledOut: readonly string[];
 }
@@ -42,7 +42,7 @@ const unexplainedDropRules: RuleTable<UnexplainedDropEvidence> = {
       uncertainty: "not-noticed",
     },
     { name: "lost-all-others", when: hasLostAllPeers, cause: "alone" },
-    { name: "left-as-votes-fell", when: ({ haveVotesFallen }) => haveVotesFallen, cause: "removed" },
+    { name: "left-as-votes-fell", when: ({ seemsRemoved }) => seemsRemoved, cause: "removed" },
     { name: "left-like-clean-stop", when: ({ appearance }) => appearance === "clean-stop", cause: "seems-stopped" },
     { name: "left-with-links-up", when: ({ appearance }) => appearance === "links-up", cause: "seems-hung" },
   ],
@@ -85,7 +85,7 @@ function faultOfUnexplainedDrops(group: Group<UnexplainedDrop>, timeline: Timeli
     ownJournal: group[0].ownJournal,
     appearance: group[0].appearance,
     areAllOthers: group.length > 1 && isReporterAlone(extent, timeline),
-    haveVotesFallen: haveExpectedVotesFallen(extent, timeline),
+    seemsRemoved: seemRemoved(extent, timeline),
     ruledOut: group.flatMap(({ ruledOut }) => ruledOut),
   };
   return createFaultByRules(

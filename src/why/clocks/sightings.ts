@@ -84,6 +84,7 @@ function sightingFromEvent(
     case "node-left":
       return event.isTokenLost === false ? ranAfter(sinceMs + EXIT_RECORD_LAG_MS) : undefined;
     case "node-added":
+    case "config-changed":
       return undefined;
   }
 }

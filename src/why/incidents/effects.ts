@@ -24,7 +24,7 @@ export interface FaultEffects {
   readonly blackouts: readonly Period[];
 }
 
-/** Two nodes each had quorum without the other. */
+/** Two nodes each had quorum without the other, and neither was blocked. */
 interface SplitBrain extends Period {
   /** The nodes whose reset ended the split brain. */
   readonly reset: readonly NodeId[];
@@ -91,13 +91,18 @@ function periodsWithBothQuorate({ nodes, reports, endMs }: LossPeriod, timeline:
     .filter(({ kind }) => kind !== "paused");
   // End the split brain at the first downtime, because a restarted corosync lacks quorum without recording a loss.
   const untilMs = Math.max(apartMs, Math.min(endMs, earliestStartMs(downtimes)));
-  const inquorate = sortByStart(nodes.flatMap((node) => timeline.quorumLosses.of(node, apartMs, untilMs)));
+  // A side that is blocked runs no services, even if it still reports quorum.
+  const outOfService = nodes.flatMap((node): readonly Period[] => [
+    ...timeline.quorumLosses
+      .of(node, apartMs, untilMs)
+      .map((loss) => ({ ...loss, startMs: loss.reports[0]?.sinceMs ?? loss.startMs })),
+    ...timeline.stalls.of(node, apartMs, untilMs).filter(({ isTokenLost }) => isTokenLost),
+  ]);
   const found: SplitBrain[] = [];
   let startMs = apartMs;
-  for (const loss of inquorate) {
-    const lostMs = loss.reports[0]?.sinceMs ?? loss.startMs;
-    if (lostMs > startMs + QUORUM_LAG_MS) found.push({ nodes, startMs, endMs: lostMs, reset: [] });
-    startMs = Math.max(startMs, loss.endMs);
+  for (const outage of sortByStart(outOfService)) {
+    if (outage.startMs > startMs + QUORUM_LAG_MS) found.push({ nodes, startMs, endMs: outage.startMs, reset: [] });
+    startMs = Math.max(startMs, outage.endMs);
   }
   if (startMs > untilMs || startMs === Infinity) return found;
   const resets = downtimes.filter((each) => each.kind === "reset" && each.startMs <= untilMs);

@@ -115,13 +115,14 @@ function possibleDurationRange(
 }
 
 /**
- * Returns when a fault ended. If its nodes or links are no longer configured, they will never come back, so it ends when
- * it was last noticed.
+ * Returns when a fault ended. If its nodes, links or quorum device are no longer configured, they will never come back,
+ * so it ends when it was last noticed.
  */
-function faultEndMs(fault: Fault, { nodeIds, timersAt }: Timeline): number {
+function faultEndMs(fault: Fault, { nodeIds, timersAt, hasNoQdevice }: Timeline): number {
   if (fault.endMs < Infinity) return fault.endMs;
   const isConfigured =
     fault.nodes.some((node) => nodeIds.includes(node)) &&
-    fault.links.every((link) => timersAt(Infinity).links.includes(link));
+    fault.links.every((link) => timersAt(Infinity).links.includes(link)) &&
+    !(fault.cause === "qdevice" && hasNoQdevice);
   return isConfigured ? Infinity : fault.lastNoticedMs;
 }

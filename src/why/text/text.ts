@@ -1,6 +1,7 @@
 // Faults and incidents as plain text, for the command, the status page and alerts.
 import type { Cause } from "../../api/incidents.ts";
 import { groupBy } from "../../groups.ts";
+import { configEditText } from "../../state/cmap/config-edits.ts";
 import { listText } from "../../text.ts";
 import { explainDegradation } from "./degradation-text.ts";
 import { nodesBootedAfterFault, canBeNetworkFailure, type Fault } from "../causes/fault.ts";
@@ -49,7 +50,7 @@ export interface SystemLogFact {
   readonly timeMs: number;
   /** Whether this fact caused the node to leave, as opposed to following from that. */
   readonly isCause: boolean;
-  readonly kind: "fenced" | "watchdog" | "oom-kill" | "carrier-lost";
+  readonly kind: "fenced" | "self-stop" | "watchdog" | "oom-kill" | "carrier-lost";
   readonly message: string;
   readonly quotes: readonly string[];
 }
@@ -85,7 +86,9 @@ export function explainIncident(
         ...fact,
         isCause: fact.isCause && fact.timeMs < fencingLogDeadlineMs(fault, incident),
       }));
-      return explainFault(fault, nameOf, { facts: own, manager });
+      const explained = explainFault(fault, nameOf, { facts: own, manager });
+      const steps = stepsAfterSelfStop(fault, facts, nameOf);
+      return steps === undefined ? explained : { ...explained, nextSteps: steps };
     }),
   };
 }
@@ -98,11 +101,14 @@ function fencingLogDeadlineMs({ startMs, noticedMs }: Fault, { blockedMs }: Inci
   return Math.max(noticedMs, startMs + blockedMs) + USUAL_FENCING_DELAY_MS;
 }
 
-function faultMatchingLogFact({ kind, nodeId, timeMs }: SystemLogFact, incident: Incident): Fault | undefined {
-  // Attach a lost carrier only to possible network faults, because some drivers also log one when the host shuts down.
-  return incident.faults
+function faultMatchingLogFact(fact: SystemLogFact, incident: Incident): Fault | undefined {
+  const { kind, nodeId, timeMs } = fact;
+  if (kind === "self-stop") return incident.faults.findLast((fault) => isStopAfter(fact, fault));
+  const candidates = incident.faults
+    .filter(({ cause }) => cause !== "reconfigured")
+    // Attach a lost carrier only to possible network faults, because some drivers also log one when the host shuts down.
     .filter(({ cause }) => kind !== "carrier-lost" || canBeNetworkFailure[cause])
-    .findLast(
+    .filter(
       (fault) =>
         fault.nodes.includes(nodeId) &&
         timeMs > fault.startMs - RESET_TIME_TOLERANCE_MS &&
@@ -113,6 +119,34 @@ function faultMatchingLogFact({ kind, nodeId, timeMs }: SystemLogFact, incident:
             kind === "fenced" ? fault.noticedMs + MAX_FENCING_DELAY_MS : 0,
           ),
     );
+  // A fencing is logged only once the cluster works again. A stop of corosync at that moment follows from it.
+  return candidates.findLast((fault) => !isFencing(fact) || !isStopAfter(fact, fault)) ?? candidates.at(-1);
+}
+
+/** Whether corosync was stopped just when a log entry was written, on a host that kept running. */
+function isStopAfter({ nodeId, timeMs }: SystemLogFact, { cause, nodes, startMs, boots }: Fault): boolean {
+  const isNear = (atMs: number) => Math.abs(atMs - timeMs) < RESET_TIME_TOLERANCE_MS;
+  return (
+    cause === "stopped" && nodes.includes(nodeId) && isNear(startMs) && !boots.some((boot) => isNear(boot.startMs))
+  );
+}
+
+/** What to do about a node on which Pacemaker has stopped itself, or probably has. Only its own log can tell. */
+function stepsAfterSelfStop(
+  fault: Fault,
+  facts: readonly SystemLogFact[],
+  nameOf: NodeNameLookup,
+): readonly string[] | undefined {
+  const kinds = facts.filter((fact) => isStopAfter(fact, fault)).map(({ kind }) => kind);
+  const nodes = listText(fault.nodes.map(nameOf));
+  const start = `whether ${nodes} may run again, then start it with "pcs cluster start" or "crm cluster start"`;
+  const steps = fault.endMs === Infinity ? [start] : [];
+  if (kinds.includes("self-stop")) return steps;
+  if (!kinds.includes("fenced")) return undefined;
+  return [
+    `"votequorum-exporter why" on ${nodes}: Pacemaker stops itself and corosync if it learns of its own fencing`,
+    ...steps,
+  ];
 }
 
 export function explainFault(
@@ -125,6 +159,7 @@ export function explainFault(
     nodes: listText(who.map(nameOf)),
     was: who.length > 1 ? "were" : "was",
     links: listText(fault.links.map(linkName)),
+    edits: listText([...new Set(fault.configChanges.map(({ edit }) => configEditText(edit)))]),
     commands: diagnosticCommandsByManager[manager],
   });
   const wording =
@@ -181,7 +216,7 @@ export function explainFault(
     summary: wording.summary,
     message: sentences.join(" "),
     nextSteps,
-    quotes: facts.flatMap(({ quotes }) => quotes),
+    quotes: [...new Set(facts.flatMap(({ quotes }) => quotes))],
   };
 }
 

@@ -16,6 +16,8 @@ export interface FaultTextParams {
   readonly was: "was" | "were";
   /** For example "link 0 and link 1". */
   readonly links: string;
+  /** For example "link 1 was added". Empty if no edit of corosync.conf is recorded. */
+  readonly edits: string;
   readonly commands: DiagnosticCommands;
 }
 
@@ -93,11 +95,14 @@ export const wordingsByCause: Readonly<Record<Cause, (subject: FaultTextParams) 
     detail: ": network failure, power failure, crash, pause, or corosync exited there",
     nextSteps: [`the console of ${nodes} and, if the host is running, its network`],
   }),
-  removed: ({ nodes }) => ({
-    summary: `${nodes} left, and expected votes fell`,
-    detail: ': removed from corosync.conf, or stopped with "allow_downscale"',
-    nextSteps: [`corosync.conf on all nodes, and "systemctl status corosync" on ${nodes}`],
-  }),
+  removed: ({ nodes, was, edits }) =>
+    edits === ""
+      ? {
+          summary: `${nodes} left, and expected votes fell`,
+          detail: ': removed from corosync.conf, or stopped with "allow_downscale"',
+          nextSteps: [`corosync.conf on all nodes, and "systemctl status corosync" on ${nodes}`],
+        }
+      : { summary: `${nodes} left, and ${was} removed from corosync.conf`, nextSteps: [] },
   alone: ({ nodes }) => ({
     summary: `${nodes} lost contact with all other nodes`,
     detail:
@@ -153,6 +158,10 @@ export const wordingsByCause: Readonly<Record<Cause, (subject: FaultTextParams) 
   quorum: ({ nodes }) => ({
     summary: `${nodes} lost quorum for an unknown reason`,
     nextSteps: [`"journalctl -u corosync" on ${nodes}`],
+  }),
+  reconfigured: ({ nodes, edits }) => ({
+    summary: `The configuration changed on ${nodes}: ${edits}`,
+    nextSteps: [],
   }),
 };
 

@@ -44,6 +44,7 @@ export function buildTimeline(cluster: ClusterRecords): Timeline {
     recordingStarts: nodesWithEventKind("observation-started", entries),
     qdeviceWaitMs: qdeviceWaitMs(cluster),
     isTwoNode: cluster.isTwoNode,
+    hasNoQdevice: cluster.hasQdevice === false,
     nowMs: cluster.nowMs,
     timersAt,
     downtimes,
@@ -59,6 +60,8 @@ export function buildTimeline(cluster: ClusterRecords): Timeline {
     quorumLosses: indexPeriods(allLosses(observed.quorumLosses)),
     qdeviceLosses: indexPeriods(allLosses(observed.qdeviceLosses)),
     expectedVotes: indexPeriods(observed.expectedVotes),
+    configChanges: indexPeriods(observed.configChanges),
+    qdeviceRemovals: indexPeriods(observed.qdeviceRemovals),
   };
 }
 

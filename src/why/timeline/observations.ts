@@ -1,4 +1,5 @@
 // Turns events into periods. This is the one place that says what each kind of event means for the cluster.
+import type { ConfigEdit } from "../../state/cmap/config-edits.ts";
 import type { ConnectionFailure } from "../../state/quorum/corosync-event.ts";
 import { hasMonotonicTime } from "../clocks/clues.ts";
 import type { MergedJournals } from "../clocks/merge.ts";
@@ -8,7 +9,7 @@ import { getOrAdd, periodLengthMs, type Period } from "../periods.ts";
 import type { ClusterRecords, CurrentNodeView, NodeId } from "../records.ts";
 import { RECORDING_LAG_MS, CROSS_NODE_SKEW_MS } from "../tolerances.ts";
 import { type LossHistory, type LossTracker, type TokenStateBeforeDrop, createLossTracker } from "./losses.ts";
-import type { NetworkDegradation, Downtime, TokenStall, ExpectedVotesChange } from "./timeline.ts";
+import type { ConfigChange, NetworkDegradation, Downtime, TokenStall, ExpectedVotesChange } from "./timeline.ts";
 
 interface Observations {
   readonly downtimes: readonly Downtime[];
@@ -17,6 +18,8 @@ interface Observations {
   readonly stalls: readonly TokenStall[];
   readonly degradations: readonly NetworkDegradation[];
   readonly expectedVotes: readonly ExpectedVotesChange[];
+  readonly configChanges: readonly ConfigChange[];
+  readonly qdeviceRemovals: readonly Period[];
   readonly contactLosses: readonly LossHistory[];
   readonly quorumLosses: readonly LossHistory[];
   readonly qdeviceLosses: readonly LossHistory[];
@@ -39,10 +42,17 @@ interface NodeScanState {
   waitingSinceMs?: number;
   /** Set while the token is lost. */
   stall?: WithMutableEnd<TokenStall>;
+  lastStall?: WithMutableEnd<TokenStall>;
+  /** Whether the token is back, and the stall lasts until votequorum announces a ring. */
+  isAwaitingRing?: boolean;
+  /** Early versions record no ring IDs. */
+  recordsRings?: boolean;
   /** The latest record of another node that this one joined. */
   lastJoin?: JournalEntry;
   /** The latest hang or pause. */
   freeze?: Downtime;
+  /** Set from the removal of the quorum device until one is added. */
+  qdeviceRemoval?: WithMutableEnd<Period>;
 }
 
 interface JournalScanState {
@@ -51,7 +61,11 @@ interface JournalScanState {
   readonly stalls: TokenStall[];
   readonly degradations: NetworkDegradation[];
   readonly expectedVotes: ExpectedVotesChange[];
+  readonly configChanges: ConfigChange[];
+  readonly qdeviceRemovals: Period[];
   readonly linksEvictedUntil: Map<NodeId, number>;
+  /** By node: until when any events may be missing from its full journal. */
+  readonly evictedUntil: ReadonlyMap<NodeId, number>;
   readonly contact: LossTracker;
   readonly quorum: LossTracker;
   readonly qdevice: LossTracker;
@@ -91,7 +105,12 @@ export function periodsFromEvents(
     stalls: [],
     degradations: [],
     expectedVotes: [],
+    configChanges: [],
+    qdeviceRemovals: [],
     linksEvictedUntil: new Map(),
+    evictedUntil: new Map(
+      entries.filter(({ event }) => event.kind === "events-evicted").map(({ by, atMs }) => [by, atMs]),
+    ),
     contact: track(),
     quorum: track(),
     qdevice: track(),
@@ -124,13 +143,15 @@ export function periodsFromEvents(
     const first = isTruncated && entries.find(({ by }) => by === id);
     if (first) reading.gaps.push({ nodes: [id], startMs: 0, endMs: first.atMs });
   }
-  const { downtimes, gaps, stalls, degradations, expectedVotes } = reading;
+  const { downtimes, gaps, stalls, degradations, expectedVotes, configChanges, qdeviceRemovals } = reading;
   return {
     downtimes,
     gaps,
     stalls,
     degradations,
     expectedVotes,
+    configChanges,
+    qdeviceRemovals,
     linksEvictedUntil: reading.linksEvictedUntil,
     contactLosses: reading.contact.histories(),
     quorumLosses: reading.quorum.histories(),
@@ -168,10 +189,12 @@ function createBeforeExitCheck(entries: readonly JournalEntry[]): JournalScanSta
 function applyJournalEntry(reading: JournalScanState, entry: JournalEntry): void {
   const { event, by, atMs, sinceMs } = entry;
   const node = reading.node(by);
+  if ("ringId" in event || event.kind === "observation-started") handleSettledMembership(node, entry);
   switch (event.kind) {
     case "node-left":
       if (isDelayedRecord(reading, entry, event.nodeId)) reading.contact.find(entry, event.nodeId);
       else reading.contact.begin(entry, event.nodeId, toTokenState(event.isTokenLost));
+      if (event.ringId === undefined && sinceMs === undefined) prolongStall(reading, entry);
       break;
     case "node-joined":
       if (sinceMs === undefined) reading.node(event.nodeId).lastJoin = entry;
@@ -179,6 +202,9 @@ function applyJournalEntry(reading: JournalScanState, entry: JournalEntry): void
       break;
     case "node-added":
       if (!event.isMember && event.nodeId !== by) reading.contact.find(entry, event.nodeId);
+      break;
+    case "config-changed":
+      addConfigChange(reading, entry, event);
       break;
     case "link-down":
       reading.link(event.link).begin(entry, event.nodeId);
@@ -257,6 +283,18 @@ function applyJournalEntry(reading: JournalScanState, entry: JournalEntry): void
     case "totem-configured": // See clocks/timers.ts.
       break;
   }
+}
+
+function addConfigChange(reading: JournalScanState, entry: JournalEntry, edit: ConfigEdit): void {
+  const { by, atMs, sinceMs = atMs } = entry;
+  reading.configChanges.push({ ...periodEndingAtEntry(entry, sinceMs), edit });
+  if (edit.subject !== "qdevice") return;
+  const node = reading.node(by);
+  if (node.qdeviceRemoval) node.qdeviceRemoval.endMs = atMs;
+  delete node.qdeviceRemoval;
+  if (edit.action !== "removed") return;
+  node.qdeviceRemoval = { ...periodEndingAtEntry(entry, sinceMs), endMs: Infinity };
+  reading.qdeviceRemovals.push(node.qdeviceRemoval);
 }
 
 function toTokenState(isTokenLost: boolean | undefined): TokenStateBeforeDrop {
@@ -444,19 +482,41 @@ function beginStall(reading: JournalScanState, { by, atMs, sinceMs = atMs }: Jou
     isTokenLost: true,
     times: 1,
   };
+  node.lastStall = node.stall;
   reading.stalls.push(node.stall);
 }
 
 function endStall(node: NodeScanState, atMs: number): void {
   if (node.stall) node.stall.endMs = Math.max(node.stall.startMs, atMs);
   delete node.stall;
+  delete node.isAwaitingRing;
+}
+
+/**
+ * Handles a node that was dropped without a ring ID: totem has formed a membership, but votequorum has not announced it.
+ * Until it does, corosync still delivers no messages, and keeps its old flag "quorate".
+ */
+function prolongStall(reading: JournalScanState, { by, atMs }: JournalEntry): void {
+  const node = reading.node(by);
+  const { lastStall, recordsRings = false } = node;
+  const mayLackEnd = !recordsRings || atMs < (reading.evictedUntil.get(by) ?? 0);
+  if (lastStall === undefined || mayLackEnd || lastStall.endMs < atMs - RECORDING_LAG_MS) return;
+  lastStall.endMs = Infinity;
+  node.stall = lastStall;
+  node.isAwaitingRing = true;
+}
+
+function handleSettledMembership(node: NodeScanState, { event, atMs, sinceMs = atMs }: JournalEntry): void {
+  if ("ringId" in event) node.recordsRings = true;
+  if (node.isAwaitingRing) endStall(node, sinceMs);
 }
 
 /** Uses a node's current view to end the losses whose end no journal has recorded. */
 function applyCurrentView(reading: JournalScanState, node: NodeId, view: CurrentNodeView): void {
   if (reading.node(node).silence) return;
   reading.quorum.settle(!view.isQuorate, node);
-  reading.qdevice.settle(view.lacksQdeviceVote, node);
+  // Without a quorum device no vote is lacking, but a lost one has not come back either.
+  if (!reading.node(node).qdeviceRemoval) reading.qdevice.settle(view.lacksQdeviceVote, node);
   for (const member of view.members) reading.contact.settle(false, node, member);
   for (const { nodeId, link, connected } of view.links) {
     reading.link(link).settle(!connected, node, nodeId);

@@ -1,5 +1,6 @@
 // What the journals show, as periods on one clock. The later stages read nothing else: they never see an event.
 import type { Group } from "../../groups.ts";
+import type { ConfigEdit } from "../../state/cmap/config-edits.ts";
 import type { DegradedLink } from "../../state/quorum/change.ts";
 import type { DegradationSign } from "../../state/ring/degradation.ts";
 import type { ClockPause } from "../clocks/pauses.ts";
@@ -21,6 +22,8 @@ export interface Timeline {
   /** How long a node can keep its old quorum state while it waits for the quorum device. */
   readonly qdeviceWaitMs: number;
   readonly isTwoNode: boolean;
+  /** Whether the cluster is known to have no quorum device now. */
+  readonly hasNoQdevice: boolean;
   readonly nowMs: number;
   readonly timersAt: TotemTimersLookup;
 
@@ -45,6 +48,9 @@ export interface Timeline {
   readonly quorumLosses: PeriodIndex<LossPeriod>;
   readonly qdeviceLosses: PeriodIndex<LossPeriod>;
   readonly expectedVotes: PeriodIndex<ExpectedVotesChange>;
+  readonly configChanges: PeriodIndex<ConfigChange>;
+  /** From the removal of the quorum device until one is added. */
+  readonly qdeviceRemovals: PeriodIndex<Period>;
 }
 
 /** A time in which corosync did not run on a node, by that node's own record. */
@@ -116,6 +122,11 @@ export interface ExpectedVotesChange extends Period {
   readonly from: number;
   readonly to: number;
   readonly isDecrease: boolean;
+}
+
+/** A node took over an edit of corosync.conf at some time in this period. */
+export interface ConfigChange extends Period {
+  readonly edit: ConfigEdit;
 }
 
 export function isHangOrPause({ kind }: Downtime): boolean {

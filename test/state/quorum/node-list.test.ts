@@ -3,6 +3,7 @@ import assert from "node:assert/strict";
 import { test } from "node:test";
 import { parseSamples } from "../../../lab/samples.ts";
 import type { ClusterConfig, ConfiguredNode } from "../../../src/state/cmap/cluster-config.ts";
+import { configEditText } from "../../../src/state/cmap/config-edits.ts";
 import { detectAllFindings } from "../../../src/state/health/explain.ts";
 import type { CorosyncEvent } from "../../../src/state/quorum/corosync-event.ts";
 import { currentQuorumState } from "../../../src/state/quorum/current.ts";
@@ -14,6 +15,7 @@ import {
   cmap,
   config,
   connected,
+  disconnected,
   healthy,
   kinds,
   membership,
@@ -72,9 +74,28 @@ test("a node that reuses a removed node's ID and joins before the node list is r
 test("a node that is renamed or gets another address keeps its counters, and is not recorded as added", () => {
   for (const same of [node(2, "renamed"), node(2, "b", 9)]) {
     const { state, changes } = run([read(3000, [one, same, three])], withoutTwo);
-    assert.deepEqual(changes, []);
+    assert.ok(!kinds(changes).includes("node-added"));
     assert.equal(state.counters.nodes[2]?.leaves, 1);
   }
+});
+
+function editsOf(events: readonly CorosyncEvent[], before: State): readonly string[] {
+  return run(events, before).changes.flatMap((each) => (each.kind === "config-changed" ? configEditText(each) : []));
+}
+
+test("edits are recorded after a reload or a watched start of corosync, but not if their time is unknown", () => {
+  const before = run([read(1000, [one, two, three], { links: [0] })], healthy).state;
+  const edited = read(5000, [one, node(2, "b", 9), node(3, "fresh", 8)], { links: [0] });
+  const edits = ["c was removed", "fresh was added", "link 0 was changed"];
+  assert.deepEqual(editsOf([edited], before), edits);
+  const start = [disconnected(3000), connected(4000, "boot/2"), edited];
+  assert.deepEqual(editsOf(start, restarted(before, 2000)), edits);
+  assert.deepEqual(editsOf([connected(4000), edited], restarted(before, 2000)), []);
+});
+
+test("keys that a refused reload deletes from cmap, and that the next reload restores, are no edits", () => {
+  const refused = read(3000, [{ ...one, addresses: ["10.0.0.7"] }], { isReloadFailed: true });
+  assert.deepEqual(editsOf([refused, read(8000, [one, two, three])], listed), []);
 });
 
 test("the exporter keeps the settings that a refused reload deletes from cmap, also across its own restart", () => {

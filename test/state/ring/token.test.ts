@@ -15,7 +15,9 @@ import {
   healthy,
   kinds,
   membership,
+  nodelist,
   poll,
+  quorum as quorumCallback,
   run,
   tokenArrived,
   tokenAway,
@@ -197,4 +199,15 @@ test("token losses are not recorded while the node is the only member", () => {
   const { state, changes } = run([tokenAway(4000, 3000, timedOut), ...membership(4200, [1])], alone);
   assert.deepEqual(changes, []);
   assert.deepEqual(gapCounts(state), [0, 0, 0, 0]);
+});
+
+test("a token that was lost because a member booted within the timeouts does not count as late", () => {
+  const ring = (ms: number, ringSequence: number) => [{ ...nodelist(ms, ALL), ringSequence }, quorumCallback(ms, true)];
+  function lostTokensWith(nextSequence: number): number | undefined {
+    const lost = [...ring(1200, 0x16), poll(1300, ALL), poll(2900, ALL), tokenAway(3000, 1900, timedOut)];
+    return gapCounts(run([...lost, ...ring(4000, nextSequence), poll(4100, ALL)], sampled).state).at(-1);
+  }
+  // The sequences are from a node that Pacemaker had fenced, and from a ring that formed again.
+  assert.equal(lostTokensWith(0x1f), 0);
+  assert.equal(lostTokensWith(0x1a), 1);
 });

@@ -1,0 +1,46 @@
+// Edits of corosync.conf. They come before the leftovers, because they explain changes of votes and links.
+import { groupBy } from "../../groups.ts";
+import { configEditText } from "../../state/cmap/config-edits.ts";
+import { nodesOf, type Period, periodLengthMs } from "../periods.ts";
+import { wasStartRecorded } from "../timeline/losses.ts";
+import type { ConfigChange, Timeline } from "../timeline/timeline.ts";
+import { ADMIN_STEP_GAP_MS, CROSS_NODE_SKEW_MS } from "../tolerances.ts";
+import type { KnownFaults } from "./consequences.ts";
+import { createFaultWithCause } from "./decide.ts";
+import { faultExtentOf } from "./extent.ts";
+import type { Fault } from "./fault.ts";
+import { groupSimultaneous } from "./repeats.ts";
+
+export function configChangeFaults({ faults, timeline }: KnownFaults): readonly Fault[] {
+  const told = new Set(faults.all.flatMap(({ configChanges }) => configChanges));
+  // A change that is read after a long hang has no usable time.
+  const changes = timeline.configChanges.all.filter(
+    (change) => !told.has(change) && periodLengthMs(change) < ADMIN_STEP_GAP_MS,
+  );
+  // First join the nodes that took over the same edit, then the edits of the same reload.
+  const edits = groupSimultaneous(
+    changes,
+    ({ edit }) => configEditText(edit),
+    (first, next) => next.startMs < first.endMs + CROSS_NODE_SKEW_MS,
+  );
+  const reloads = groupBy(edits, (group) => `${group[0].startMs} ${nodesOf(group).join()}`);
+  return [...reloads.values()].map((reload) => {
+    const configChanges = reload.flat();
+    const steps = configChanges.flatMap((change) => qdeviceStopsFor(change, timeline));
+    const extent = { ...faultExtentOf([...configChanges, ...steps]), nodes: nodesOf(configChanges) };
+    return { ...createFaultWithCause({ name: "config-changed", cause: "reconfigured" }, extent), configChanges };
+  });
+}
+
+/**
+ * The moments at which corosync-qdevice was stopped for the removal of its device. pcs and crmsh do that before the
+ * reload, and pvecm after it.
+ */
+function qdeviceStopsFor({ nodes, edit, startMs, endMs }: ConfigChange, timeline: Timeline): readonly Period[] {
+  if (edit.subject !== "qdevice" || edit.action !== "removed") return [];
+  const fromMs = startMs - ADMIN_STEP_GAP_MS;
+  return nodes
+    .flatMap((node) => timeline.qdeviceLosses.of(node, startMs, endMs + ADMIN_STEP_GAP_MS))
+    .filter((loss) => wasStartRecorded(loss) && loss.startMs > fromMs)
+    .map((loss) => ({ nodes, startMs: loss.startMs, endMs: loss.startMs }));
+}
