@@ -12,8 +12,10 @@ const severityLabels: Readonly<Record<Severity, Html>> = {
   info: html`<span class="quiet">Note</span>`,
 };
 
-export function renderFindings(status: StatusDocument): Html {
-  const items = [...status.findings.map(renderFinding), ...problemsNotInFindings(status).map(renderProblem)];
+/** @param shown messages that stand elsewhere on the page */
+export function renderFindings(status: StatusDocument, shown: readonly string[] = []): Html {
+  const findings = status.findings.filter(({ message }) => !shown.includes(message));
+  const items = [...findings.map(renderFinding), ...problemsNotInFindings(status).map(renderProblem)];
   if (items.length === 0) return html``;
   return html`<h2>Findings</h2>
     <ul class="rows">

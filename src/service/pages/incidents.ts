@@ -60,6 +60,11 @@ export function renderIncidents(incidents: readonly ExplainedIncident[], { time,
     </p>`;
 }
 
+/** What the newest incident says, which is open when the page loads. */
+export function openFaultMessages(incidents: readonly ExplainedIncident[]): readonly string[] {
+  return (incidents.at(-1)?.faults ?? []).slice(0, MAX_FAULTS_PER_INCIDENT).map(({ message }) => message);
+}
+
 function isMinorIncident({ affectsQuorum, faults }: ExplainedIncident): boolean {
   return !affectsQuorum && faults.every(({ cause }) => ["link", "stalled", "interrupted"].includes(cause));
 }

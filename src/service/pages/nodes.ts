@@ -57,7 +57,7 @@ export async function renderNodes(status: StatusDocument, nodes: readonly ShownN
   const missingFirst = [...nodes.filter(isMissing), ...nodes.filter((node) => !isMissing(node))];
   const rows: Html[] = [];
   for await (const batch of inYieldingBatches(missingFirst, NODES_PER_BATCH)) {
-    rows.push(...batch.map((node) => renderNode(node, linkNumbers)));
+    rows.push(...batch.map((node) => renderNode(node, linkNumbers, status)));
   }
   return html`<h2>Nodes</h2>
     <div class="scrolls">
@@ -78,22 +78,23 @@ export async function renderNodes(status: StatusDocument, nodes: readonly ShownN
     ${renderClusterDetails(status)}`;
 }
 
-function renderNode(node: ShownNode, linkNumbers: readonly number[]): Html {
+function renderNode(node: ShownNode, linkNumbers: readonly number[], status: StatusDocument): Html {
   const links = linkNumbers.map((number) => node.links.find(({ link }) => link === number));
   return html`<tr>
     <th scope="row">${renderNodeName(node)}</th>
-    <td>${renderState(node)}</td>
+    <td>${renderState(node, status)}</td>
     <td>${node.seen?.votes}</td>
     ${links.map((link) => html`<td>${link && renderLink(link)}</td>`)}
   </tr>`;
 }
 
-function renderState({ seen, isOwn }: ShownNode): Html {
+function renderState({ seen, isOwn }: ShownNode, status: StatusDocument): Html {
   switch (seen?.state) {
     case undefined:
       return withToneSymbol("unknown", "unknown");
     case "member":
-      return withToneSymbol("good", isOwn ? "this node" : "member");
+      // The members of a partition without quorum are as badly off as this node.
+      return withToneSymbol(status.quorum?.quorate ? "good" : "bad", isOwn ? "this node" : "member");
     case "leaving":
       return withToneSymbol("bad", "leaving");
     case "dead":

@@ -6,13 +6,12 @@ import type { ExplainedIncident } from "../../why/text/text.ts";
 import { renderRecentEvents } from "./events.ts";
 import { renderFindings } from "./findings.ts";
 import { type Html, html } from "./html.ts";
-import { renderIncidents } from "./incidents.ts";
+import { openFaultMessages, renderIncidents } from "./incidents.ts";
 import { renderLayout } from "./layout.ts";
 import { isMissing, renderNodeName, renderNodes, type ShownNode } from "./nodes.ts";
 import { renderReceivers } from "./receivers.ts";
 import { yieldToEventLoop } from "./steps.ts";
-import { durationText } from "../../text.ts";
-import { DAY_MS, renderTime } from "./time.ts";
+import { ageText, DAY_MS, renderTime } from "./time.ts";
 import { withToneSymbol, symbols } from "./tone.ts";
 import { type PageVerdict, statusPageVerdict } from "./verdict.ts";
 
@@ -44,7 +43,7 @@ export async function renderStatusPage(content: PageContent): Promise<string> {
         ${renderTime(nowMs)}
       </p>
       ${renderVerdict(verdict, nodes.filter(isMissing), status)}
-      <section id="findings">${renderFindings(status)}</section>
+      <section id="findings">${renderFindings(status, openFaultMessages(incidents))}</section>
       <section id="timeline">${timeline}</section>
       <div class="columns">
         <div>
@@ -89,6 +88,6 @@ function renderRecentQuorumLoss({ counters, time }: StatusDocument): Html {
   if (!isRecent) return html``;
   return html`<p>
     This node last lost quorum
-    <a href="#incidents">${durationText(ageMs)} ago</a>.
+    <a href="#incidents">${ageText(ageMs)}</a>.
   </p>`;
 }

@@ -25,7 +25,13 @@ export function renderTime(ms: number, text = utcDateTimeText(ms)): Html {
   return html`<time datetime="${new Date(ms).toISOString()}" title="${utcDateTimeText(ms)}">${text}</time>`;
 }
 
+/** For example "2 min ago". Seconds matter for the length of an outage, but not for long in an age. */
+export function ageText(ms: number): string {
+  const isMinutes = ms >= 1.5 * MINUTE_MS && ms < HOUR_MS;
+  return `${isMinutes ? `${Math.round(ms / MINUTE_MS)} min` : durationText(ms)} ago`;
+}
+
 /** Renders a time with its age, unless the clock has been set back since. */
 export function renderTimeWithAge(ms: number, nowMs: number): Html {
-  return html`${ms <= nowMs && `${durationText(nowMs - ms)} ago, `}${renderTime(ms)}`;
+  return html`${ms <= nowMs && `${ageText(nowMs - ms)}, `}${renderTime(ms)}`;
 }

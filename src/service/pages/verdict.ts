@@ -23,9 +23,10 @@ const toneByEffect: Readonly<Record<FindingEffect, StatusTone>> = {
 };
 
 export function statusPageVerdict(status: StatusDocument): PageVerdict {
-  const { quorum, summary } = status;
+  const { quorum, summary, lastExit } = status;
   if (quorum === null) {
-    return { tone: "unknown", headline: "Quorum unknown", detail: `${summary}.`, help: "docs/troubleshooting" };
+    const headline = lastExit === undefined ? "Quorum unknown" : "corosync is not running";
+    return { tone: "unknown", headline, detail: `${summary}.`, help: "docs/troubleshooting" };
   }
   const worst = worstFinding(status);
   if (worst === undefined) return { ...exporterHealthVerdict(status), detail: toleratedFailuresText(quorum) };

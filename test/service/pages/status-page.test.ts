@@ -221,3 +221,17 @@ test("some of 100 concurrent page requests get 503, and a later request is serve
   assert.deepEqual(new Set(answers.map(({ status }) => status)), new Set([200, 503]));
   assert.equal((await get("/")).status, 200);
 });
+
+test("a node without quorum is marked red, its explanation stands once, and ages are rounded", async (t) => {
+  const events = [observing(900), ...vanishes(121, 3)];
+  const pageWith = async (findings: readonly Finding[]) =>
+    textOf(
+      (await (await serve(t, {}, scene({ size: 3, missing: [2, 3], events, status: { findings } }))).get("/")).body,
+    );
+  const text = await pageWith([]);
+  assert.match(text, /✕ this node/);
+  assert.match(text, / 2 min ago/);
+  const [message = assert.fail(text)] = /Contact with node3 was lost: [^.]+\./.exec(text) ?? [];
+  const repeated = await pageWith([{ ...late, code: "node-missing", message }]);
+  assert.equal(repeated.split(message).length, 2);
+});
