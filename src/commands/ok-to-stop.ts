@@ -5,6 +5,8 @@ import { findExporter, type FindExporterResult } from "../peers/find-exporter.ts
 import { okToStop, answerByVerdictCode, stopWarnings, type StopVerdict } from "./cluster/ok-to-stop.ts";
 import { fetchAllNodeStatuses } from "../peers/peers.ts";
 import { flagTable } from "../config/flags/flag-table.ts";
+import { createHostAccess } from "./doctor/host.ts";
+import { findQnetdOnThisNode } from "./doctor/qnetd-route.ts";
 import { detectStandaloneHost } from "./doctor/standalone.ts";
 import type { Environment } from "../config/flags/command-line.ts";
 import { wrapParagraph } from "./help/layout.ts";
@@ -48,7 +50,8 @@ async function queryStopVerdict(
   const nodes = await fetchAllNodeStatuses(exporter);
   // Nodes are identified by ID, because two nodes can have the same name.
   const asked = words.length > 0 ? words : [String(ownNodeId(exporter.status) ?? "")];
-  const verdict = okToStop(nodes, asked);
+  const qnetdHost = exporter.isLocal ? await findQnetdOnThisNode(createHostAccess(env), exporter.status) : undefined;
+  const verdict = okToStop(nodes, asked, qnetdHost);
   const standalone = await detectStandaloneHost(exporter, env);
   if (verdict.code === "no-state" && standalone !== undefined)
     return { code: verdict.code, reason: `${standalone}.`, notes: [] };

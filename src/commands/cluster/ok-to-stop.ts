@@ -1,4 +1,5 @@
 // Decides whether nodes may be stopped. YES needs proof: whatever no exporter can confirm counts against it.
+import { hasWorkingQuorum } from "../../api/health.ts";
 import { findNodesByName, type NamedNode } from "../../api/node-names.ts";
 import type { StatusDocument } from "../../api/status.ts";
 import { listNames } from "../../text.ts";
@@ -49,13 +50,20 @@ interface NodeReport extends NamedNode {
   readonly status: StatusDocument | null;
 }
 
+export interface QnetdHost {
+  readonly nodeId: number;
+  /** A sentence on how the quorum device depends on the node. */
+  readonly text: string;
+}
+
 const ASK_AGAIN_ADVICE = "Ask again soon.";
 
 /**
  * Decides whether the cluster keeps quorum if some nodes stop now.
  * @param asked the nodes to stop, by name, ID or host name
+ * @param qnetdHost a node that the quorum device is known to depend on
  */
-export function okToStop(reports: readonly NodeReport[], asked: readonly string[]): StopVerdict {
+export function okToStop(reports: readonly NodeReport[], asked: readonly string[], qnetdHost?: QnetdHost): StopVerdict {
   const views = availableNodeViews(reports);
   const partition = findPartition(reports, views);
   if (partition === undefined) {
@@ -75,9 +83,11 @@ export function okToStop(reports: readonly NodeReport[], asked: readonly string[
   }
   if (obstacle) return obstacle;
 
-  const verdict = stopping.some(({ isMember }) => isMember)
+  const byNodes = stopping.some(({ isMember }) => isMember)
     ? verdictFromRemainingVotes(reports, partition, stopping)
     : verdictForNonMembers(views, partition, stopping);
+  const verdict =
+    qnetdHost && hasNode(stopping, qnetdHost) ? verdictWithoutDevice(byNodes, qnetdHost, partition, stopping) : byNodes;
   // Skip the checks for a failing ring if the answer is already NO, because another failure cannot make it YES.
   if (answerByVerdictCode[verdict.code] === "no") return verdict;
   return (
@@ -139,7 +149,9 @@ function requireStableMembership(all: readonly VoterView[], partition: Partition
     reason: "nodes are joining or leaving.",
     advice: ASK_AGAIN_ADVICE,
   };
-  const split: StopVerdict = { code: "split-brain", reason: "the cluster is split, and two partitions have quorum." };
+  const split: StopVerdict = views.every(({ status }) => hasWorkingQuorum(status))
+    ? { code: "split-brain", reason: "the cluster is split, and two partitions have quorum." }
+    : changing;
   // If any node has quorum, ignore the others: an isolated node can stay blocked without affecting the quorate ones.
   const relevant = views.length > 0 ? views : all;
   if (relevant.some(({ quorum }) => quorum.blockedSince !== null)) {
@@ -280,10 +292,7 @@ function verdictFromRemainingVotes(
   const leaving = stopping.filter(({ isMember }) => isMember);
   const count = countRemainingVotes(partition, leaving);
   const { confirmedVotes, possibleVotes, neededVotes, leastNeededVotes } = count;
-  const range = (low: number, high: number) => (low === high ? `${low}` : `${low} to ${high}`);
-  const remain = `${range(confirmedVotes, possibleVotes)} of ${partition.quorum.expectedVotes} votes would remain`;
-  const needed = `${range(leastNeededVotes, neededVotes)} ${neededVotes === 1 ? "is" : "are"} needed`;
-  const reason = `without ${listNames(leaving)}, ${remain}, and ${needed}.`;
+  const reason = `without ${listNames(leaving)}, ${remainingVotesText(partition, count)}.`;
   if (possibleVotes < leastNeededVotes) {
     return { code: "too-few-votes", reason, advice: adviceForTooFewVotes(partition, stopping) };
   }
@@ -292,6 +301,38 @@ function verdictFromRemainingVotes(
   }
   if (confirmedVotes - count.largestVote >= neededVotes) return { code: "quorum-kept", reason };
   return { code: "quorum-kept", reason, advice: "The next failure can then stop the cluster." };
+}
+
+/** Counts again for a stop that takes the quorum device down too. */
+function verdictWithoutDevice(
+  withDevice: StopVerdict,
+  { text }: QnetdHost,
+  partition: Partition,
+  stopping: readonly Voter[],
+): StopVerdict {
+  if (answerByVerdictCode[withDevice.code] === "no") return withDevice;
+  const nodes = partition.nodes.map((node) => ({ ...node, lacksDeviceVote: node.isMember }));
+  const leaving = nodes.filter((node) => hasNode(stopping, node));
+  const count = countRemainingVotes(
+    { ...partition, nodes },
+    leaving.filter(({ isMember }) => isMember),
+  );
+  const reason = `without ${listNames(leaving)} and the quorum device, ${remainingVotesText(partition, count)}.`;
+  if (count.possibleVotes < count.leastNeededVotes)
+    return { code: "too-few-votes", reason, advice: `${text} First move it to another host.` };
+  if (answerByVerdictCode[withDevice.code] === "unknown") return withDevice;
+  return {
+    code: count.confirmedVotes < count.neededVotes ? "unconfirmed-votes" : withDevice.code,
+    reason,
+    advice: text,
+  };
+}
+
+function remainingVotesText({ quorum }: Partition, count: RemainingVotes): string {
+  const { confirmedVotes, possibleVotes, neededVotes, leastNeededVotes } = count;
+  const range = (low: number, high: number) => (low === high ? `${low}` : `${low} to ${high}`);
+  const remain = `${range(confirmedVotes, possibleVotes)} of ${quorum.expectedVotes} votes would remain`;
+  return `${remain}, and ${range(leastNeededVotes, neededVotes)} ${neededVotes === 1 ? "is" : "are"} needed`;
 }
 
 function explainUncertainVotes(reports: readonly NodeReport[], partition: Partition, count: RemainingVotes): string {

@@ -353,3 +353,15 @@ test("ok-to-stop warns only of findings that affect the cluster's health and com
   }));
   assert.deepEqual(stopWarnings(reports), ["On #1, #2: A link loses packets."]);
 });
+
+test("the vote of a quorum device that goes down with the node does not count", () => {
+  function answer(size: number, asked: string): string {
+    const seen = { size, quorum: { qdevice: { votes: 1, voting: true } } };
+    const reports = namedNodes(statusOf(1, seen)).map((node) => ({ ...node, status: statusOf(node.nodeId, seen) }));
+    const { code, reason, advice } = okToStop(reports, [asked], { nodeId: 1, text: "It is a guest." });
+    return `${answerByVerdictCode[code]}: ${reason} ${advice}`;
+  }
+  assert.match(answer(2, "1"), /^no: without #1 and the quorum device, 1 of 3 votes .* It is a guest\. First move it/);
+  assert.match(answer(2, "2"), /^yes: without #2, 2 of 3 votes/);
+  assert.match(answer(4, "1"), /^yes: without #1 and the quorum device, 3 of 5 votes .* It is a guest\.$/);
+});

@@ -10,6 +10,7 @@ import { checkConfigVersion, checkCorosyncStart, checkNodeList } from "../../../
 import { checkClusterDesign } from "../../../src/commands/doctor/design.ts";
 import { checkQuorum, checkReceivers } from "../../../src/commands/doctor/exporter.ts";
 import { type HostAccess, createHostAccess } from "../../../src/commands/doctor/host.ts";
+import { checkQnetdRoute } from "../../../src/commands/doctor/qnetd-route.ts";
 import { checkRingAddresses } from "../../../src/commands/doctor/ring-addresses.ts";
 import { checkServiceFiles, checkServiceStart } from "../../../src/commands/doctor/service.ts";
 import { checkWatchdogs } from "../../../src/commands/doctor/watchdogs.ts";
@@ -269,4 +270,23 @@ exit 8`;
   assert.match(refused, /^failed: .* configuration: parse error in config: No node list$/m);
   assert.match(refused, /\/var\/log\/corosync\/own\.log/);
   assert.match(await checked(files, {}), /^warning: Cannot test .* not in the PATH/);
+});
+
+test("doctor warns if qnetd runs on this node or in one of its guests, but not behind an ordinary port", async (t) => {
+  const status = withConfig(seenBy(1), { quorum: { "quorum.device.net.host": "10.0.0.9" } });
+  const mac = "bc:24:11:00:00:09";
+  async function said(route: object, port: string): Promise<string> {
+    const prints = (entry: object) => `echo '${JSON.stringify([entry])}'`;
+    const toQnetd = prints({ dst: "10.0.0.9", dev: "vmbr0", ...route });
+    const host = withTools(t, hostWith({}), {
+      ip: `case "$*" in *neigh*) ${prints({ lladdr: mac })} ;; *10.0.0.9) ${toQnetd} ;; esac`,
+      bridge: prints({ mac, ifname: port }),
+    });
+    return textOf(await checkQnetdRoute(host, status));
+  }
+  for (const port of ["tap100i0", "veth100i0", "fwpr100p0", "vnet3"])
+    assert.match(await said({}, port), /^warning: .* runs in a guest of this host .* goes down with pve1/);
+  assert.match(await said({ gateway: "10.0.0.254" }, "tap101i0"), /is reached through a guest/);
+  assert.match(await said({ type: "local", dev: "lo" }, "eno1"), /runs on this host/);
+  for (const port of ["eno1", "bond0", "tap0"]) assert.equal(await said({}, port), "");
 });
