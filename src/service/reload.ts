@@ -1,5 +1,6 @@
 // Reloads the configuration files. If one is invalid, the current configuration stays, and the reload is retried until it
 // succeeds.
+import { SEE_DOCTOR_ADVICE } from "../api/config.ts";
 import { isDeepStrictEqual } from "node:util";
 import type { ConfigReport } from "../api/config.ts";
 import { type Config, receiverLines, loggableSettings } from "../config/config.ts";
@@ -43,8 +44,6 @@ const fallbackDescriptions: Readonly<Record<ConfigLoadFailure["inForce"], string
   "last valid file": "the last valid one is still used",
   "valid parts": "some or all of its receivers are not notified",
 };
-
-const RUN_DOCTOR_ADVICE = 'Run "votequorum-exporter doctor" as root on that node to see the mistake.';
 
 export function createReloader(first: StartupConfig, { read, keep, apply, log }: ReloaderDeps): Reloader {
   let { config, refusal } = first;
@@ -133,7 +132,7 @@ export function createReloader(first: StartupConfig, { read, keep, apply, log }:
     isLoaded: () => refusal === undefined,
     problems: () =>
       refusal
-        ? [`The configuration is invalid, so ${fallbackDescriptions[refusal.inForce]}. ${RUN_DOCTOR_ADVICE}`]
+        ? [`The configuration is invalid, so ${fallbackDescriptions[refusal.inForce]}. ${SEE_DOCTOR_ADVICE}`]
         : [],
     close() {
       isClosed = true;

@@ -1,4 +1,5 @@
 // All checks of `doctor`.
+import { SEE_DOCTOR_ADVICE } from "../../api/config.ts";
 import type { StatusDocument } from "../../api/status.ts";
 import type { NodeStatus } from "../cluster/compare.ts";
 import { failureText } from "../../peers/failure.ts";
@@ -41,17 +42,30 @@ export async function runAllChecks(
   }
   const { status, target } = exporter;
   const nodes = await fetchAllNodeStatuses(exporter);
+  const ofHost = host === undefined ? [] : await checkHost(host, status, nodes);
   return [
     passed("exporter", `The exporter answers at ${target.name}`),
     ...checkQuorum(status, nodes),
-    ...checkExporter(status),
-    ...(host === undefined ? [] : await checkHost(host, status, nodes)),
+    ...withConfigErrorOnce(status, ofHost),
     ...checkPeers(status, nodes),
     ...(host ? await checkPeersOutsideRing(host, exporter, nodes) : []),
     ...checkReceivers(status),
     ...checkCertificates(status),
     ...checkClusterDesign(status),
   ];
+}
+
+/**
+ * Returns the checks of the exporter and the host. The status says what an invalid configuration means and refers to
+ * `doctor`, and only the host's check knows the mistake, so the two become one.
+ */
+function withConfigErrorOnce(status: StatusDocument, ofHost: readonly CheckResult[]): readonly CheckResult[] {
+  const mistake = ofHost.find(({ code, outcome }) => code === "config" && outcome === "failed");
+  const ofExporter = checkExporter(status);
+  const referral = ofExporter.find(({ text }) => text.endsWith(SEE_DOCTOR_ADVICE));
+  if (mistake === undefined || referral === undefined) return [...ofExporter, ...ofHost];
+  const both = failed("config", referral.text.slice(0, -SEE_DOCTOR_ADVICE.length) + mistake.text);
+  return [...ofExporter.map((each) => (each === referral ? both : each)), ...ofHost.filter((each) => each !== mistake)];
 }
 
 async function checkHost(

@@ -79,7 +79,11 @@ test("reloading an invalid file fails with the reason, and keeps the current rec
   assert.equal((await exporter.scrape()).value(IS_LOADED), 0);
   assert.deepEqual(await sentCounts(), [1, 1, 1, 1]);
   const doctor = await runCommand(cluster.node(1), ["doctor"]);
-  assert.match(doctor.stdout, /^FAIL +The configuration is invalid/m);
+  assert.match(
+    doctor.stdout.replace(/\s+/g, " "),
+    /FAIL The configuration is invalid(?:(?!FAIL|doctor).)*config.yml:2/,
+  );
+  assert.equal(doctor.stdout.match(/config.yml:2/g)?.length, 1);
   assert.doesNotMatch(stdout + exporter.service.stderr, /s3cret/);
 });
 
