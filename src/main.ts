@@ -10,7 +10,7 @@ import { type CommandName, commandNames } from "./config/flags/flag-table.ts";
 import { UsageError } from "./config/usage-error.ts";
 import { loadAddon } from "./corosync/addon.ts";
 import { isConnectedToJournald, priorityPrefix } from "./runtime/system-log.ts";
-import { errorText, printable } from "./text.ts";
+import { errorText, printable, withoutPipes } from "./text.ts";
 
 const EXIT_FAILURE = 1;
 const EXIT_USAGE = 2;
@@ -116,7 +116,7 @@ async function runCommand<Name extends CommandName>(name: Name, argv: readonly s
   } catch (error) {
     if (!command.isPlugin) throw error;
     // Exit with UNKNOWN even for an internal error, because scripts read exit code 1 as WARNING or NO.
-    stdout.print(`VOTEQUORUM UNKNOWN: ${describeError(error)}`);
+    stdout.print(`VOTEQUORUM UNKNOWN: ${withoutPipes(describeError(error))}`);
     return EXIT_UNKNOWN;
   }
 }

@@ -1,4 +1,5 @@
 // What `status --cluster` prints below its first line.
+import { hasWorkingQuorum } from "../api/health.ts";
 import type { StatusDocument } from "../api/status.ts";
 import type { ClusterState } from "./cluster/compare-views.ts";
 import { conclusionText, explainUnreadableCorosync, availableNodeViews } from "./cluster/compare.ts";
@@ -51,7 +52,7 @@ function nodeRows(nodes: readonly NodeStatusResult[]): readonly Row[] {
     ["ID", "NODE", "QUORUM", "VOTES", "CONFIG", "SEES"],
     ...nodes.map(({ nodeId, name, status, failure }) => {
       if (!status?.quorum) {
-        const reason = failure?.reason ?? "no answer from corosync";
+        const reason = failure?.reason ?? (status?.lastExit ? "corosync has exited" : "no answer from corosync");
         return [nodeId, name, "?", "", "", reason + noteOn(nodeId)];
       }
       const { quorum, config } = status;
@@ -63,7 +64,7 @@ function nodeRows(nodes: readonly NodeStatusResult[]): readonly Row[] {
         quorum.quorate ? "yes" : "NO",
         `${quorum.totalVotes} of ${quorum.expectedVotes}`,
         config?.version ?? "-",
-        sees.join(" "),
+        sees.join(" ") + (quorum.quorate && !hasWorkingQuorum(status) ? " (blocked)" : ""),
       ];
     }),
   ];

@@ -11,10 +11,11 @@ import { checkConfigVersion, checkSharedMemory } from "./doctor/corosync.ts";
 import { createHostAccess } from "./doctor/host.ts";
 import { detectStandaloneHost } from "./doctor/standalone.ts";
 import { formatBullets } from "./help/layout.ts";
-import { printable } from "../text.ts";
+import { printable, withoutPipes } from "../text.ts";
 import type { Command } from "../runtime/command.ts";
 import { clusterDetailLines } from "./status-cluster.ts";
 import { nodeDetailLines } from "./status-node.ts";
+import { performanceData } from "./status-performance.ts";
 
 interface StatusOutput {
   readonly health: NagiosHealth;
@@ -32,7 +33,7 @@ export const command: Command<"status"> = {
     const { exporter, failures } = await findExporter(line, env);
     if (exporter === undefined) {
       print("VOTEQUORUM UNKNOWN: no exporter answers");
-      formatBullets(failures.map(failureText)).forEach(print);
+      formatBullets(failures.map(failureText)).map(withoutPipes).forEach(print);
       return exitCodes.UNKNOWN;
     }
     const report = line.flags.cluster ? await clusterReport(exporter, env) : nodeReport(exporter);
@@ -40,8 +41,8 @@ export const command: Command<"status"> = {
       print(printable(JSON.stringify(report.json)));
     } else {
       const headline = (await detectStandaloneHost(exporter, env)) ?? report.headline;
-      print(`VOTEQUORUM ${report.health}: ${printable(headline)}`);
-      report.details.forEach(print);
+      print(`VOTEQUORUM ${report.health}: ${withoutPipes(printable(headline))}${performanceData(exporter.status)}`);
+      report.details.map(withoutPipes).forEach(print);
     }
     return exitCodes[report.health];
   },

@@ -46,8 +46,11 @@ test("status is a Nagios check: a summary in the first line, and the state as ex
 
   const { exitCode, lines } = await run(status, env);
   assert.equal(exitCode, 0);
-  assert.equal(lines[0], "VOTEQUORUM OK: quorate, 5 of 5 votes, tolerates 2 failures");
-  assert.ok(lines.every((line) => line.length <= 80));
+  assert.equal(
+    lines[0],
+    "VOTEQUORUM OK: quorate, 5 of 5 votes, tolerates 2 failures | votes=5;;;0;5 votes_needed=3 failures_tolerated=2 nodes_missing=0 links_down=0",
+  );
+  assert.ok(lines.slice(1).every((line) => line.length <= 80));
 
   assert.ok(quorate.quorum !== null);
   const quorum = { ...quorate.quorum, nodeFailuresTolerated: 0 };
@@ -63,6 +66,15 @@ test("status is a Nagios check: a summary in the first line, and the state as ex
   const nobody = await run(status, env, `--url=${url}`);
   assert.equal(nobody.exitCode, 3);
   assert.match(nobody.text, /^VOTEQUORUM UNKNOWN: no exporter answers/);
+});
+
+test("a node's name cannot begin or change the performance data, in any line", async (t) => {
+  const name = `a|b='c"`;
+  const document = JSON.stringify(seenBy(1, [1, 2, 3, 4])).replaceAll("pve5", JSON.stringify(name).slice(1, -1));
+  const { env } = await running(t, { status: () => JSON.parse(document) as StatusDocument });
+  const { lines, text } = await run(status, env);
+  assert.equal(text.split("|").length, 2);
+  assert.match(lines[0] ?? "", /a node is missing: a\\u007cb='c" \|( [a-z_]+=\d+(;;;0;\d+)?)+$/);
 });
 
 /** Serves the status of node N at 127.0.0.N. Returns the flag for the first one. */
@@ -85,14 +97,14 @@ test("status --cluster shows the members that each node sees, missing answers an
   ]);
   const { exitCode, lines, text } = await run(status, {}, "--cluster", url);
   assert.equal(exitCode, 2);
-  assert.match(text, /^VOTEQUORUM CRITICAL: no quorum on pve1, pve2$/m);
+  assert.match(text, /^VOTEQUORUM CRITICAL: no quorum on pve1, pve2 \| votes=2;/m);
   assert.match(text, /2 partitions: pve1, pve2 \/ pve3, pve4\.$/m);
   assert.match(text, /Configuration versions differ: 7 on pve1, pve3, pve4; 6 on pve2/);
   assert.match(text, /^2 +pve2 +NO .* 1 2 - - -$/m);
   assert.match(text, /^4 +pve4 +yes .* - - 3 4 5$/m);
   assert.match(text, /^5 +pve5 +\? +connection refused \(others see it\)$/m);
   assertExample("status-cluster-partition", text);
-  assert.ok(lines.every((line) => line.length <= 80));
+  assert.ok(lines.slice(1).every((line) => line.length <= 80));
 });
 
 test("status --cluster prints each finding with the nodes that report it, and each next step once, even if all nodes agree", async (t) => {

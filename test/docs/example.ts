@@ -15,7 +15,7 @@ export interface Step {
   readonly output: string;
 }
 
-/** A line that stands for any number of lines. */
+/** A line that stands for any number of lines. After a "|", it stands for the performance data of `status`. */
 const OMISSION = "…";
 /** Of a shell, or of the demo. */
 const PROMPT = /^(?:\$|\w*>) /m;
@@ -60,6 +60,7 @@ function stepsOf(block: string): readonly Step[] {
 /** Dates, times and durations may differ. So may spaces and line breaks, which depend on their width. */
 export function matches(shown: string, printed: string): boolean {
   const pattern = shown
+    .replaceAll(` | ${OMISSION}`, " | DATA")
     .split(new RegExp(`^ *${OMISSION}$`, "m"))
     .map((part) => normalize(part).replace(/[$()*+.?[\\\]^{|}]/g, "\\$&"))
     .join(".*");
@@ -69,6 +70,7 @@ export function matches(shown: string, printed: string): boolean {
 function normalize(text: string): string {
   return text
     .trim()
+    .replace(/(?<=^VOTEQUORUM .* \| )votes=.*/gm, "DATA")
     .replace(/\s+/g, " ")
     .replace(/\d{4}-\d\d-\d\d/g, "DATE")
     .replace(/\d\d:\d\d:\d\d(?:\.\d+)?/g, "TIME")

@@ -10,6 +10,7 @@ import {
   type NodeView,
   availableNodeViews,
 } from "./compare.ts";
+import { detectBrokenPaths } from "./paths.ts";
 import { transportAdvice } from "../../state/health/transport.ts";
 import { listNames } from "../../text.ts";
 
@@ -104,7 +105,8 @@ export function compareSettings(nodes: readonly NodeStatus[]): readonly Conclusi
   ].flatMap((setting) => compareSetting(setting, views));
   const hasLikelierCause =
     differences.some(({ code }) => code === "ring-addresses-differ" || code === "transports-differ") ||
-    views.some(({ status }) => hasFinding(status, "bound-to-loopback"));
+    views.some(({ status }) => hasFinding(status, "bound-to-loopback")) ||
+    detectBrokenPaths(views) !== undefined;
   return hasLikelierCause ? differences : [...differences, ...suspectAuthkey(views), ...suspectNetwork(views)];
 }
 

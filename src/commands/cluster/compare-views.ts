@@ -1,9 +1,10 @@
 // The state of the whole cluster, from what each of its nodes sees.
-import { hasFinding, type NagiosHealth, healthOfSeverity } from "../../api/health.ts";
+import { hasWorkingQuorum, type NagiosHealth, healthOfSeverity, subjectsOf } from "../../api/health.ts";
 import type { StatusDocument } from "../../api/status.ts";
 import { severities } from "../../state/health/finding.ts";
 import { needsAttention, findingDefinitionOf, severityOf } from "../../state/health/table.ts";
 import { collectNodeFindings, type NodeFinding } from "./findings.ts";
+import { detectBrokenPaths } from "./paths.ts";
 import { compareSettings, type SettingsProblemCode } from "./compare-settings.ts";
 import {
   haveNoCommonMember,
@@ -19,7 +20,13 @@ import { memberIds } from "../../api/members.ts";
 import { listNames } from "../../text.ts";
 
 type ClusterProblemCode =
-  SettingsProblemCode | "split-brain" | "partitioned" | "membership-changing" | "nodes-missing" | "no-answer";
+  | SettingsProblemCode
+  | "split-brain"
+  | "path-broken"
+  | "partitioned"
+  | "membership-changing"
+  | "nodes-missing"
+  | "no-answer";
 
 export interface ClusterState {
   readonly health: NagiosHealth;
@@ -40,7 +47,9 @@ export function compareViews(nodes: readonly NodeStatus[], first: StatusDocument
   const views = availableNodeViews(nodes);
   if (views.length === 0) {
     const headline =
-      nodes.length === 0 ? "the exporter does not know the nodes of the cluster yet" : "no exporter sees corosync";
+      nodes.length === 0
+        ? "the exporter does not know the nodes of the cluster yet"
+        : `no exporter sees corosync${stoppedNodesSuffix(nodes)}`;
     return { health: "UNKNOWN", headline, conclusions: [], findings: [] };
   }
   const findings = collectNodeFindings(views, nodes);
@@ -54,7 +63,7 @@ export function compareViews(nodes: readonly NodeStatus[], first: StatusDocument
     reportUnansweredNodes(unknown, views),
   ];
   const aboutSettings = compareSettings(nodes);
-  const conclusions = sortBySeverity([split, ...aboutMembers, ...aboutSettings]);
+  const conclusions = sortBySeverity([split, detectBrokenPaths(views), ...aboutMembers, ...aboutSettings]);
   const found = worstFindingHeadline(findings);
   // An outage on a node makes a better headline than its cause. Without an outage, prefer what the comparison of the
   // nodes shows.
@@ -65,6 +74,11 @@ export function compareViews(nodes: readonly NodeStatus[], first: StatusDocument
   const { severity, text } =
     worst === undefined || worst.severity === "info" ? ({ severity: "info", text: agreement } as const) : worst;
   return { health: healthOfSeverity[severity], headline: text, conclusions, findings };
+}
+
+function stoppedNodesSuffix(nodes: readonly NodeStatus[]): string {
+  const stopped = nodes.filter(({ status }) => status?.lastExit?.hasCrashed === false);
+  return stopped.length === 0 ? "" : `: it was stopped on ${joinNodeNames(stopped)}`;
 }
 
 function sortBySeverity<Item extends Conclusion>(conclusions: readonly (Item | undefined)[]): readonly Item[] {
@@ -84,11 +98,14 @@ function worstFindingHeadline(findings: readonly NodeFinding[]): Conclusion | un
   );
   // For a risk, write "as seen on", because the node that reports it is often not the one that causes it.
   const where = effect === "outage" || effect === "fault" ? " on" : ", as seen on";
-  return { code: worst.code, severity: severityOf(worst), text: `${headline}${where} ${[...names].join(", ")}` };
+  const subjects = subjectsOf(effective, worst.code);
+  const text = `${headline}${where} ${[...names].join(", ")}${subjects && `: ${subjects}`}`;
+  return { code: worst.code, severity: severityOf(worst), text };
 }
 
+/** A split brain needs two sides that work. A blocked side runs no services, whatever its flag says. */
 export function detectSplitBrain(views: readonly NodeView[]): OptionalConclusion {
-  const quorate = views.filter((view) => view.quorum.quorate && !isQuorumPending(view));
+  const quorate = views.filter((view) => hasWorkingQuorum(view.status));
   const isSplit = quorate.some((a) => quorate.some((b) => haveNoCommonMember(a, b)));
   if (!isSplit) return undefined;
   return { code: "split-brain", severity: "critical", text: "split brain: several partitions have quorum" };
@@ -147,8 +164,4 @@ function reportUnansweredNodes(silent: readonly NodeStatus[], views: readonly No
   const mayBeQuorate = views.every(({ quorum }) => !quorum.quorate) && silent.some(({ status }) => status === null);
   const caveat = mayBeQuorate ? "there may be quorum, so run this there as well" : '"?" means unknown, not down';
   return { code: "no-answer", severity: "warning", text: `no answer from ${joinNodeNames(silent)}: ${caveat}` };
-}
-
-function isQuorumPending({ status }: NodeView): boolean {
-  return hasFinding(status, "quorum-pending");
 }

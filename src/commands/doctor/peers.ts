@@ -6,6 +6,7 @@ import { detectMembershipMismatch, detectSplitBrain } from "../cluster/compare-v
 import { conclusionText, explainUnreadableCorosync, availableNodeViews } from "../cluster/compare.ts";
 import { explainFailures, type FailureCode } from "../../peers/failure.ts";
 import { formatFindingNotes } from "../cluster/findings.ts";
+import { detectBrokenPaths } from "../cluster/paths.ts";
 import { isAboutExporter } from "../../state/health/table.ts";
 import { listNames } from "../../text.ts";
 import type { NodeStatusResult } from "../../peers/peers.ts";
@@ -29,7 +30,11 @@ export function checkPeers(status: StatusDocument, nodes: readonly NodeStatusRes
   const report = isClusterWorking(status) ? warning : failed;
   const views = availableNodeViews(nodes);
   const split = detectSplitBrain(views);
-  const differences = [detectMembershipMismatch(views) ?? [], compareSettings(nodes)].flat();
+  const differences = [
+    detectBrokenPaths(views) ?? [],
+    detectMembershipMismatch(views) ?? [],
+    compareSettings(nodes),
+  ].flat();
   const aboutExporters = peers.flatMap(({ name, status }) =>
     (status?.findings ?? []).filter(isAboutExporter).map((finding) => ({ ...finding, name })),
   );

@@ -34,10 +34,10 @@ export const topics: Readonly<Record<ProgramMode, HelpTopic>> = {
   status: {
     summary: "Show quorum, votes, nodes and links",
     description:
-      "Shows the cluster as this node sees it now. With `--cluster`, it shows which nodes see each other, and where their configurations differ. The first line and the exit code make it a check for Nagios and Icinga.",
+      "Shows the cluster as this node sees it now. With `--cluster`, it shows which nodes see each other, and where their configurations differ. It is a check for Nagios and Icinga, with performance data of this node.",
     exitCodes: {
       0: "OK: quorate with all nodes, and a node can fail",
-      1: "WARNING: the next failure costs quorum, a node is missing, a link is down, the quorum device is not voting, the configuration is unsafe or was refused, or the ring shows early signs of failure. With `--cluster` also: a node cannot be queried, or the nodes disagree",
+      1: "WARNING: the next failure costs quorum, a node is missing, a link is down, the quorum device is not voting, the configuration is unsafe or was refused, the ring shows early signs of failure, or a node may be unable to page. With `--cluster` also: a node cannot be queried, or the nodes disagree",
       2: "CRITICAL: no quorum, or services are blocked because the token is lost or membership is stuck. With `--cluster` also: the cluster is partitioned",
       3: "UNKNOWN: the exporter or corosync does not answer, or a flag or file is invalid",
     },

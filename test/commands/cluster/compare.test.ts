@@ -2,7 +2,7 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import { healthOf, healthSummary } from "../../../src/api/health.ts";
-import type { StatusDocument, StatusNode } from "../../../src/api/status.ts";
+import type { StatusDocument, StatusNode, StatusQuorum } from "../../../src/api/status.ts";
 import { conclusionText, explainUnreadableCorosync } from "../../../src/commands/cluster/compare.ts";
 import { formatFindingNotes } from "../../../src/commands/cluster/findings.ts";
 import { compareViews } from "../../../src/commands/cluster/compare-views.ts";
@@ -51,8 +51,8 @@ test("with an exporter of version 0.1.0, a member is unreachable if all its link
   const said = (status: StatusDocument, more: typeof links = []) =>
     healthSummary(withFacts(status, { links: [...links, ...more] }));
   assert.match(said(seenBy(1)), /, but all links to a member are down$/);
-  assert.match(said(seenBy(1), [linkTo(5, 2)]), /, but a link is down$/);
-  assert.match(said(seenBy(1, [1, 2, 3, 4])), /, but a node is missing$/);
+  assert.match(said(seenBy(1), [linkTo(5, 2)]), /, but a link is down: link 0 to pve5 and link 1 to pve5$/);
+  assert.match(said(seenBy(1, [1, 2, 3, 4])), /, but a node is missing: pve5$/);
 });
 
 test("split brain is reported if quorate nodes have no member in common, but not if their member lists overlap", () => {
@@ -284,4 +284,36 @@ test("the same finding on several nodes is one note, and no advice is given twic
     "On pve1, pve2: Link 0 is bad. Check the cable.",
     "On pve3: Link 1 is bad.",
   ]);
+});
+
+test("a split brain needs two sides that work", () => {
+  const split = (quorum: Partial<StatusQuorum>) =>
+    compared((id) => (id > 2 ? seenBy(id, [3, 4, 5]) : withQuorum(seenBy(id, [1, 2]), { quorate: true, ...quorum })));
+  const forced = { expectedVotes: 2, quorumVotes: 2 };
+  assert.match(split(forced).join(), /split brain/);
+  assert.doesNotMatch(split({ syncInProgress: true }).join(), /split brain/);
+  assert.doesNotMatch(split({ ...forced, blockedSince: "2026-01-31T12:00:00.000Z" }).join(), /split brain/);
+});
+
+test("nodes that do not reach each other are named if another node reaches both", () => {
+  const site = (id: number) => Math.ceil(id / 2);
+  const withLinks = (isUp: (a: number, b: number) => boolean) =>
+    compared((id) =>
+      withFacts(seenBy(id), { links: NODE_IDS.filter((to) => to !== id).map((to) => linkTo(to, 0, isUp(id, to))) }),
+    ).join();
+  assert.match(
+    withLinks((a, b) => site(a) + site(b) !== 3),
+    /all links are down from pve1 and pve2 to pve3 and pve4, although another node reaches both/,
+  );
+  assert.doesNotMatch(
+    withLinks((a, b) => a < 3 === b < 3),
+    /another node/,
+  );
+});
+
+test("if corosync was stopped everywhere, the headline says so", () => {
+  const lastExit = { time: "2026-01-31T12:00:00.000Z", hasCrashed: false };
+  const nodes = clusterOf((id) => ({ ...seenBy(id), up: false, quorum: null, ...(id < 5 && { lastExit }) }));
+  const { headline } = compareViews(nodes, seenBy(1));
+  assert.equal(headline, "no exporter sees corosync: it was stopped on pve1, pve2, pve3, pve4");
 });
