@@ -47,7 +47,7 @@ export const topics: Readonly<Record<ProgramMode, HelpTopic>> = {
   why: {
     summary: "Explain why quorum or a node was lost",
     description:
-      "Reads the events that the exporters of all nodes recorded, explains the latest incident, and lists the others. With a node name or ID, it explains the latest incident of that node. It names a cause only if the evidence is conclusive; otherwise it says what to check. Run it as root, so that it can also look in the system log for who fenced a node.",
+      "Explains the latest incident, of the cluster or of the given node, from the journals of all nodes. It names a cause only if the evidence is conclusive. As root, it also looks in the system log for who fenced a node.",
     exitCodes: {
       0: "The events were read, whether or not there was an incident",
       3: "No events could be read, the node is unknown, or a flag or file is invalid",
@@ -58,7 +58,7 @@ export const topics: Readonly<Record<ProgramMode, HelpTopic>> = {
   "ok-to-stop": {
     summary: "Check whether nodes can stop without losing quorum",
     description:
-      "Queries all nodes, and works out whether the others keep quorum if the given nodes stop now. Nodes are given by name or ID; the default is this node. The answer is about quorum only: move services away first.",
+      "Works out whether the others keep quorum if the given nodes stop now. Nodes are given by name or ID; the default is this node. The answer is about quorum only: move services away first.",
     exitCodes: {
       0: "YES: the other nodes keep quorum",
       1: "NO: they would lose quorum, or have none now",
@@ -73,7 +73,7 @@ export const topics: Readonly<Record<ProgramMode, HelpTopic>> = {
   doctor: {
     summary: "Check the setup, and say how to fix problems",
     description:
-      "Checks the exporter, corosync, this host, the alert receivers, and the connection to the exporter of every other node. Lines marked `FAIL` are problems. Lines marked `WARN` are warnings: the cluster works now, but they can cause trouble later. Run it as root. With `--url`, the checks of this host are skipped.",
+      "Checks the exporter, corosync, this host, the receivers and the other exporters. `FAIL` marks a problem, and `WARN` what can cause trouble later. Run it as root. With `--url`, the checks of this host are skipped.",
     exitCodes: {
       0: "No check failed; there may be warnings",
       1: "At least one check failed",
@@ -101,7 +101,7 @@ export const topics: Readonly<Record<ProgramMode, HelpTopic>> = {
   reload: {
     summary: "Apply changes of the configuration file",
     description:
-      "Makes the running exporter read its files with receivers again, and prints why if it refuses them. It then goes on as before. `systemctl reload votequorum-exporter` runs this command. Run it as root.",
+      "Makes the running exporter read its receivers again. If it refuses them, it says why and keeps the old ones. `systemctl reload votequorum-exporter` runs this command. Run it as root.",
     exitCodes: {
       0: "The new configuration is in use",
       1: "A file is invalid, or the exporter does not answer",

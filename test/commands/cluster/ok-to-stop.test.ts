@@ -205,7 +205,7 @@ test("ok-to-stop uses the two_node setting of the node that remains", () => {
 test("the manual lists every verdict code of ok-to-stop with its answer", () => {
   const manual = readFileSync("docs/operate/maintenance.md", "utf8");
   for (const [code, answer] of Object.entries(answerByVerdictCode)) {
-    assert.match(manual, new RegExp(`^\\| \`${answer}\` .*\`${code}\``, "m"));
+    assert.match(manual, new RegExp(`^- \`${answer}\`: .*\`${code}\``, "m"));
   }
 });
 
