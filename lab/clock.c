@@ -45,9 +45,11 @@ static int64_t offset_ns(clockid_t clock) {
   }
 }
 
+// Seconds are added on their own, because a deadline that stands for "never"
+// is the largest number of nanoseconds that 64 bits hold.
 static struct timespec shifted(const struct timespec* time, int64_t by_ns) {
-  int64_t ns = time->tv_sec * SECOND_NS + time->tv_nsec + by_ns;
-  return (struct timespec){ns / SECOND_NS, ns % SECOND_NS};
+  int64_t ns = time->tv_nsec + by_ns % SECOND_NS + SECOND_NS;
+  return (struct timespec){time->tv_sec + by_ns / SECOND_NS + ns / SECOND_NS - 1, ns % SECOND_NS};
 }
 
 int clock_gettime(clockid_t clock, struct timespec* now) {
@@ -80,19 +82,17 @@ time_t time(time_t* result) {
 // A condition does not reveal its clock, but no host is up for 30 years.
 static struct timespec for_kernel(const struct timespec* deadline) {
   int is_date = deadline->tv_sec > 30LL * 365 * 86400;
-  return shifted(deadline,
-                 -offset_ns(is_date ? CLOCK_REALTIME : CLOCK_MONOTONIC));
+  return shifted(deadline, -offset_ns(is_date ? CLOCK_REALTIME : CLOCK_MONOTONIC));
 }
 
-int pthread_cond_timedwait(pthread_cond_t* condition, pthread_mutex_t* mutex,
-                           const struct timespec* deadline) {
+int pthread_cond_timedwait(pthread_cond_t* condition, pthread_mutex_t* mutex, const struct timespec* deadline) {
   FIND_ORIGINAL(pthread_cond_timedwait);
   struct timespec until = for_kernel(deadline);
   return original(condition, mutex, &until);
 }
 
-int pthread_cond_clockwait(pthread_cond_t* condition, pthread_mutex_t* mutex,
-                           clockid_t clock, const struct timespec* deadline) {
+int pthread_cond_clockwait(pthread_cond_t* condition, pthread_mutex_t* mutex, clockid_t clock,
+                           const struct timespec* deadline) {
   FIND_ORIGINAL(pthread_cond_clockwait);
   struct timespec until = for_kernel(deadline);
   return original(condition, mutex, clock, &until);
