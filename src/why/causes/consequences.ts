@@ -2,7 +2,7 @@
 import { linkDownDetectionMs, tokenHoldMs } from "../clocks/timers.ts";
 import type { Period, PeriodIndex } from "../periods.ts";
 import type { Downtime, LinkFailure, TokenStall, Timeline, ExpectedVotesChange } from "../timeline/timeline.ts";
-import { RESET_TIME_TOLERANCE_MS, CROSS_NODE_SKEW_MS } from "../tolerances.ts";
+import { ADMIN_STEP_GAP_MS, RESET_TIME_TOLERANCE_MS, CROSS_NODE_SKEW_MS } from "../tolerances.ts";
 import { type Fault, keepsRingUnstable } from "./fault.ts";
 
 /** The faults that were found so far, and the timeline. */
@@ -105,12 +105,13 @@ export function faultBehindQuorumChange(change: Period, known: KnownFaults): Fau
 
 /**
  * The faults that are going on at a time or have just ended, except for failed links that separate no nodes and so change
- * no votes.
+ * no votes. A removed node never comes back, but its votes are settled with the reload.
  */
 function faultsAffectingVotes(atMs: number, { faults }: KnownFaults, lookBackMs = 0): readonly Fault[] {
   return faults
     .during(atMs - lookBackMs - SETTLE_AFTER_RETURN_MS, atMs + CROSS_NODE_SKEW_MS)
-    .filter(({ cause }) => cause !== "link");
+    .filter(({ cause }) => cause !== "link")
+    .filter(({ cause, lastNoticedMs }) => cause !== "removed" || atMs < lastNoticedMs + ADMIN_STEP_GAP_MS);
 }
 
 /** The time from a fault until the last node has its new votes: that node's own timeouts, and then the quorum device's. */
