@@ -50,7 +50,9 @@ export function simulateClient(layout: Layout, node: Corosync): Client {
     if (connectedTo !== node.starts) {
       connectedTo = node.starts;
       const life = String(node.starts);
-      return [{ kind: "connected", at, life }, ...membership(at, true)];
+      // A real exporter goes on sampling a token that is away. Without that, its absence would seem to have no length.
+      const nextSample = node.tokenAwaySinceMs === undefined || node.isSyncing ? [] : [token(subtractMs(at, -1))];
+      return [{ kind: "connected", at, life }, ...membership(at, true), ...nextSample];
     }
     switch (news) {
       case "membership":

@@ -74,6 +74,17 @@ const examples: Readonly<Record<string, Example>> = {
     history: historyOf(3, ["hang in sync", [1], 60, 300], ["cut", [1], 120, 400]),
     says: /It cannot reach node2 and node3/,
   },
+  "an exporter that connects while the token is lost does not call the missing nodes stopped": {
+    history: historyOf(
+      3,
+      ["cut", [1], 132, 158],
+      ["freeze corosync", [1], 138, 229],
+      ["broken file", [1], 178, 190],
+      ["cut", [1], 228, 254],
+    ),
+    route: "nowhere",
+    says: /It cannot reach node2 and node3/,
+  },
   "with two_node, no all-clear is sent until the split has ended": {
     history: { ...historyOf(2, ["reset", [1, 2], 60, 90], ["cut", [1], 130, 600]), mode: "two_node" },
     says: /both nodes are back/,
