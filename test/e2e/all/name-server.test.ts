@@ -66,7 +66,7 @@ test("the first notification is delivered although DNS is down and reading the t
   assert.equal(title, "lab: node1 has lost quorum");
 });
 
-test("a node that boots without a name server reaches its receiver at the saved address, and uses new answers once the server is back", async (t) => {
+test('a node that boots without a name server reaches its receiver at the saved address, also after a wrong answer or "no such name"', async (t) => {
   const { cluster, node, nameServer, exporter, titles, testAlert } = await setUp(t);
   nameServer.setSilent(true);
   await node.powerOff();
@@ -78,10 +78,12 @@ test("a node that boots without a name server reaches its receiver at the saved 
 
   nameServer.records.set(NAME, cluster.hubAddress);
   nameServer.setSilent(false);
-  await until("the new address is used", async () =>
-    (await testAlert()).includes(`ECONNREFUSED ${cluster.hubAddress}`),
-  );
+  await until("the new address is saved", async () => {
+    assert.match(await testAlert(), /^ok /);
+    return readFileSync(node.path("/var/lib/corosync/journal.jsonl"), "utf8").includes(`["${cluster.hubAddress}"]`);
+  });
+  assert.match(await testAlert(), /^ok /);
 
   nameServer.records.delete(NAME);
-  await until("the address is forgotten", async () => (await testAlert()).includes(`cannot resolve ${NAME}`));
+  assert.match(await testAlert(), /^ok /);
 });
