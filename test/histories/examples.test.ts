@@ -55,6 +55,12 @@ const examples: Readonly<Record<string, History>> = {
     ["refuses", RECEIVERS, 110, 400],
     ["cut", [3], 300, 16_000],
   ),
+  "a page without an answer is resolved, although the outage ended while the configuration was broken": historyOf(
+    3,
+    ["swallows", [1], 5, 40],
+    ["cut", [3], 10, 25],
+    ["broken file", [3], 17, 300],
+  ),
   "a node pages a webhook in place of two exporters that cannot read corosync": historyOf(
     7,
     ["blind exporter", [5, 6], 5, 900],

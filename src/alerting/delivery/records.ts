@@ -2,7 +2,7 @@
 // can be broken, empty or missing for a while, and a receiver that got "firing" still needs "resolved" afterwards.
 import * as v from "valibot";
 import { type SavedMessageLog, savedMessageLogSchema } from "../messages/saved.ts";
-import type { Alert } from "../rules/alert.ts";
+import { type Alert, alertKey } from "../rules/alert.ts";
 import type { AlertEvaluation } from "../rules/evaluation.ts";
 import {
   findAnnouncedAlert,
@@ -40,7 +40,10 @@ interface RecordFormat<Value> {
 }
 
 const formats: { readonly [Key in RecordKey]: RecordFormat<RecordValues[Key]> } = {
-  webhooks: { schema: outboxSchema, isOpen: ({ announced, resolved }) => announced.length + resolved.length > 0 },
+  webhooks: {
+    schema: outboxSchema,
+    isOpen: ({ announced, attempted, resolved }) => announced.length + attempted.length + resolved.length > 0,
+  },
   alertmanagers: {
     schema: v.record(v.string(), v.record(v.string(), v.string())),
     isOpen: (labelsByAlert) => Object.keys(labelsByAlert).length > 0,
@@ -91,7 +94,7 @@ export function queueResolvedMessages(
   if (resolved.length === 0) return records;
   return mapOutboxes(records, (outbox) => {
     const ends = resolved
-      .filter((alert) => findAnnouncedAlert(alert, outbox) !== undefined)
+      .filter((alert) => findAnnouncedAlert(alert, outbox) !== undefined || outbox.attempted.includes(alertKey(alert)))
       .flatMap((alert) => resolvedMessage(outbox, alert, routes) ?? []);
     return pruneClosedAlerts(ends.reduce(enqueueResolvedMessage, outbox), alerts);
   });
