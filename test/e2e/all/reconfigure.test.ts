@@ -40,7 +40,8 @@ const start4: Step = () => cluster.node(4).corosync.start();
 const stop4: Step = () => cluster.node(4).corosync.stop();
 const kill4: Step = () => cluster.node(1).run("corosync-cfgtool -k 4");
 const startDevice: Step = () => Promise.all(qdevices.map((each) => each.start()));
-const stopDevice: Step = () => Promise.all(qdevices.map((each) => each.stop()));
+// Like systemctl, this accepts a corosync-qdevice that has exited, as it can after a reload without its device.
+const stopDevice: Step = () => Promise.all(qdevices.filter(({ pid }) => pid !== undefined).map((each) => each.stop()));
 const priority = ["version: 2", "version: 2\ninterface {\nlinknumber: 1\nknet_link_priority: 5\n}"] as const;
 
 const rows: readonly Row[] = [
