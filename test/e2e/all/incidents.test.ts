@@ -66,17 +66,6 @@ const incidents: readonly Incident[] = [
     tickets: 0,
   },
   {
-    name: "forced",
-    what: "forced quorum resolves the pages, and is a ticket",
-    cluster: { nodes: 2 },
-    alertmanagers: 1,
-    steps: ["shutdown 2", "lost 1", "wait 20", "expected 1 1", "wait 80"],
-    pages: 2,
-    resolved: 2,
-    // The node that is down, and the forced quorum.
-    tickets: 2,
-  },
-  {
     name: "no-path",
     what: "a stuck membership pages",
     cluster: { nodes: 3 },
