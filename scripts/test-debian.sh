@@ -1,5 +1,5 @@
 #!/bin/sh
-# `npm run test:debian`: runs `npm test` on another Debian, with its own compiler, corosync, Node.js, Prometheus and
+# `npm run test:debian`: runs `test:platform` on another Debian, with its own compiler, corosync, Node.js, Prometheus and
 # Alertmanager: test-debian.sh RELEASE [COMMAND...]
 # That Debian is kept in build/roots, with what was installed and built in it. It sees this checkout as /src.
 set -eu
@@ -16,7 +16,7 @@ if [ "${1-}" != --inside ]; then
     *) fail "release '${1-}': expected bookworm, trixie or testing, as in: npm run test:debian trixie" ;;
   esac
   shift
-  [ $# -gt 0 ] || set -- npm test
+  [ $# -gt 0 ] || set -- npm run test:platform
   unshare --mount true 2>/dev/null || fail "running another Debian needs root, and the right to mount"
 
   sh scripts/bootstrap.sh debian

@@ -57,7 +57,7 @@ jobs:
       - uses: actions/checkout@v4
         with:
           persist-credentials: false
-      - name: Run npm test on Debian ${{ matrix.release }}
+      - name: Run the tests on Debian ${{ matrix.release }}
         run: |
           docker run --rm --privileged --init --volume "$PWD:/src" --workdir /src --env TEST_STRICT=1 \
             node:22-bookworm npm run test:debian ${{ matrix.release }}
@@ -72,12 +72,12 @@ jobs:
           persist-credentials: false
       - name: Allow user namespaces without root
         run: sudo sysctl --ignore --write kernel.apparmor_restrict_unprivileged_userns=0
-      - name: Run npm test with Node.js 26
+      - name: Run the tests with Node.js 26
         run: |
           docker run --rm --privileged --init --volume "$PWD:/src" --workdir /src --env TEST_STRICT=1 \
             node:26-bookworm sh -ec '
               git config --global --add safe.directory "*"
-              npm test'
+              npm run test:platform'
 
   image:
     runs-on: ubuntu-latest

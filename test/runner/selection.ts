@@ -17,6 +17,23 @@ export const groupPatterns = {
 
 type Group = keyof typeof groupPatterns;
 
+/**
+ * Of the groups `clusters`, `realTime` and `unit`, these files take the most time. They run in `npm run test:long`, so
+ * that `npm test` ends within two minutes. The one real cluster that stays is that of paging.test.ts.
+ */
+export const thoroughFiles: readonly RegExp[] = [
+  /^test\/e2e\/(?!all\/|paging\.)/,
+  /^test\/(launcher|main)\.test/,
+  /^test\/alerting\/delivery\/(alertmanager-failures|send-lock|silence)\.test/,
+  /^test\/alerting\/messages\/(examples|histories|judge)\.test/,
+  /^test\/alerts\/(pages|rules|setups)\.test/,
+  /^test\/corosync\/(cluster|versions|watch)\.test/,
+  /^test\/dashboards\/(queries|steps)\.test/,
+  /^test\/histories\//,
+  /^test\/native\/lifecycle\.test/,
+  /^test\/why\/(properties|recorded)\.test/,
+];
+
 /** A file is skipped where the machine lacks the need of a row that matches it. */
 export const fileNeeds: readonly { files: RegExp; need: Need }[] = [
   { need: "lab", files: /^test\/e2e\/(?!loopback|recording)/ },
@@ -62,12 +79,14 @@ export const testFiles = readdirSync("test", { recursive: true, encoding: "utf8"
   .map((path) => `test/${path}`)
   .sort();
 
-const quickStages: readonly Stage[] = [
-  // Those that mostly wait come first, so that the others compute meanwhile.
-  { files: filesOf("clusters", "realTime", "unit"), concurrency: 4 },
-];
+// Those that mostly wait come first, so that the others compute meanwhile.
+const platformFiles = filesOf("clusters", "realTime", "unit");
+const isThorough = (path: string) => thoroughFiles.some((pattern) => pattern.test(path));
+
+const quickStages: readonly Stage[] = [{ files: platformFiles.filter((path) => !isThorough(path)), concurrency: 4 }];
 
 const longStages: readonly Stage[] = [
+  { files: platformFiles.filter(isThorough), concurrency: 4 },
   { files: filesOf("slow"), concurrency: 3 },
   { files: matching(/^test\/(native\/|corosync\/(watch|versions)\.test)/), concurrency: 2, prepare: sanitizers },
   // Apart from the tests that keep the processors busy, because a late token changes what a cluster reports.
@@ -81,6 +100,8 @@ const longStages: readonly Stage[] = [
 export const suites: Readonly<Record<string, Suite>> = {
   unit: { timeoutMs: 5 * MINUTE_MS, isUnit: true, stages: [{ files: filesOf("unit"), concurrency: 4 }] },
   quick: { timeoutMs: 5 * MINUTE_MS, stages: quickStages },
+  /** For another Debian or Node.js: all that needs no more programs than `npm test` does. */
+  platform: { timeoutMs: 5 * MINUTE_MS, stages: [{ files: platformFiles, concurrency: 4 }] },
   long: { timeoutMs: 20 * MINUTE_MS, hasChecks: true, stages: longStages },
   all: { timeoutMs: 20 * MINUTE_MS, hasChecks: true, stages: [...quickStages, ...longStages] },
   valgrind: {
