@@ -57,7 +57,7 @@ export interface Pager {
   /** The state for the journal, as plain JSON. */
   readonly saved: () => SavedPager;
   /**
-   * Call once, with the state from the journal. If `update` has already run, the saved state is merged into the current
+   * Call with the state from the journal. If `update` has already run, the saved state is merged into the current
    * one.
    */
   readonly restore: (saved: unknown, options: RestoreOptions) => void;
