@@ -23,7 +23,8 @@ struct Client {
 };
 
 std::mutex mutex;  // guards all below
-std::map<std::uint64_t, Client> clients;
+// It is never destroyed, because a thread of the addon can still use it while the process exits.
+auto& clients = *new std::map<std::uint64_t, Client>;
 std::uint64_t last_handle = 0;
 
 int Send(const std::string& line) {
