@@ -56,5 +56,5 @@ export const oversizedJournals: Readonly<Record<string, Grow>> = {
     nodes: times(bytes / 60, (nodeId) => ({ nodeId, name: `node${nodeId}`, votes: 1, addresses: [] })),
   })),
   "the alerts": inState("alerts", keys),
-  "the webhooks": inState("webhooks", keys),
+  "the webhooks": inState("alert", (bytes) => ({ webhooks: keys(bytes) })),
 };

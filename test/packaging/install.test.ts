@@ -160,7 +160,10 @@ test("an unreadable config.yml makes reload, --config.check and doctor fail with
     return true;
   });
   assert.match(await failing("votequorum-exporter --config.check"), reason);
-  assert.match(await failing("votequorum-exporter doctor"), /FAIL The service cannot load .* mode 640/);
+  assert.match(
+    await failing("votequorum-exporter doctor"),
+    /FAIL The configuration is invalid.* The service cannot load .* mode 640/,
+  );
   await debian.run(`
     votequorum-exporter test-alert
     chgrp votequorum-exporter ${CONFIG}
@@ -174,7 +177,7 @@ test("after a restart with an invalid config.yml, the receiver still works, and 
     echo 'notify: [{ url: "smtp://localhost?to=root" }]' >>${CONFIG}
     systemctl restart votequorum-exporter`);
   await showsQuorum();
-  const typo = /config.yml:\d+:\s+expected\s+each\s+key\s+once/;
+  const typo = /config.yml:\d+:\s+notify:\s+expected\s+each\s+key\s+once/;
   const said = await debian.run("votequorum-exporter test-alert");
   assert.match(said, typo);
   assert.match(said, /^ok +notify .* accepted/m);
