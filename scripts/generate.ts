@@ -1,6 +1,6 @@
 // Generates pages and dashboards from source code. With --check, only reports outdated files.
 import { readFileSync, writeFileSync } from "node:fs";
-import { format } from "prettier";
+import { format, resolveConfig } from "prettier";
 import { clusterDashboard } from "../dashboards/cluster.ts";
 import { dashboardJson } from "../dashboards/dashboard.ts";
 import { fleetDashboard } from "../dashboards/fleet.ts";
@@ -26,7 +26,7 @@ const pages: Readonly<Record<string, () => string>> = {
 
 const isCheck = process.argv.includes("--check");
 for (const [path, page] of Object.entries(pages)) {
-  const text = await format(page(), { filepath: path });
+  const text = await format(page(), { ...(await resolveConfig(path)), filepath: path });
   if (!isCheck) {
     writeFileSync(path, text);
   } else if (readFileSync(path, "utf8") !== text) {

@@ -31,5 +31,6 @@ export function randomFault<Kind extends string>({
 
 /** The same seed gives the same values. */
 export function draw<Value>(arbitrary: fc.Arbitrary<Value>, seed: number, count: number): readonly Value[] {
+  // eslint-disable-next-line @typescript-eslint/no-deprecated -- sample() ignores the plugin that replaces this option
   return fc.sample(arbitrary, { seed, numRuns: count, unbiased: true });
 }

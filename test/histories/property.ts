@@ -17,7 +17,7 @@ export async function assertHistories(check: (history: History) => Promise<void>
   await fc.assert(fc.asyncProperty(histories, check), {
     numRuns: Number(HISTORIES),
     seed: Number(SEED),
-    unbiased: true,
+    plugins: [fc.unbiased()],
     includeErrorInReport: true,
   });
 }

@@ -107,6 +107,7 @@ test("after a clean reboot, a damaged or oversized journal raises no alert and t
 /** Removes one field in seven, or gives it a value that it cannot have. */
 function damage(body: string, seed: number): string {
   const choice = fc.record({ chance: fc.nat(6), wrong: fc.constantFrom(undefined, null, -1e300, [null], {}) });
+  // eslint-disable-next-line @typescript-eslint/no-deprecated -- sample() ignores the plugin that replaces this option
   const choices = fc.sample(choice, { seed, numRuns: 5000, unbiased: true });
   return body.replace(/^.+$/gm, (line) =>
     JSON.stringify(JSON.parse(line), (key, value: unknown) => {
