@@ -22,6 +22,8 @@ const examples: Readonly<Record<string, History>> = {
     ["cut", [3], 10, 400],
     ["reset", [3], 30, 90],
   ),
+  "an exporter that restarts and cannot read corosync does not send an old page about a node that works again":
+    historyOf(3, ["refuses", RECEIVERS, 5, 150], ["cut", [3], 10, 40], ["blind exporter", [3], 30, 300]),
   "a corosync that crashes or hangs on all nodes pages": historyOf(
     3,
     ["crash corosync", [1, 2], 10, 300],

@@ -1,11 +1,10 @@
 // Tracks which messages one webhook has been sent, and which are still to be sent, as plain JSON that the journal keeps.
 // Firing alerts are not queued but taken from the current ones, so that no retry reports what is no longer true.
 import * as v from "valibot";
-import { type Alert, peersStillAway, isOpen, shouldBeAnnounced, alertKey, type Notification } from "../rules/alert.ts";
+import { type Alert, peersStillAway, isOpen, alertKey, type Notification } from "../rules/alert.ts";
 import { routeOfAlert, type AlertRoutes } from "../rules/routes.ts";
 import { labelsSchema, epochMsSchema } from "../rules/saved.ts";
 import type { Parsed } from "../../api/schema.ts";
-import type { Instant } from "../../instant.ts";
 
 /** If more resolved messages than this are waiting, the oldest are dropped. The manual states the number. */
 const MAX_RESOLVED_MESSAGES = 32;
@@ -66,18 +65,13 @@ export function mergeOutboxes(present: Outbox, saved: Outbox): Outbox {
 }
 
 /** The messages to send to the webhook now, the most urgent first. */
-export function dueMessages(
-  outbox: Outbox,
-  alerts: readonly Alert[],
-  routes: AlertRoutes,
-  now: Instant,
-): readonly WebhookMessage[] {
+export function dueMessages(outbox: Outbox, alerts: readonly Alert[], routes: AlertRoutes): readonly WebhookMessage[] {
   const firing = alerts.flatMap((alert) => {
     const { text, openedAtMs: startsAtMs } = alert;
     const announcement = findAnnouncedAlert(alert, outbox);
     const isDue =
       routeOfAlert(alert, routes).toWebhooks &&
-      shouldBeAnnounced(alert.phase, now) &&
+      alert.phase.kind === "firing" &&
       (announcement === undefined || announcement.isInDoubt === true);
     if (!isDue || text === undefined) return [];
     return [{ ...text, key: alertKey(alert), startsAtMs, endsAtMs: undefined }];

@@ -81,7 +81,7 @@ export function startWebhook(config: WebhookConfig, deps: WebhookDeps): Webhook 
   );
 
   function due(): readonly DueWebhookRequest[] {
-    return dueMessages(outbox, alerts, routes, now()).map((message) => {
+    return dueMessages(outbox, alerts, routes).map((message) => {
       const { key, startsAtMs, endsAtMs } = message;
       const version = `${startsAtMs} ${endsAtMs}`;
       return {

@@ -11,10 +11,6 @@ import { FLAP_WINDOW_MS, isFlapping } from "./flapping.ts";
  * this time plus two `group_interval`, Alertmanager is certain to page again.
  */
 export const RESOLVE_AFTER_MS = 30_000;
-/**
- * After a restart, an unconfirmed alert is not announced for this long, so that corosync can start and join the cluster.
- */
-const UNCONFIRMED_HOLD_MS = 60_000;
 
 export const alertNames = [
   "CorosyncQuorumLost",
@@ -63,7 +59,10 @@ type AlertPhase =
   /** The condition holds, but not yet for long enough. */
   | { readonly kind: "pending"; readonly since: Instant }
   | { readonly kind: "firing" }
-  /** The condition is neither over nor known to continue, as after a restart of corosync or the exporter. */
+  /**
+   * The condition is neither over nor known to continue, as after a restart of corosync or the exporter. The alert stays
+   * open for receivers that have it, but no other is told, because the node may work by now.
+   */
   | { readonly kind: "unconfirmed"; readonly since: Instant }
   /** The condition is gone, but not yet for long enough. */
   | { readonly kind: "recovering"; readonly since: Instant }
@@ -134,11 +133,6 @@ export function isOpen({ phase }: Pick<Alert, "phase">): boolean {
     case "resolved":
       return false;
   }
-}
-
-/** Whether the alert fires, or has been unconfirmed for longer than a restart explains. */
-export function shouldBeAnnounced(phase: AlertPhase, now: Instant): boolean {
-  return phase.kind === "firing" || (phase.kind === "unconfirmed" && hasLasted(phase, UNCONFIRMED_HOLD_MS, now));
 }
 
 /** Whether the alert resolved so recently that firing again would count towards flapping. */

@@ -1,7 +1,7 @@
 // Decides to which kinds of receivers this node sends each alert. Whoever was told that an alert fires has to be told
 // that it is resolved, so receivers are added during an incident, but never removed.
 import { hasFlag } from "../../state/quorum/flags.ts";
-import { type Alert, hasLasted, isOpen, shouldBeAnnounced, alertKey } from "./alert.ts";
+import { type Alert, hasLasted, isOpen, alertKey } from "./alert.ts";
 import { LONGEST_CLEAN_EXIT_MS, hasCorosyncFailed } from "./corosync-failures.ts";
 import { haveReportersVanished, isWebhookReporter } from "./reporters.ts";
 import { findPreviousAlert, isHostReset, type RuleInput } from "./rules.ts";
@@ -85,13 +85,13 @@ function isStuckOrFailed({ state, quorum, now }: RuleInput): boolean {
 function reportsToWebhooks(
   { name, phase }: Alert,
   hasBegun: boolean,
-  { state, now, isStandIn = false }: RuleInput,
+  { state, isStandIn = false }: RuleInput,
 ): boolean {
   // Each node reports its own reset, because no other node knows of it.
   if (name === "CorosyncNodeReset") return hasBegun;
   // Check again for as long as a page fires: a reporter that recovers resolves its own page, so the nodes that are still
   // down have to take over.
-  if (isCriticalAlert(name) && shouldBeAnnounced(phase, now)) return isStandIn || isWebhookReporter(state);
+  if (isCriticalAlert(name) && phase.kind === "firing") return isStandIn || isWebhookReporter(state);
   return hasBegun && isWebhookReporter(state);
 }
 

@@ -2,7 +2,6 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import { flagBits } from "../../../src/state/quorum/flags.ts";
-import { shouldBeAnnounced } from "../../../src/alerting/rules/alert.ts";
 import { at, config } from "../../state/quorum/events.ts";
 import { ABSENT, ALL, DEVICE, LOSS, RESET, scriptedNode, STUCK, VANISHED } from "./scripted-node.ts";
 
@@ -92,19 +91,18 @@ test("the third crash in a row pages, unless the crashes are as short as a clean
   assert.deepEqual(pagesOf(14, 130), [0, 0, 0]);
 });
 
-test("after a restart of corosync, an open quorum alert is not announced for a minute, so that the node can rejoin", () => {
+test("after a restart of corosync, an open quorum alert fires again only if the node cannot rejoin for 2 minutes", () => {
   const node = scriptedNode();
-  const isAnnounced = () => shouldBeAnnounced(node.alert(LOSS).phase, node.now());
   node.cutTo([1]);
-  assert.ok(isAnnounced());
+  assert.equal(node.phase(LOSS), "firing");
   node.setCorosync("stopped");
   node.startCorosync([1]);
-  node.wait(58);
-  assert.deepEqual([node.open(), isAnnounced()], [[LOSS], false]);
+  node.wait(118);
+  assert.deepEqual([node.open(), node.phase(LOSS)], [[LOSS], "unconfirmed"]);
   node.wait(2);
-  assert.ok(isAnnounced());
+  assert.equal(node.phase(LOSS), "firing");
   node.form(ALL);
-  assert.ok(!isAnnounced());
+  assert.equal(node.phase(LOSS), "recovering");
 });
 
 test("stuck membership fires one alert, and a crash of corosync during it fires no second one", () => {
