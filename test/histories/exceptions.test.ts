@@ -120,6 +120,14 @@ test("the judge lets an exporter forget only the messages that it sent while its
   assert.ok(!isForgotten(recording, alertmanager, pageOf(3, 100)));
 });
 
+test("the judge lets an exporter forget in a restart without a pause, but not if only its disk was full", async () => {
+  const { recording, webhook } = await record(3, ["disk full", [2, 3], 50, 200], ["broken file", [3], 150, 160]);
+  assert.deepEqual(
+    [2, 3].map((sender) => isForgotten(recording, webhook, pageOf(sender, 100))),
+    [false, true],
+  );
+});
+
 test("the judge lets a reboot be reported as a reset only if the exporter was killed before it", async () => {
   const { recording } = await record(
     5,

@@ -125,7 +125,8 @@ export function isForgotten(recording: Recording, { kind, name }: Told, word: Wo
 
 function wasNeverSaved(recording: Recording, { sender, ms }: Word): boolean {
   const facts = during(recording, ms, Infinity).map((moment) => factsOf(moment, sender));
-  const ended = facts.findIndex(({ exporter }) => exporter === undefined);
+  // A restart can be so quick that only the process ID shows it.
+  const ended = facts.findIndex(({ exporter }) => exporter === undefined || exporter !== facts[0]?.exporter);
   return ended >= 0 && facts.slice(0, Math.max(1, ended)).every(({ isDiskFull }) => isDiskFull);
 }
 
