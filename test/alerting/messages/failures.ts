@@ -1,4 +1,5 @@
 // How often and for how long something has really failed, to compare with the figures in a message.
+import { isMistakenForReset } from "../../histories/exceptions.ts";
 import { factsOf, modelOf, nodeIdsOf, type Period, periods } from "../../histories/periods.ts";
 import type { Moment, Recording } from "../../histories/recording.ts";
 import type { Span, Subject } from "./reading.ts";
@@ -31,7 +32,7 @@ export function hasOccurred(recording: Recording, claim: Claim, window: Period):
 
   return nodeIdsOf(recording).some((witness) => {
     const nodeId = typeof subject === "number" ? subject : witness;
-    const fails = (moment: Moment) => holds(failure, moment, nodeId, witness);
+    const fails = (moment: Moment) => holds(recording, failure, moment, nodeId, witness);
     const isAmbiguous = (moment: Moment) => isQuorumUndecided(moment, nodeId);
     const slackMs = failure === "stuck" ? SETTLES_MS + POLL_MS : DECISION_MS;
     const lists = failure === "stuck" ? [when(fails), when(fails, SETTLES_MS)] : [when(fails)];
@@ -49,8 +50,8 @@ function isQuorumUndecided(moment: Moment, nodeId: number): boolean {
   return isQuorate !== hasEnoughVotes;
 }
 
-function holds(failure: Failure, moment: Moment, nodeId: number, witness: number): boolean {
-  const { corosync } = factsOf(moment, nodeId);
+function holds(recording: Recording, failure: Failure, moment: Moment, nodeId: number, witness: number): boolean {
+  const { corosync, isExporterKilled } = factsOf(moment, nodeId);
   const { isQuorate, hasQdeviceVote, host } = modelOf(moment, nodeId);
   switch (failure) {
     case "away":
@@ -65,7 +66,10 @@ function holds(failure: Failure, moment: Moment, nodeId: number, witness: number
     case "not vote":
       return !hasQdeviceVote;
     case "reset":
-      return host === "reset";
+      return (
+        host === "reset" ||
+        (host === "shut down" && isExporterKilled && isMistakenForReset(recording, nodeId, moment.ms))
+      );
   }
 }
 

@@ -17,6 +17,14 @@ const deadForAnHour = historyOf(5, ["reset", [3], 100, 3_700]);
 const stoppedForLong = historyOf(3, ["reboot", [3], 100, 1_000]);
 const shutdown = historyOf(3, ["reboot", [1], 30, 400], ["reboot", [2], 60, 400], ["reboot", [3], 90, 400]);
 const besideDeadNode = historyOf(5, ["reset", [5], 30, 900], ["cut", [3], 100, 200]);
+/** Of three boots, one follows a reset, one a shutdown with a killed exporter, and one a shutdown that was recorded. */
+const resetAndUnseenShutdown = historyOf(
+  2,
+  ["reset", [1], 10, 11],
+  ["reboot", [1], 40, 50],
+  ["kill exporter", [1, 2], 100, 130],
+  ["reboot", [1], 105, 115],
+);
 const deadDevice: History = { ...historyOf(2, ["stop qnetd", [1], 100, 1_000]), mode: "qdevice ffsplit" };
 const hangThenOutage = historyOf(
   3,
@@ -56,6 +64,7 @@ test("the judge rejects bodies that are nonsense or empty", async () => {
 
 const falsehoods: readonly [History, right: RegExp | string, wrong: string][] = [
   [cut, "node3 has lost", "node2 has lost"],
+  [resetAndUnseenShutdown, "reset 2 times", "reset 3 times"],
   [cut, "reach node1 and node2", "reach node1"],
   [cut, "1 of 3 votes", "2 of 3 votes"],
   [cut, "1 of 3 votes", "1 of 4 votes"],
