@@ -85,6 +85,16 @@ const examples: Readonly<Record<string, Example>> = {
     route: "nowhere",
     says: /It cannot reach node2 and node3/,
   },
+  "stuck membership counts twice across a pause in which the members settle, but not across a shorter one": {
+    history: historyOf(
+      2,
+      ["hang in sync", [1], 2, 26],
+      ["hang in sync", [1], 40, 64],
+      ["hang in sync", [1], 65, 89],
+      ["hang in sync", [1], 90, 114],
+    ),
+    says: /was stuck 2 times/,
+  },
   "with two_node, no all-clear is sent until the split has ended": {
     history: { ...historyOf(2, ["reset", [1, 2], 60, 90], ["cut", [1], 130, 600]), mode: "two_node" },
     says: /both nodes are back/,

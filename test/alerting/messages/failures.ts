@@ -35,14 +35,22 @@ export function hasOccurred(recording: Recording, claim: Claim, window: Period):
     const fails = (moment: Moment) => holds(recording, failure, moment, nodeId, witness);
     const isAmbiguous = (moment: Moment) => isQuorumUndecided(moment, nodeId);
     const slackMs = failure === "stuck" ? SETTLES_MS + POLL_MS : DECISION_MS;
-    const lists = failure === "stuck" ? [when(fails), when(fails, SETTLES_MS)] : [when(fails)];
-    if (lists.some((list) => addUpTo(list, count, span, slackMs))) return true;
+    const gapsMs = failure === "stuck" ? [0, ...shortPausesMs(when(fails))] : [0];
+    if (gapsMs.some((gapMs) => addUpTo(when(fails, gapMs), count, span, slackMs))) return true;
     // Where it is open whether a node was stuck or without quorum, there are only upper limits.
     const ambiguous = when(isAmbiguous);
     const possible = when((moment) => fails(moment) || isAmbiguous(moment), SETTLES_MS);
     const totalMs = possible.reduce((sum, each) => sum + each.untilMs - each.fromMs + 2 * SETTLES_MS, 0);
     return ambiguous.length > 0 && count <= when(fails).length + ambiguous.length && span.minMs <= totalMs;
   });
+}
+
+/** Stuck membership with a pause this short may count as one failure, because the members had not settled yet. */
+function shortPausesMs(all: readonly Period[]): readonly number[] {
+  return all
+    .slice(1)
+    .map(({ fromMs }, index) => fromMs - (all[index]?.untilMs ?? 0))
+    .filter((ms) => ms <= SETTLES_MS);
 }
 
 function isQuorumUndecided(moment: Moment, nodeId: number): boolean {
