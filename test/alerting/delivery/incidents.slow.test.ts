@@ -62,7 +62,10 @@ test("a quorum loss that only one node saw is reported when the webhook is back,
 
 test("a quorum loss is reported when the webhook is back, even if corosync was restarted meanwhile", async () => {
   using cluster = await startScriptedCluster({ nodes: 3 });
-  await cluster.play("receiver down", "shutdown 1 2", "wait 5", "stop 3", "start 3", "receiver up", "wait 70");
+  await cluster.play("receiver down", "shutdown 1 2", "wait 5", "stop 3", "start 3", "receiver up", "wait 110");
+  // Like any node that starts without quorum, it has 2 minutes to join the others.
+  assert.deepEqual(cluster.lines, []);
+  await cluster.play("wait 20");
   assert.deepEqual(cluster.lines, ["node3: firing CorosyncQuorumLost"]);
 });
 
