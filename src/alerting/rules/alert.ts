@@ -63,7 +63,7 @@ type AlertPhase =
    * The condition is neither over nor known to continue, as after a restart of corosync or the exporter. The alert stays
    * open for receivers that have it, but no other is told, because the node may work by now.
    */
-  | { readonly kind: "unconfirmed"; readonly since: Instant }
+  | { readonly kind: "unconfirmed" }
   /** The condition is gone, but not yet for long enough. */
   | { readonly kind: "recovering"; readonly since: Instant }
   | { readonly kind: "resolved"; readonly endsAtMs: number };
@@ -175,7 +175,7 @@ function nextOpenPhase(
     case "present":
       return { kind: "firing" };
     case "unclear":
-      return phase.kind === "unconfirmed" ? phase : { kind: "unconfirmed", since: now };
+      return { kind: "unconfirmed" };
     case "gone":
       if (phase.kind !== "recovering") return { kind: "recovering", since: now };
       return hasLasted(phase, resolveAfterMs, now) ? resolvedPhase(toCurrentRealtimeMs(phase.since, now), now) : phase;

@@ -151,7 +151,7 @@ function beginIncident(
   const opened = { ...idleAlert(known, now), incidentsInARow };
   return {
     ...(isOpen(known) ? known : opened),
-    phase: { kind: forMs === undefined ? "unconfirmed" : "pending", since: now },
+    phase: forMs === undefined ? { kind: "unconfirmed" } : { kind: "pending", since: now },
     openedAtMs: isSameIncident ? known.openedAtMs : beganAt.realtimeMs,
     beganAt,
     life: state.life,

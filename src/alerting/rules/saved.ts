@@ -153,9 +153,7 @@ function restoreAlert(subject: AlertSubject, saved: SavedAlert, now: Instant): A
   const { pendingSinceMs: monotonicMs = beganAt.monotonicMs } = saved;
   return {
     ...accepted,
-    phase: saved.isPending
-      ? { kind: "pending", since: { ...beganAt, monotonicMs } }
-      : { kind: "unconfirmed", since: now },
+    phase: saved.isPending ? { kind: "pending", since: { ...beganAt, monotonicMs } } : { kind: "unconfirmed" },
     openedAtMs: saved.openedAtMs ?? startsAtMs,
     beganAt,
     life,
