@@ -18,20 +18,29 @@ export const groupPatterns = {
 type Group = keyof typeof groupPatterns;
 
 /**
- * Of the groups `clusters`, `realTime` and `unit`, these files take the most time. They run in `npm run test:long`, so
- * that `npm test` ends within two minutes. The one real cluster that stays is that of paging.test.ts.
+ * Of the groups `clusters`, `realTime` and `unit`, these files take the most time, on the clock or on the processor.
+ * They run in `npm run test:long`, so that `npm test`, which keeps two cores busy, ends within two minutes. The one
+ * real cluster that stays is that of paging.test.ts.
  */
 export const thoroughFiles: readonly RegExp[] = [
   /^test\/e2e\/(?!all\/|paging\.)/,
   /^test\/(launcher|main)\.test/,
-  /^test\/alerting\/delivery\/(alertmanager-failures|send-lock|silence)\.test/,
+  /^test\/alerting\/delivery\/(alertmanager-failures|relabelling|send-lock|silence|webhook)\.test/,
   /^test\/alerting\/messages\/(examples|histories|judge)\.test/,
-  /^test\/alerts\/(pages|rules|setups)\.test/,
+  /^test\/alerting\/rules\/saved\.test/,
+  /^test\/alerts\/(findings|pages|rules|setups|sites)\.test/,
+  /^test\/commands\/(commands|ok-to-stop|system-log\/evidence|test-alert)\.test/,
+  /^test\/config\/(client\/http-client|receivers\/receivers-file|web\/web-config)\.test/,
   /^test\/corosync\/(cluster|versions|watch)\.test/,
-  /^test\/dashboards\/(queries|steps)\.test/,
+  /^test\/dashboards\/(dashboards|queries|steps)\.test/,
+  /^test\/demo\/stage\.test/,
   /^test\/histories\//,
+  /^test\/journal\/journal\.test/,
   /^test\/native\/lifecycle\.test/,
-  /^test\/why\/(properties|recorded)\.test/,
+  /^test\/peers\/peers\.test/,
+  /^test\/service\/(config-source|http\/auth|http\/tls|pages\/status-page|parts\/standby)\.test/,
+  /^test\/state\/ring\/link-quality\.test/,
+  /^test\/why\/(clocks|command|pacemaker|properties|recorded)\.test/,
 ];
 
 /** A file is skipped where the machine lacks the need of a row that matches it. */
