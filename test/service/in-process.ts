@@ -25,6 +25,8 @@ interface Options {
   /** Changes what the parts get from the exporter. */
   readonly changeView?: (view: ExporterView) => ExporterView;
   readonly changePart?: (part: Part) => Part;
+  /** Whether to use the real code that asks other exporters. By default, they have nothing to report. */
+  readonly asksPeers?: boolean;
 }
 
 export interface InProcessService {
@@ -58,7 +60,7 @@ export async function startInProcess(t: TestContext, options: Options = {}): Pro
   };
   const read = () => readExporterConfig(["--web.listen-address=127.0.0.1:0", ...flags], {});
   const config = await read();
-  const createParts = await loadParts(config, { askPeer: () => Promise.resolve([]) });
+  const createParts = await loadParts(config, options.asksPeers ? {} : { askPeer: () => Promise.resolve([]) });
   const journal = openJournal({ path: join(folder, "journal.jsonl") }, { log, now, lock: () => true });
   const socketPath = join(folder, "control.sock");
   let applyEvents: (events: readonly CorosyncEvent[]) => void = ignore;

@@ -17,13 +17,17 @@ export async function loadParts(
   const delivery = onDemand(() => import("./delivery.ts"));
   const explanations = onDemand(() => import("./explanations.ts"));
   const pageRoutes = onDemand(() => import("./page-routes.ts"));
+  const peerReports = onDemand(() => import("../../peers/reports.ts"));
+  const needsPeers = ({ notifiers, webhooks }: Config) =>
+    options.askPeer === undefined && notifiers.length + webhooks.length > 0;
   // A module that cannot be loaded is tried again by its part, whose guard then reports the error.
   if (allReceivers(config).length > 0) await Promise.allSettled([delivery.loadAtStart(), explanations.loadAtStart()]);
+  if (needsPeers(config)) await Promise.allSettled([peerReports.loadAtStart()]);
 
   return (exporter) => {
     const guardOf = (name: string, isNeededToPage: boolean) => createGuard({ name, isNeededToPage }, exporter);
     const why = createWhyPart(exporter, guardOf("why", false), explanations);
-    const deliveryDeps = { ...options, explainer: why.explainer };
+    const deliveryDeps = { ...options, explainer: why.explainer, peerReports, needsPeers };
     return [
       createAlertingPart(exporter, guardOf("alerting", true), { delivery, deliveryDeps, loadWhy: why.load }),
       why,

@@ -3,15 +3,15 @@ import { createPager, type Pager } from "../../alerting/delivery/pager.ts";
 import type { PeerReportsFetcher } from "../../alerting/delivery/send-lock.ts";
 import type { CauseExplainer } from "../../alerting/rules/explainer.ts";
 import type { Config } from "../../config/config.ts";
-import { loadOnce } from "../../config/files/load-once.ts";
 import { parseSavedParts } from "../../journal/saved-state.ts";
 import { createHttpClient } from "../../net/client.ts";
 import { systemLookup } from "../../net/lookup.ts";
 import { createDnsCache } from "../../net/names.ts";
 import { createNetwork } from "../../net/network.ts";
-import type { PeerClient } from "../../peers/reports.ts";
+import type * as PeerReports from "../../peers/reports.ts";
 import type { Guard } from "../guard.ts";
 import type { ExporterView, PartFactReaders } from "../part.ts";
+import type { OnDemand } from "./on-demand.ts";
 import { startDeliveryPreloader } from "./preloader.ts";
 import type { AlertingStage } from "./standby.ts";
 
@@ -21,28 +21,28 @@ export interface Delivery extends AlertingStage, Pick<Pager, "test" | "close"> {
 
 export interface DeliveryDeps {
   readonly explainer: CauseExplainer;
+  /** The code for asking peers is loaded only where it is needed, because it takes memory. */
+  readonly peerReports: OnDemand<typeof PeerReports>;
+  readonly needsPeers: (config: Config) => boolean;
   /** Replaces the network requests to peers. The demo needs that, because the peers in its recording do not exist. */
   readonly askPeer?: PeerReportsFetcher;
 }
-
-const loadPeers = loadOnce(() => import("../../peers/reports.ts"));
 
 export async function createDelivery(
   firstConfig: Config,
   exporter: ExporterView,
   guard: Guard,
-  { explainer, askPeer }: DeliveryDeps,
+  { explainer, peerReports, needsPeers, askPeer }: DeliveryDeps,
 ): Promise<Delivery> {
   const { log, now, status } = exporter;
   const names = createDnsCache({ lookup: systemLookup, log, now });
   const network = createNetwork(names);
-  let peers: PeerClient | undefined;
+  let peers: PeerReports.PeerClient | undefined;
   let isClosed = false;
 
-  /** Loads the code for asking peers only where it is needed, because it takes memory. */
-  async function loadPeersFor({ notifiers, webhooks }: Config): Promise<void> {
-    if (askPeer !== undefined || notifiers.length + webhooks.length === 0) return;
-    const { createPeerClient } = await loadPeers();
+  async function loadPeersFor(config: Config): Promise<void> {
+    if (!needsPeers(config)) return;
+    const { createPeerClient } = await peerReports.load();
     peers ??= createPeerClient({ status, network, log });
   }
 

@@ -1,25 +1,10 @@
 // What is not used is not loaded. This file has one test, because a module cannot be unloaded.
 import assert from "node:assert/strict";
-import { Session } from "node:inspector";
 import { test } from "node:test";
 import { until } from "../../../lab/until.ts";
 import { at, cmap, connected, membership } from "../../state/quorum/events.ts";
 import { startInProcess } from "../in-process.ts";
-
-const OPTIONAL_FOLDERS = ["alerting/delivery", "net", "peers", "service/pages", "why"];
-
-/** Those of `OPTIONAL_FOLDERS` of which V8 has any script. */
-function loadedFolders(): readonly string[] {
-  const urls: string[] = [];
-  const session = new Session();
-  session.connect();
-  session.on("Debugger.scriptParsed", ({ params }) => urls.push(params.url));
-  session.post("Debugger.enable");
-  session.disconnect();
-  return OPTIONAL_FOLDERS.filter((folder) =>
-    urls.some((url) => url.includes(`/src/${folder}/`) && !url.includes("node_modules")),
-  );
-}
+import { loadedFolders } from "./loaded.ts";
 
 test("why, the pages and delivery are each loaded with their first use, and not for a scrape or an outage", async (t) => {
   const service = await startInProcess(t);
