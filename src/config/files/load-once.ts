@@ -3,6 +3,10 @@
  * already, and a stuck disk then blocks the whole process. A failed load is tried again.
  */
 export function loadOnce<Module>(load: () => Promise<Module>): () => Promise<Module> {
-  let loaded: Module | undefined;
-  return async () => (loaded ??= await load());
+  let loading: Promise<Module> | undefined;
+  return () =>
+    (loading ??= load().catch((error: unknown) => {
+      loading = undefined;
+      throw error;
+    }));
 }

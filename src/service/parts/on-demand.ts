@@ -2,6 +2,7 @@
 import { readdir, readFile } from "node:fs/promises";
 import { join } from "node:path";
 import { fileURLToPath } from "node:url";
+import { loadOnce } from "../../config/files/load-once.ts";
 
 const PROGRAM_FOLDER = fileURLToPath(new URL("../..", import.meta.url));
 
@@ -16,20 +17,13 @@ export interface OnDemand<Module> {
 
 export function onDemand<Module>(importModule: () => Promise<Module>): OnDemand<Module> {
   let loaded: Module | undefined;
-  let loading: Promise<Module> | undefined;
-
-  async function loadAfter(prepare?: () => Promise<void>): Promise<Module> {
-    await prepare?.();
-    loaded ??= await importModule();
-    return loaded;
-  }
-
-  function start(prepare?: () => Promise<void>): Promise<Module> {
-    if (loaded !== undefined) return Promise.resolve(loaded);
-    return (loading ??= loadAfter(prepare).finally(() => (loading = undefined)));
-  }
-
-  return { loaded: () => loaded, load: () => start(readProgramIntoCache), loadAtStart: () => start() };
+  const loadAtStart = async () => (loaded = await importModule());
+  const load = loadOnce(async () => {
+    if (loaded !== undefined) return loaded;
+    await readProgramIntoCache();
+    return loadAtStart();
+  });
+  return { loaded: () => loaded, load, loadAtStart };
 }
 
 /**
