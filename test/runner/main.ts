@@ -16,6 +16,12 @@ interface Tally {
   readonly skipReasons: Set<string>;
 }
 
+/**
+ * A test file reports its results on stdout, and `--test-force-exit` does not wait for that pipe, so the last results
+ * would be lost whenever this process is slow to read. Worker threads run this too, and cannot load TypeScript.
+ */
+const BLOCKING_STDOUT = "process.stdout._handle?.setBlocking(true)";
+
 const [name = "", ...chosenFiles] = process.argv.slice(2);
 const suite = suites[name];
 if (suite === undefined) {
@@ -44,7 +50,7 @@ async function passes(suite: Suite): Promise<boolean> {
   const tally: Tally = { passed: 0, skippedTests: 0, skippedFiles: 0, failures: [], skipReasons: new Set() };
   if (suite.isUnit) process.env["TEST_UNIT"] = "1";
   // The option `forceExit` would also end this process, before its last line.
-  process.execArgv.push("--test-force-exit");
+  process.execArgv.push("--test-force-exit", `--import=data:text/javascript,${encodeURIComponent(BLOCKING_STDOUT)}`);
 
   const checks = isWhole && suite.hasChecks ? runChecks(tally) : undefined;
   for (const stage of stages) await runStage(stage, suite.timeoutMs, tally);

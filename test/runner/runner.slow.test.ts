@@ -51,3 +51,16 @@ test("the output has a line for each file and the details of each failure, but n
   assert.doesNotMatch(stdout, /passes/);
   assert.match(runTests(t, 'throw new Error("cannot load");').stdout, /Error: cannot load/);
 });
+
+/** Pauses the runner, as a busy machine can, and fills the pipe to it. */
+const BUSY_RUNNER = `
+  import { spawn } from "node:child_process";
+  process.kill(process.ppid, "SIGSTOP");
+  spawn("sh", ["-c", "sleep 2; kill -CONT " + process.ppid], { stdio: "ignore" });
+  for (let i = 0; i < 2000 && process.stdout.writableLength === 0; i++) console.log("x".repeat(500));`;
+
+test("no result is lost if the runner is too busy to read, so no skip escapes TEST_STRICT=1", (t) => {
+  const { status, stdout } = runTests(t, `${BUSY_RUNNER} ${ONE_SKIPPED}`);
+  assert.match(stdout, /\nTests: 1 passed, 0 failed, 1 skipped/);
+  assert.equal(status, 0);
+});
