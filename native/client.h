@@ -11,6 +11,7 @@
 #define NATIVE_CLIENT_H_
 
 #include <linux/sockios.h>
+#include <poll.h>
 #include <sys/ioctl.h>
 #include <sys/socket.h>
 
@@ -35,8 +36,9 @@ struct Library {
   bool sets_handle_early = false;
 };
 
-// A handle, and a thread for its blocking calls. A withdrawn call keeps that thread for up to 2 s, until libqb looks at
-// the socket. Handing work to the thread costs more than a request, so it takes several calls at once.
+// A handle, and a thread for its blocking calls. After a withdrawal or the exit of corosync, a call keeps that thread for
+// up to 2 s, until libqb looks at the socket. Handing work to the thread costs more than a request, so it takes several
+// calls at once.
 class Channel {
  public:
   using Call = std::function<cs_error_t(Handle)>;
@@ -69,8 +71,10 @@ class Channel {
     };
   }
 
-  // Runs the calls in order, until one fails or its request has been unread for `patience`.
+  // Runs the calls in order, until one fails, its request has been unread for `patience`, or corosync hangs up.
   Outcome Run(std::deque<Call> calls, std::chrono::milliseconds patience) {
+    // The thread is still in the call during which corosync hung up.
+    if (!IsIdle()) return {0, CS_ERR_LIBRARY};
     const std::size_t count = calls.size();
     Start(std::move(calls));
     std::unique_lock lock(mutex_);
@@ -79,6 +83,8 @@ class Channel {
     auto watched_began_at = began_at_;
     auto looked_at = began_at_;
     while (!changed_.wait_until(lock, looked_at + patience / 2, [this] { return !is_busy_; })) {
+      // The library would return the same code, but until then the last answers would count as current.
+      if (HasHungUp()) return {count - calls_.size(), CS_ERR_LIBRARY};
       // Each call gets the whole patience.
       if (began_at_ != watched_began_at) {
         looked_at = watched_began_at = began_at_;
@@ -121,6 +127,11 @@ class Channel {
   bool HasUnreadRequest() {
     int bytes = 0;
     return ioctl(Fd(), SIOCOUTQ, &bytes) == 0 && bytes > 0;
+  }
+
+  bool HasHungUp() {
+    pollfd socket{Fd(), 0, 0};
+    return poll(&socket, 1, 0) > 0 && (socket.revents & POLLHUP) != 0;
   }
 
   // Both threads notify without the mutex, for which the other one would have to wait after waking up.

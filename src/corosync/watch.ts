@@ -135,8 +135,8 @@ export function watchCorosync(options: CorosyncOptions, deps: CorosyncDeps): Cor
   }
 
   /**
-   * At shutdown, reports a clean stop of corosync if its PID file is gone. The running poll takes up to 2 s to fail, and
-   * a host that shuts down does not wait for that.
+   * At shutdown, reports a clean stop of corosync if its PID file is gone. The native thread may not have noticed it
+   * yet, and a host that shuts down does not wait for that.
    */
   function noticeStop(): void {
     if (!hadPidFile || existsSync(PID_FILE)) return;

@@ -181,6 +181,23 @@ test("the exit of corosync is reported before the connection is cleaned up", asy
   await corosync.next("disconnected");
 });
 
+test("the exit of corosync is reported while the library still waits for the answer to a poll", async () => {
+  await using standin = await startStandin();
+  const { answers } = standin;
+  const corosync = watch(standin);
+  await corosync.next("poll");
+  const getinfo = answers["votequorum_getinfo"] ?? hangs;
+  answers["votequorum_getinfo"] = hangs;
+  await corosync.next("timeout");
+  standin.closeConnections();
+  const { call, code } = await corosync.next("disconnected");
+  assert.deepEqual([call, code], ["votequorum_getinfo", "CS_ERR_LIBRARY"]);
+
+  answers["votequorum_getinfo"] = getinfo;
+  standin.answerHanging(CS_ERR_LIBRARY);
+  await corosync.next("poll");
+});
+
 test("a failed getinfo ends the connection, CS_ERR_TRY_AGAIN does not", async () => {
   await using standin = await startStandin();
   const { answers } = standin;

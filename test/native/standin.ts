@@ -27,6 +27,8 @@ export interface Standin extends AsyncDisposable {
   /** Messages for each client to dispatch; see standin.cc. */
   readonly send: (...messages: readonly string[]) => void;
   readonly answerHanging: (answer: string) => void;
+  /** Ends all connections. Hanging calls go on waiting, as they do in libqb. */
+  readonly closeConnections: () => void;
   /** Ends all connections and fails hanging calls. */
   readonly hangUp: () => void;
   readonly start: (nodeArguments: readonly string[]) => Child;
@@ -86,8 +88,12 @@ export async function startStandin(): Promise<Standin> {
   server.listen(path);
   await once(server, "listening");
 
+  const closeConnections = () => {
+    for (const socket of clients) socket.destroy();
+  };
   const hangUp = () => {
-    for (const socket of [...clients, ...hanging]) socket.destroy();
+    closeConnections();
+    for (const socket of hanging) socket.destroy();
     hanging.clear();
   };
   return {
@@ -98,6 +104,7 @@ export async function startStandin(): Promise<Standin> {
       for (const socket of hanging) socket.end(`${answer}\n`);
       hanging.clear();
     },
+    closeConnections,
     hangUp,
     start(args) {
       const child = startChild(args, {

@@ -27,7 +27,7 @@ export function classifyCorosyncExit(
   if (wasConnected) {
     const { monotonicMs } = at;
     if (hasPidFile === true) return { monotonicMs };
-    // After a clean stop the PID file can already be gone, because a pending poll fails only seconds after the exit.
+    // After a clean stop the PID file can already be gone, because a busy exporter notices the exit late.
     const isRemoved = hadPidFile && hasPidFile === false;
     return isRemoved ? { monotonicMs, hasCrashed: false } : undefined;
   }
