@@ -417,12 +417,13 @@ async function statusOf(exporter: Exporter | undefined): Promise<StatusDocument>
   return (await response.json()) as StatusDocument;
 }
 
-/** Resolves when the membership is stable, and the exporters know what corosync-quorumtool prints. */
+/** Resolves when the membership is stable, and each exporter knows that corosync is off, or what quorumtool prints. */
 async function settle({ cluster, exporters }: Lab): Promise<void> {
   for (const [index, node] of cluster.nodes.entries()) {
     const exporter = exporters[index];
-    if (!isOn(node) || exporter?.service.pid === undefined) continue;
+    if (exporter?.service.pid === undefined) continue;
     await until(`${node.name} settles`, async () => {
+      if (!isOn(node)) return (await statusOf(exporter)).quorum === null;
       const known = await node.quorumtool();
       const { quorum, config } = await statusOf(exporter);
       const members = quorum?.nodes.filter(({ state }) => state === "member");
