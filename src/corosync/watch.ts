@@ -48,7 +48,7 @@ export function watchCorosync(options: CorosyncOptions, deps: CorosyncDeps): Cor
    * Whether votequorum cannot be reached. cmap is still read then, to find out whether corosync runs without votequorum.
    */
   let isRefused = false;
-  /** Whether the corosync that is connected had a PID file. */
+  /** Whether the corosync that was last connected had a PID file, and no event has shown it gone. */
   let hadPidFile = false;
   start();
 
@@ -112,7 +112,7 @@ export function watchCorosync(options: CorosyncOptions, deps: CorosyncDeps): Cor
       // Do not log the loss of a working connection, because the error of the next attempt to connect explains more.
       if (!hasAnswered) failures.warn(event);
       hasAnswered = false;
-      hadPidFile = false;
+      hadPidFile &&= event.hasPidFile === true;
       isRefused = event.code === "CS_ERR_LIBRARY";
     }
   }
@@ -135,8 +135,8 @@ export function watchCorosync(options: CorosyncOptions, deps: CorosyncDeps): Cor
   }
 
   /**
-   * At shutdown, reports a clean stop of corosync if its PID file is gone. The native thread may not have noticed it
-   * yet, and a host that shuts down does not wait for that.
+   * At shutdown, reports a clean stop of corosync if its PID file is gone. Otherwise that shows only with the next
+   * event of the native thread, which can take 2 s, and a host that shuts down does not wait for it.
    */
   function noticeStop(): void {
     if (!hadPidFile || existsSync(PID_FILE)) return;

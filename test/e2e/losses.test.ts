@@ -1,5 +1,6 @@
 // Every quorum loss is counted, and nothing else is counted as one.
 import assert from "node:assert/strict";
+import { rmSync } from "node:fs";
 import { after, before, test } from "node:test";
 import { type Cluster, startCluster } from "../../lab/cluster.ts";
 import { type Exporter, startExporter } from "../../lab/exporter.ts";
@@ -112,7 +113,23 @@ test("a clean stop of corosync is recorded even if the exporter stops while its 
   await node.run("rm /run/corosync.pid");
   await own.service.stop();
   await node.corosync.kill();
+  await assertCleanStopIsRecorded(own);
+});
 
+test("a clean stop of corosync is recorded even if the exporter stops before its next attempt to connect", async () => {
+  const node = cluster.node(3);
+  const own = await startExporter(node);
+  await own.shows("votequorum_up 1", (scrape) => scrape.value("votequorum_up") === 1);
+  // Like a clean stop, which closes the connections before it removes the PID file.
+  await node.corosync.kill();
+  await own.shows("votequorum_up 0", (scrape) => scrape.value("votequorum_up") === 0);
+  rmSync(node.path("/run/corosync.pid"));
+  await own.service.stop();
+  await assertCleanStopIsRecorded(own);
+});
+
+/** Starts the stopped exporter, and reads its journal. */
+async function assertCleanStopIsRecorded(own: Exporter): Promise<void> {
   await own.service.start();
   await own.shows("the journal", (scrape) => losses(scrape) !== undefined);
   const answer = await own.get("/api/v1/events?kind=corosync-exited");
@@ -121,4 +138,4 @@ test("a clean stop of corosync is recorded even if the exporter stops while its 
     events.map(({ hasCrashed }) => hasCrashed),
     [false],
   );
-});
+}
