@@ -3,13 +3,10 @@
 # All settings: /usr/share/doc/votequorum-exporter/docs/configure.md
 
 # Every Alertmanager, without a load balancer.
-#alertmanagers:
-#  - url: http://am1.example.com:9093
-#  - url: http://am2.example.com:9093
+#alertmanagers: [url: "http://am1.example.com:9093", url: "http://am2.example.com:9093"]
 
 # A dead man's switch, which also notices when the whole cluster is down.
-#heartbeats:
-#  - url: https://hc-ping.com/YOUR-UUID
+#heartbeats: [url: "https://hc-ping.com/YOUR-UUID"]
 
 # Phone, chat or mailbox: ntfy, Gotify, Slack, Discord, Telegram or SMTP.
 notify:

@@ -75,13 +75,33 @@ test("a dangling link to the default file, or to its folder, is an error and not
   assert.deepEqual(namesOf(await read(join(folder, "no/such/folder"))), []);
 });
 
-test("if an example entry is uncommented but its parent key is not, the error points to the line of that key", async (t) => {
-  const text = SHIPPED.replace(/^#(?=.*hc-ping)/m, "");
-  const line = SHIPPED.split("\n").indexOf("#heartbeats:") + 1;
-  await assert.rejects(
-    read(folderOf(t, { "config.yml": text })),
-    new RegExp(`config.yml:${line}: expected this key without its #`),
-  );
+test("if an entry is uncommented but its parent key is not, the error points to the line of that key", async (t) => {
+  const text = "# Comment\n#heartbeats:\n  - url: https://hc-ping.com/UUID\nnotify:\n";
+  await assert.rejects(read(folderOf(t, { "config.yml": text })), /config.yml:2: expected this key without its #/);
+});
+
+test("whichever lines of the shipped config.yml are uncommented, each URL becomes the kind of receiver that it is shown as", async (t) => {
+  const samples = SHIPPED.split("\n").filter((line) => /^#(\w| {2}-)/.test(line));
+  for (let chosen = 0; chosen < 2 ** samples.length; chosen += 1) {
+    const lines = samples.filter((_, index) => (chosen >> index) % 2 === 1);
+    const text = lines.reduce((file, line) => file.replace(line, line.slice(1)), SHIPPED);
+    const { alertmanagers, heartbeats, notifiers } = await read(folderOf(t, { "config.yml": text }));
+    const count = (pattern: RegExp) => lines.join("\n").match(pattern)?.length ?? 0;
+    assert.deepEqual(
+      [alertmanagers.length, heartbeats.length, notifiers.length],
+      [count(/:9093/g), count(/hc-ping/g), count(/YOUR-TOPIC|smtp:/g)],
+      text,
+    );
+  }
+});
+
+test("a bare URL in a list of receivers is refused with the form that works, and is not quoted", async (t) => {
+  for (const key of ["notify", "webhooks", "heartbeats", "alertmanagers"]) {
+    await assert.rejects(
+      read(folderOf(t, { "config.yml": `${key}:\n  - https://ntfy.sh/s3cret\n` })),
+      new RegExp(`config.yml:2: ${key}: expected "- url: URL", with a space after the colon$`),
+    );
+  }
 });
 
 test("a URL in the style of Apprise or Shoutrrr is refused with the form that works for its service", async (t) => {

@@ -33,6 +33,12 @@ export const endpointKeys = ["url", "url_file", "http_config", ...httpClientKeys
 
 type EndpointYamlFields = YamlFields<(typeof endpointKeys)[number]>;
 
+/** Reads the keys of an entry in a list of receivers. */
+export function readReceiverKeys<const Key extends string>(item: YamlItem, names: readonly Key[]): YamlFields<Key> {
+  if (typeof item.value === "string") throw invalidItemError(item, '"- url: URL", with a space after the colon');
+  return readKnownKeys(item, names);
+}
+
 /**
  * Reads a receiver's URL and client settings from its entry in the configuration file.
  * @param format the URL parser, which is shared with the flag for this kind of receiver

@@ -5,6 +5,7 @@ import {
   endpointKeys,
   parseSecretUrl,
   readEndpoint,
+  readReceiverKeys,
   type ReceiverTarget,
 } from "./endpoint-config.ts";
 import { defaultClient } from "../client/http-client.ts";
@@ -40,7 +41,7 @@ export const notifyUrlFormat: ValueFormat<NotifyTarget> = {
 
 /** An entry of `notify`. */
 export async function readNotifier(item: YamlItem): Promise<NotifierConfig> {
-  const config = await readEndpoint(item, readKnownKeys(item, endpointKeys), notifyUrlFormat);
+  const config = await readEndpoint(item, readReceiverKeys(item, endpointKeys), notifyUrlFormat);
   // SMTP has no use for a proxy, a token or headers, so they are refused rather than ignored.
   if (config.service === "mail") readKnownKeys(item, ["url", "url_file", "basic_auth", "tls_config", "timeout"]);
   return config;

@@ -1,7 +1,7 @@
 // The configuration file: Alertmanagers and external labels as in prometheus.yml, and all other receivers.
 import { isIPv4 } from "node:net";
 import { type Environment, type ValueFormat, closestName, parseOrThrow } from "../flags/command-line.ts";
-import type { EndpointConfig } from "./endpoint-config.ts";
+import { type EndpointConfig, readReceiverKeys } from "./endpoint-config.ts";
 import { defaultClient, httpClientKeys, readHttpClient } from "../client/http-client.ts";
 import {
   readMapEntries,
@@ -169,7 +169,7 @@ function readGlobalLabels(item: YamlItem | undefined, env: Environment): Readonl
 
 /** Reads one entry, and returns an Alertmanager for each of its targets. */
 async function readAlertmanager(item: YamlItem): Promise<readonly AlertmanagerConfig[]> {
-  const map = readKnownKeys(item, [
+  const map = readReceiverKeys(item, [
     "url",
     "static_configs",
     "scheme",

@@ -5,10 +5,11 @@ import {
   endpointKeys,
   parseSecretUrl,
   readEndpoint,
+  readReceiverKeys,
   type ReceiverTarget,
 } from "./endpoint-config.ts";
 import { defaultClient } from "../client/http-client.ts";
-import { readBoolean, type YamlItem, readKnownKeys } from "../files/item.ts";
+import { readBoolean, type YamlItem } from "../files/item.ts";
 
 export interface WebhookConfig extends EndpointConfig {
   readonly sendResolved: boolean;
@@ -36,12 +37,12 @@ export const webhookUrlFormat: ValueFormat<WebhookConfig> = {
 
 /** An entry of `webhooks`. */
 export async function readWebhook(item: YamlItem): Promise<WebhookConfig> {
-  const map = readKnownKeys(item, [...endpointKeys, "send_resolved"]);
+  const map = readReceiverKeys(item, [...endpointKeys, "send_resolved"]);
   const sendResolved = readBoolean(map.send_resolved, true);
   return { ...(await readEndpoint(item, map, endpointUrlFormat)), sendResolved };
 }
 
 /** An entry of `heartbeats`. */
 export async function readHeartbeat(item: YamlItem): Promise<EndpointConfig> {
-  return readEndpoint(item, readKnownKeys(item, endpointKeys), endpointUrlFormat);
+  return readEndpoint(item, readReceiverKeys(item, endpointKeys), endpointUrlFormat);
 }

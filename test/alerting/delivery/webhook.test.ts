@@ -189,7 +189,7 @@ test("the error for an invalid receiver URL names the flag or line, and does not
     { flag: "--webhook.url=http://a/s3cret,http://b/s3cret", message: /one URL/ },
     { flag: "--heartbeat.url=http://a:99999/s3cret", message: /^--heartbeat.url/ },
     { yaml: "webhooks:\n- url: ftp://a/s3cret", message: /:2: url: expected one URL/ },
-    { yaml: "webhooks:\n- http://a/s3cret", message: /:2: webhooks: expected a map with url/ },
+    { yaml: "webhooks:\n- http://a/s3cret", message: /:2: webhooks: expected "- url: URL"/ },
     { yaml: "webhooks:\n- url_file: http://a/s3cret", message: /:2: url_file: / },
     { yaml: "webhooks:\n- url_file: receivers.yml # s3cret", message: /a file with one URL/ },
     { yaml: "heartbeats:\n- url: http://a/s3cret\n  url_file: x", message: /:3: .*either url or url_file/ },
