@@ -9,11 +9,13 @@ RUN npm run package
 FROM docker.io/library/debian:13-slim
 COPY --from=build /src/build/packages/*.deb /packages/
 RUN apt-get update \
-  && apt-get install -y --no-install-recommends ca-certificates systemd-standalone-sysusers /packages/*.deb \
+  && apt-get install -y --no-install-recommends ca-certificates iproute2 systemd-standalone-sysusers /packages/*.deb \
   && rm -rf /packages /var/lib/apt/lists/* \
   # The user of the image could not read the one that the package creates.
   && rm -f /etc/votequorum-exporter/config.yml \
   && install -d -o 61183 -g 61183 /var/lib/votequorum-exporter /run/votequorum-exporter
+# Not every runtime lets a process find out that it is in a container.
+ENV container=oci
 # corosync knows its clients by their user ID on the host. No distribution assigns this one.
 USER 61183:61183
 VOLUME ["/var/lib/votequorum-exporter", "/run/votequorum-exporter"]

@@ -158,6 +158,22 @@ components:
             - $ref: "#/components/schemas/Quorum"
             - type: "null"
           description: Null while corosync does not answer
+        downReason:
+          enum:
+            - stopped
+            - crashed
+            - exited
+            - not-started
+            - not-running
+            - refused
+            - not-visible
+            - no-cluster
+            - unreachable
+            - frozen
+            - connecting
+            - error
+          type: string
+          description: Why corosync does not answer, which `summary` puts into words. Only while `up` is false
         lastExit:
           type: object
           properties:

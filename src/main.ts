@@ -6,6 +6,7 @@ import { fileURLToPath } from "node:url";
 import type { Command, CommandDeps } from "./runtime/command.ts";
 import { createOutput } from "./commands/output.ts";
 import { readCommandLine, withoutSecrets } from "./config/flags/command-line.ts";
+import { explainCommentInArgs, nodeUnit, qnetdUnit } from "./config/flags/environment-file.ts";
 import { type CommandName, commandNames } from "./config/flags/flag-table.ts";
 import { UsageError } from "./config/usage-error.ts";
 import { loadAddon } from "./corosync/addon.ts";
@@ -124,7 +125,10 @@ async function runCommand<Name extends CommandName>(name: Name, argv: readonly s
 function reportError(error: unknown): number {
   const prefix = isConnectedToJournald(2, process.env) ? priorityPrefix.ERROR : "";
   stderr.print(`${prefix}votequorum-exporter: ${describeError(error)}`);
-  return error instanceof UsageError ? EXIT_USAGE : EXIT_FAILURE;
+  if (!(error instanceof UsageError)) return EXIT_FAILURE;
+  const hint = explainCommentInArgs(process.argv[2] === "qnetd" ? qnetdUnit : nodeUnit, process.env["ARGS"]);
+  if (hint !== undefined) stderr.print(`${prefix}votequorum-exporter: ${hint}`);
+  return EXIT_USAGE;
 }
 
 function describeError(error: unknown): string {

@@ -2,10 +2,16 @@
 import * as v from "valibot";
 import type { Parsed } from "./schema.ts";
 
+/** What the service runs with while its configuration is invalid. */
+const configFallbacks = ["last valid file", "valid parts"] as const;
+export type ConfigFallback = (typeof configFallbacks)[number];
+
 /** Versions before 0.5.0 answer a reload with `error` alone. */
 export const configReportSchema = v.object({
   /** Why the service cannot load its files as they are now. */
   error: v.optional(v.string()),
+  /** Set if the last attempt to load them failed. */
+  fallback: v.fallback(v.optional(v.picklist(configFallbacks)), undefined),
   /** Whether the files are valid, but differ from those in force. */
   needsReload: v.optional(v.boolean(), false),
   /** One line for each receiver in force. */
@@ -17,5 +23,16 @@ export const configReportSchema = v.object({
 
 export type ConfigReport = Parsed<typeof configReportSchema>;
 
-/** Ends the problem of an invalid configuration in the status, which must not quote the files. */
-export const SEE_DOCTOR_ADVICE = 'Run "votequorum-exporter doctor" as root on that node to see the mistake.';
+const fallbackDescriptions: Readonly<Record<ConfigFallback, string>> = {
+  "last valid file": "the last valid one is still used",
+  "valid parts": "some or all of its receivers are not notified",
+};
+
+export function configFallbackText(fallback: ConfigFallback): string {
+  return `The configuration is invalid, so ${fallbackDescriptions[fallback]}`;
+}
+
+/** The entry in `problems` of the status, which must not quote the files. */
+export function invalidConfigProblem(fallback: ConfigFallback): string {
+  return `${configFallbackText(fallback)}. Run "votequorum-exporter doctor" as root on that node to see the mistake.`;
+}

@@ -1,5 +1,6 @@
 // The response of GET /api/v1/status. `null` means not known now. Optional fields are those that older versions lack.
 import * as v from "valibot";
+import { downCodes } from "../state/health/down-reason.ts";
 import { severities } from "../state/health/finding.ts";
 import { linkQualityFields, totemFields } from "./events.ts";
 import { measurementSchema, countSchema, described, type Parsed, timestampSchema } from "./schema.ts";
@@ -172,6 +173,12 @@ export const statusSchema = v.looseObject({
   up: described("Whether corosync answers", v.boolean()),
   summary: described("One line for people", v.string()),
   quorum: described("Null while corosync does not answer", v.nullable(quorumSchema)),
+  downReason: v.exactOptional(
+    described(
+      "Why corosync does not answer, which `summary` puts into words. Only while `up` is false",
+      enumWithFallback(downCodes, "error"),
+    ),
+  ),
   lastExit: v.exactOptional(
     described(
       "Only if the exporter saw corosync exit, and it has not been back since",

@@ -1,4 +1,5 @@
 // Converts the status of an older exporter to the current form. Fields that cannot be derived stay absent.
+import { exitCodeOf } from "../state/health/down-reason.ts";
 import type { Finding } from "../state/health/finding.ts";
 import { membershipStuckFinding, noQuorumFinding } from "../state/health/outages.ts";
 import { RELOAD_REFUSED_MESSAGE } from "../state/health/quorum-findings.ts";
@@ -32,7 +33,14 @@ const equivalentFindingCodes: Partial<Record<FindingCode, FindingCode>> = {
 export function upgradeStatus(received: ReceivedStatus): StatusDocument {
   const { quorum } = received;
   const status = addMissingFields(received);
-  return quorum === null ? status : { ...status, findings: addMissingFindings(status, quorum) };
+  return quorum === null ? addMissingDownReason(status) : { ...status, findings: addMissingFindings(status, quorum) };
+}
+
+/** Version 0.6.0 has a code only for an exit that it saw. */
+function addMissingDownReason(status: StatusDocument): StatusDocument {
+  const { downReason, lastExit } = status;
+  if (downReason !== undefined || lastExit === undefined) return status;
+  return { ...status, downReason: exitCodeOf(lastExit.hasCrashed ?? undefined) };
 }
 
 /** Version 0.1.0 has sentences instead of findings, and its summary is about votes only. */

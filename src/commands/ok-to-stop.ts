@@ -2,12 +2,12 @@
 import { ownNodeId } from "../api/node-names.ts";
 import { explainFailures, failureText } from "../peers/failure.ts";
 import { findExporter, type FindExporterResult } from "../peers/find-exporter.ts";
+import { explainUnreadableCorosync } from "./cluster/compare.ts";
 import { okToStop, answerByVerdictCode, stopWarnings, type StopVerdict } from "./cluster/ok-to-stop.ts";
-import { fetchAllNodeStatuses } from "../peers/peers.ts";
+import { fetchAllNodeStatuses, type NodeStatusResult } from "../peers/peers.ts";
 import { flagTable } from "../config/flags/flag-table.ts";
 import { createHostAccess } from "./doctor/host.ts";
 import { findQnetdOnThisNode } from "./doctor/qnetd-route.ts";
-import { detectStandaloneHost } from "./doctor/standalone.ts";
 import type { Environment } from "../config/flags/command-line.ts";
 import { wrapParagraph } from "./help/layout.ts";
 import { printable } from "../text.ts";
@@ -52,9 +52,17 @@ async function queryStopVerdict(
   const asked = words.length > 0 ? words : [String(ownNodeId(exporter.status) ?? "")];
   const qnetdHost = exporter.isLocal ? await findQnetdOnThisNode(createHostAccess(env), exporter.status) : undefined;
   const verdict = okToStop(nodes, asked, qnetdHost);
-  const standalone = await detectStandaloneHost(exporter, env);
-  if (verdict.code === "no-state" && standalone !== undefined)
-    return { code: verdict.code, reason: `${standalone}.`, notes: [] };
-  const warnings = answerByVerdictCode[verdict.code] === "yes" ? stopWarnings(nodes) : [];
-  return { ...verdict, notes: [...warnings, ...explainFailures(nodes)] };
+  const { up, summary } = exporter.status;
+  if (verdict.code === "no-state" && !up) {
+    const others = nodes.filter(({ status }) => status !== exporter.status);
+    const notes = [...explainUnreadableCorosync(others), ...explainFailures(others)];
+    return { code: verdict.code, reason: `${summary}.`, notes };
+  }
+  return { ...verdict, notes: [...notesOn(verdict, nodes), ...explainFailures(nodes)] };
+}
+
+function notesOn({ code }: StopVerdict, nodes: readonly NodeStatusResult[]): readonly string[] {
+  if (answerByVerdictCode[code] === "yes") return stopWarnings(nodes);
+  // The advice for unconfirmed votes already quotes the nodes on which corosync does not answer.
+  return code === "unconfirmed-votes" ? [] : explainUnreadableCorosync(nodes);
 }

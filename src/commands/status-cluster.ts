@@ -7,6 +7,7 @@ import { explainFailures } from "../peers/failure.ts";
 import { formatFindingNotes } from "./cluster/findings.ts";
 import { memberIds, cleanlyStoppedNodeIds } from "../api/members.ts";
 import type { NodeStatusResult } from "../peers/peers.ts";
+import { downHeadlines } from "../state/health/down-text.ts";
 import type { CheckResult } from "./doctor/check.ts";
 import { formatBullets, type Row, formatTable } from "./help/layout.ts";
 import { reportingNodeName } from "./status-node.ts";
@@ -25,7 +26,7 @@ export function clusterDetailLines({ first, nodes, state, hostChecks }: ClusterD
     ...hostChecks.map(({ text }) => `On ${reportingNodeName(first)}: ${text}`),
     ...explainUnreadableCorosync(nodes),
   ];
-  if (nodes.length === 0) notes.push(`On ${reportingNodeName(first)}: ${first.summary}.`);
+  if (nodes.length === 0 && first.up) notes.push(`On ${reportingNodeName(first)}: ${first.summary}.`);
   return [
     ...formatBullets([...notes, ...formatFindingNotes(state.findings, notes), ...explainFailures(nodes)]),
     ...(nodes.length === 0 ? [] : ["", ...formatTable(nodeRows(nodes))]),
@@ -52,7 +53,7 @@ function nodeRows(nodes: readonly NodeStatusResult[]): readonly Row[] {
     ["ID", "NODE", "QUORUM", "VOTES", "CONFIG", "SEES"],
     ...nodes.map(({ nodeId, name, status, failure }) => {
       if (!status?.quorum) {
-        const reason = failure?.reason ?? (status?.lastExit ? "corosync has exited" : "no answer from corosync");
+        const reason = failure?.reason ?? downHeadlines[status?.downReason ?? "error"];
         return [nodeId, name, "?", "", "", reason + noteOn(nodeId)];
       }
       const { quorum, config } = status;

@@ -2,18 +2,19 @@
 import type { StatusDocument } from "../api/status.ts";
 
 /**
- * Returns the performance data with its separator, or nothing while corosync does not answer. There are no thresholds,
- * because the state does not follow from any single value.
+ * Returns the performance data with its separator, or nothing while corosync does not answer. A value that is not
+ * known is left out, because Checkmk turns the "U" of the guidelines into UNKNOWN. There are no thresholds, because the
+ * state does not follow from any single value.
  */
 export function performanceData({ quorum, links }: StatusDocument): string {
   if (quorum === null) return "";
-  const { totalVotes, expectedVotes, quorumVotes, nodeFailuresTolerated, missing } = quorum;
+  const { totalVotes, expectedVotes, quorumVotes, nodeFailuresTolerated, missing, unknownVotes = 0 } = quorum;
   const values = [
     `votes=${totalVotes};;;0;${expectedVotes}`,
     `votes_needed=${quorumVotes}`,
     `failures_tolerated=${nodeFailuresTolerated}`,
-    `nodes_missing=${missing.length}`,
-    `links_down=${links.filter(({ connected }) => !connected).length}`,
+    ...(unknownVotes > 0 ? [] : [`nodes_missing=${missing.length}`]),
+    ...(links.length === 0 ? [] : [`links_down=${links.filter(({ connected }) => !connected).length}`]),
   ];
   return ` | ${values.join(" ")}`;
 }

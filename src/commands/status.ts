@@ -9,7 +9,6 @@ import { flagTable } from "../config/flags/flag-table.ts";
 import { checkRingAddresses } from "./doctor/ring-addresses.ts";
 import { checkConfigVersion, checkSharedMemory } from "./doctor/corosync.ts";
 import { createHostAccess } from "./doctor/host.ts";
-import { detectStandaloneHost } from "./doctor/standalone.ts";
 import { formatBullets } from "./help/layout.ts";
 import { printable, withoutPipes } from "../text.ts";
 import type { Command } from "../runtime/command.ts";
@@ -40,8 +39,9 @@ export const command: Command<"status"> = {
     if (line.flags.json) {
       print(printable(JSON.stringify(report.json)));
     } else {
-      const headline = (await detectStandaloneHost(exporter, env)) ?? report.headline;
-      print(`VOTEQUORUM ${report.health}: ${withoutPipes(printable(headline))}${performanceData(exporter.status)}`);
+      print(
+        `VOTEQUORUM ${report.health}: ${withoutPipes(printable(report.headline))}${performanceData(exporter.status)}`,
+      );
       report.details.map(withoutPipes).forEach(print);
     }
     return exitCodes[report.health];

@@ -19,6 +19,8 @@ interface WhyReport {
   readonly main: Incident | undefined;
   readonly journals: ClusterJournals;
   readonly log: LogFacts;
+  /** Why corosync does not answer now, on the nodes that were asked about. */
+  readonly downReasons: readonly string[];
   readonly manager: ClusterManager;
   readonly nameOf: NodeNameLookup;
 }
@@ -26,9 +28,10 @@ interface WhyReport {
 const MAX_OTHER_INCIDENTS = 10;
 
 export function reportLines(report: WhyReport): readonly string[] {
-  const { main, journals, log } = report;
+  const { main, journals, log, downReasons } = report;
   return [
     ...(main ? incidentDetailLines(main, report) : noIncidentsLines(report)),
+    ...labelledParagraphs("Now", downReasons),
     ...labelledParagraphs("Unknown", explainFailures(journals.unread)),
     ...labelledParagraphs("Note", [
       ...log.notes,

@@ -13,7 +13,7 @@ import { createNodeLabelLookup, createNodeNameLookup } from "../why/names.ts";
 import type { NodeId } from "../why/records.ts";
 import { mainIncident, selectIncidents } from "../why/incidents/selection.ts";
 import type { Command } from "../runtime/command.ts";
-import { detectStandaloneHost } from "./doctor/standalone.ts";
+import { explainUnreadableCorosync } from "./cluster/compare.ts";
 import { installedClusterManager } from "./why-cluster-manager.ts";
 import { readLogFacts } from "./why-log.ts";
 import { debugLines, reportLines } from "./why-report.ts";
@@ -30,9 +30,9 @@ export const command: Command<"why"> = {
     }
     const known = namedNodes(exporter.status);
     if (known.length === 0) {
+      const { up, summary } = exporter.status;
       throw new UsageError(
-        (await detectStandaloneHost(exporter, env)) ??
-          'the exporter does not know the nodes of the cluster yet: run "votequorum-exporter doctor"',
+        up ? 'the exporter does not know the nodes of the cluster yet: run "votequorum-exporter doctor"' : summary,
       );
     }
     refuseUnknownNodeEarly(known, word);
@@ -44,12 +44,13 @@ export const command: Command<"why"> = {
       throw new UsageError(`no journal could be read. ${explainFailures(unread).join(" ")}`);
     }
     const question = { sinceMs, nodes };
-    const incidents = selectIncidents(findIncidents(cluster), question);
+    const labels = answers.map(({ nodeId, label }) => ({ nodeId, name: label }));
+    const labelOf = createNodeLabelLookup(labels, cluster);
+    const configured = answers.map(({ nodeId }) => nodeId);
+    const incidents = selectIncidents(findIncidents(cluster), question, configured, labelOf);
     const nameOf = createNodeNameLookup(answers, cluster);
 
     if (line.flags.json) {
-      const labels = answers.map(({ nodeId, label }) => ({ nodeId, name: label }));
-      const labelOf = createNodeLabelLookup(labels, cluster);
       print(printable(JSON.stringify(incidents.map((each) => incidentDocument(each, labelOf, nameOf)))));
       return 0;
     }
@@ -60,7 +61,9 @@ export const command: Command<"why"> = {
         ? await readLogFacts(main, { localNodeId, answers, cluster, env })
         : { facts: [], notes: [] };
     const manager = exporter.isLocal ? await installedClusterManager() : "unknown";
-    const report = { question, incidents, main, journals, log, manager, nameOf };
+    const asked = answers.filter(({ nodeId }) => nodes.length === 0 || nodes.includes(nodeId));
+    const downReasons = explainUnreadableCorosync(asked);
+    const report = { question, incidents, main, journals, log, downReasons, manager, nameOf };
     reportLines(report).forEach(print);
     if (line.flags.debug) debugLines(report).forEach(print);
     return 0;

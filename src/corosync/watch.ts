@@ -2,12 +2,14 @@
 import { existsSync } from "node:fs";
 import { setTimeout as delay } from "node:timers/promises";
 import type { Config } from "../config/config.ts";
+import { createSerialTask } from "../runtime/background.ts";
 import { CMAP_INTERVAL_MS } from "../state/cmap/cmap-stats.ts";
-import type { CorosyncEvent } from "../state/quorum/corosync-event.ts";
+import type { CorosyncEvent, Installation } from "../state/quorum/corosync-event.ts";
 import { errorText } from "../text.ts";
 import { loadAddon, type NativeThread, type VotequorumEvent } from "./addon.ts";
 import { type CorosyncDeps, createCmapReader } from "./cmap.ts";
 import { createFailureLog, addonLoadFailure } from "./errors.ts";
+import { PID_FILE, readInstallation } from "./installation.ts";
 
 export interface CorosyncOptions extends Pick<Config, "pollIntervalMs" | "timeoutMs" | "collectCmap"> {
   /** Folder of the native addons. */
@@ -28,8 +30,6 @@ const POLL_GRACE_MS = 100;
 const MAX_RECONNECT_DELAY_MS = 10_000;
 /** How often to look for a missing library. */
 const ADDON_RETRY_INTERVAL_MS = 10_000;
-/** corosync removes its PID file only when it stops cleanly. It is on a tmpfs, so looking for it cannot stall. */
-const PID_FILE = "/run/corosync.pid";
 
 export function watchCorosync(options: CorosyncOptions, deps: CorosyncDeps): CorosyncWatch {
   const { apply, log, now } = deps;
@@ -50,6 +50,11 @@ export function watchCorosync(options: CorosyncOptions, deps: CorosyncDeps): Cor
   let isRefused = false;
   /** Whether the corosync that was last connected had a PID file, and no event has shown it gone. */
   let hadPidFile = false;
+  /** It is read in the background after each failed connection, because no event may wait for the disk. */
+  let installation: Installation | undefined;
+  const installationReading = createSerialTask(async () => {
+    installation = await readInstallation();
+  });
   start();
 
   function start(): void {
@@ -70,7 +75,7 @@ export function watchCorosync(options: CorosyncOptions, deps: CorosyncDeps): Cor
   function pump(): void {
     if (thread === undefined) return;
     const hasOverflowed = thread.hasOverflowed();
-    const events = thread.take().map(withNodes).map(addPidFilePresence);
+    const events = thread.take().map(withNodes).map(addPidFilePresence).map(addInstallation);
     if (hasOverflowed) reconnect();
     if (events.length === 0) return;
     for (const event of events) follow(event);
@@ -94,6 +99,10 @@ export function watchCorosync(options: CorosyncOptions, deps: CorosyncDeps): Cor
     return lastPoll;
   }
 
+  function addInstallation(event: CorosyncEvent): CorosyncEvent {
+    return event.kind === "disconnected" && installation !== undefined ? { ...event, installation } : event;
+  }
+
   function follow(event: CorosyncEvent): void {
     cmap.follow(event);
     if (event.kind === "connected") {
@@ -105,10 +114,12 @@ export function watchCorosync(options: CorosyncOptions, deps: CorosyncDeps): Cor
       if (!hasAnswered) log.info("Connected to corosync");
       hasAnswered = true;
       isRefused = false;
+      installation = undefined;
       failures.clear();
       awaitPoll();
     } else if (event.kind === "disconnected") {
       awaitPoll(MAX_RECONNECT_DELAY_MS);
+      installationReading.start();
       // Do not log the loss of a working connection, because the error of the next attempt to connect explains more.
       if (!hasAnswered) failures.warn(event);
       hasAnswered = false;

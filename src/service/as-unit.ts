@@ -4,7 +4,13 @@ import { existsSync, readFileSync } from "node:fs";
 import { readBytes, readErrorText, type ReadFile } from "../config/files/read.ts";
 import { sandboxRules, explainHiddenBySandbox } from "../config/files/sandbox.ts";
 import type { Environment } from "../config/flags/command-line.ts";
-import { parseEnvironmentFile, SERVICE_NAME, splitWords, type SystemdUnit } from "../config/flags/environment-file.ts";
+import {
+  environmentFileMistakes,
+  parseEnvironmentFile,
+  SERVICE_NAME,
+  splitWords,
+  type SystemdUnit,
+} from "../config/flags/environment-file.ts";
 import { UsageError } from "../config/usage-error.ts";
 
 /**
@@ -41,8 +47,15 @@ export async function runCheckAsService(
 }
 
 function readEnvironmentFile(path: string): Readonly<Record<string, string>> {
+  const text = readText(path);
+  const [mistake] = environmentFileMistakes(path, text);
+  if (mistake !== undefined) throw new UsageError(mistake);
+  return parseEnvironmentFile(text);
+}
+
+function readText(path: string): string {
   try {
-    return parseEnvironmentFile(readFileSync(path, "utf8"));
+    return readFileSync(path, "utf8");
   } catch (error) {
     throw new UsageError(`Cannot read ${path}: ${readErrorText(error)}`);
   }

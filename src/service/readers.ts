@@ -1,8 +1,10 @@
 // The ways to read the exporter: its metrics, its status document, and one line for systemd. None changes the state.
 import type { StatusDocument } from "../api/status.ts";
+import { explainDownReason } from "../corosync/errors.ts";
 import type { Instant } from "../instant.ts";
 import type { Journal } from "../journal/journal.ts";
 import { createMetrics } from "../metrics/metrics.ts";
+import { downReasonOf } from "../state/health/down-reason.ts";
 import { quorumSummaryText } from "../state/health/explain.ts";
 import { certificateFindings, configFindings } from "../state/health/exporter-findings.ts";
 import type { Finding } from "../state/health/finding.ts";
@@ -13,7 +15,7 @@ import type { AttachedParts } from "./attached-parts.ts";
 import { trackCertificates } from "./certificates.ts";
 import type { Persistence } from "./persistence.ts";
 import type { Reloader } from "./reload.ts";
-import { explainUnknownQuorum, statusDocument } from "./status-document.ts";
+import { statusDocument } from "./status-document.ts";
 import type { Web } from "./web.ts";
 
 export interface Readers {
@@ -88,7 +90,7 @@ export function createReaders(sources: Sources): Readers {
     const state = store.state();
     const quorum = currentQuorumState(state, now());
     const headlines = sortFindingsWorstFirst(exporterFindings()).map((each) => findingDefinitionOf(each).headline);
-    const verdict = quorum === undefined ? explainUnknownQuorum(state) : quorumSummaryText(quorum);
+    const verdict = quorum === undefined ? explainDownReason(downReasonOf(state)) : quorumSummaryText(quorum);
     return [verdict, ...new Set(headlines)].join("; ");
   }
 

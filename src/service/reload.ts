@@ -1,8 +1,7 @@
 // Reloads the configuration files. If one is invalid, the current configuration stays, and the reload is retried until it
 // succeeds.
-import { SEE_DOCTOR_ADVICE } from "../api/config.ts";
 import { isDeepStrictEqual } from "node:util";
-import type { ConfigReport } from "../api/config.ts";
+import { configFallbackText, type ConfigReport, invalidConfigProblem } from "../api/config.ts";
 import { type Config, receiverLines, loggableSettings } from "../config/config.ts";
 import { allReceivers } from "../config/receivers/receivers-file.ts";
 import { UsageError } from "../config/usage-error.ts";
@@ -39,11 +38,6 @@ interface ReloaderDeps extends Pick<ConfigSource, "read" | "keep"> {
   readonly apply: (config: Config) => Promise<void>;
   readonly log: Log;
 }
-
-const fallbackDescriptions: Readonly<Record<ConfigLoadFailure["inForce"], string>> = {
-  "last valid file": "the last valid one is still used",
-  "valid parts": "some or all of its receivers are not notified",
-};
 
 export function createReloader(first: StartupConfig, { read, keep, apply, log }: ReloaderDeps): Reloader {
   let { config, refusal } = first;
@@ -100,11 +94,12 @@ export function createReloader(first: StartupConfig, { read, keep, apply, log }:
   }
 
   function logRefusal({ reason, inForce }: ConfigLoadFailure): void {
-    log.error(`The configuration is invalid, so ${fallbackDescriptions[inForce]}: ${reason}`);
+    log.error(`${configFallbackText(inForce)}: ${reason}`);
   }
 
   function report(): ConfigReport {
     return {
+      ...(refusal && { fallback: refusal.inForce }),
       needsReload: false,
       receivers: receiverLines(config),
       warnings: config.warnings,
@@ -130,10 +125,7 @@ export function createReloader(first: StartupConfig, { read, keep, apply, log }:
         (error: unknown) => ({ ...report(), error: errorText(error) }),
       ),
     isLoaded: () => refusal === undefined,
-    problems: () =>
-      refusal
-        ? [`The configuration is invalid, so ${fallbackDescriptions[refusal.inForce]}. ${SEE_DOCTOR_ADVICE}`]
-        : [],
+    problems: () => (refusal ? [invalidConfigProblem(refusal.inForce)] : []),
     close() {
       isClosed = true;
       clearTimeout(timer);

@@ -1,6 +1,6 @@
 // The response of GET /api/v1/status, also shown by the status page and the command `status`. Times are RFC 3339 in
 // UTC.
-import { explainConnectionFailure } from "../corosync/errors.ts";
+import { explainDownReason } from "../corosync/errors.ts";
 import { changeKinds } from "../state/quorum/change.ts";
 import {
   type CurrentQuorum,
@@ -13,7 +13,8 @@ import {
 import { type ClusterConfig, totemSettings } from "../state/cmap/cluster-config.ts";
 import type { Instant } from "../instant.ts";
 import { DEAD, LEAVING } from "../state/quorum/corosync-event.ts";
-import { detectAllFindings, lastExitText, nonMemberNames, quorumSummaryText } from "../state/health/explain.ts";
+import { downReasonOf } from "../state/health/down-reason.ts";
+import { detectAllFindings, nonMemberNames, quorumSummaryText } from "../state/health/explain.ts";
 import { assessLinks, LOSS_WINDOW_MS } from "../state/ring/degradation.ts";
 import { type Finding, findingText } from "../state/health/finding.ts";
 import { type MissingNodesReason, wasNodeStoppedCleanly } from "../state/health/redundancy-findings.ts";
@@ -64,8 +65,9 @@ export function statusDocument(sources: StatusSources, now: Instant): StatusDocu
     clusterName: clusterName || null,
     nodeName: ownName || null,
     up: quorum !== undefined,
-    summary: quorum === undefined ? explainUnknownQuorum(state) : quorumSummaryText(quorum),
+    summary: quorum === undefined ? explainDownReason(downReasonOf(state)) : quorumSummaryText(quorum),
     quorum: quorum === undefined ? null : statusQuorum(state, quorum, found, absences),
+    ...(quorum === undefined && { downReason: downReasonOf(state).code }),
     ...(exit && {
       lastExit: { time: new Date(exit.at.realtimeMs).toISOString(), hasCrashed: exit.hasCrashed ?? null },
     }),
@@ -89,26 +91,6 @@ export function statusDocument(sources: StatusSources, now: Instant): StatusDocu
     })),
     watchesPeers: sources.watchesPeers,
   };
-}
-
-/** Explains why the current quorum state is unknown. */
-export function explainUnknownQuorum(state: State): string {
-  const { connection, isUndeclared } = state;
-  const exit = lastExit(state);
-  if (exit !== undefined) return lastExitText(exit);
-  if (connection.kind === "answering" && isUndeclared) {
-    return "corosync is forming a new membership";
-  }
-  switch (connection.kind) {
-    case "connecting":
-    case "connected":
-      return "corosync has not answered yet";
-    case "answering":
-    case "timeout":
-      return explainConnectionFailure({ call: "votequorum_getinfo", code: "TIMEOUT" });
-    case "disconnected":
-      return explainConnectionFailure(connection);
-  }
 }
 
 function statusLinks(state: State, now: Instant): readonly StatusLink[] {

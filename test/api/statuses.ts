@@ -1,6 +1,6 @@
 // Examples of GET /api/v1/status.
-import { explainConnectionFailure } from "../../src/corosync/errors.ts";
 import type { StatusDocument, StatusQuorum } from "../../src/api/status.ts";
+import { downReasonText } from "../../src/state/health/down-text.ts";
 import { noQuorumFinding } from "../../src/state/health/outages.ts";
 import { toFindings } from "../../src/state/health/table.ts";
 import type { KnownEvent } from "../../src/state/quorum/change.ts";
@@ -56,7 +56,8 @@ export const partition: StatusDocument = {
 export const noCorosync: StatusDocument = {
   ...quorate,
   up: false,
-  summary: explainConnectionFailure({ call: "votequorum_initialize", code: "CS_ERR_ACCESS" }, 998),
+  summary: downReasonText({ code: "refused" }, 998),
+  downReason: "refused",
   quorum: null,
   links: [],
   problems: ["/etc/votequorum-exporter/web.yml:3: not valid YAML"],

@@ -6,6 +6,7 @@ import type { Command } from "../../src/runtime/command.ts";
 import { command as doctor } from "../../src/commands/doctor.ts";
 import { command as okToStop } from "../../src/commands/ok-to-stop.ts";
 import { command as status } from "../../src/commands/status.ts";
+import { performanceData } from "../../src/commands/status-performance.ts";
 import { type Environment, readCommandLine } from "../../src/config/flags/command-line.ts";
 import type { CommandName } from "../../src/config/flags/flag-table.ts";
 import { healthTable } from "../../src/state/health/table.ts";
@@ -188,6 +189,13 @@ test("status --cluster --json has each node's status as received, or its error",
       status: nodeId === 1 ? first : null,
     })),
   );
+});
+
+test("a value that is not known is left out of the performance data", () => {
+  assert.ok(quorate.quorum !== null);
+  assert.match(performanceData({ ...quorate, links: [] }), / nodes_missing=0$/);
+  const unlisted = { ...quorate, quorum: { ...quorate.quorum, unknownVotes: 1 } };
+  assert.match(performanceData(unlisted), / failures_tolerated=2 links_down=0$/);
 });
 
 test("doctor fails if the running exporter reports that corosync refuses its user, or that there is no quorum", async (t) => {

@@ -158,8 +158,10 @@ test("a clock that is 90 s ahead is corrected and mentioned, also if it belongs 
 test("why prints the same text on a node whose corosync is stopped as on the other nodes", async () => {
   const links = [{ nodeId: 3, nodeName: "n3", link: 0, connected: false, latencySeconds: null }];
   const seen = { ...old(before(150, absence(100, "n3", "up"))), status: { links } };
-  const nodes = [seen, seen, { ...old([[100, "corosync-lost", ended]]), status: { up: false, quorum: null } }];
+  const status = { up: false, quorum: null, summary: "corosync is not running: start it" };
+  const nodes = [seen, seen, { ...old([[100, "corosync-lost", ended]]), status }];
   const { text } = await why(nodes, { askedId: 3 });
+  assert.match(text, /^ +Now +On n3: corosync is not running: start it\.$/m);
   assert.match(text, /corosync on n3 was stopped cleanly/);
   assert.equal(text, (await why(nodes)).text);
 });
@@ -213,4 +215,20 @@ test("a removed node's fault is not attributed to a new node with the same ID, e
     ),
     [{ nodes: ["old3"], nodeIds: [3], endMs: null, isOngoing: false }],
   );
+});
+
+test("asked about a node that was added again, why shows the faults of the former node if it had the same name", async () => {
+  async function asked(formerName: string): Promise<string> {
+    const left = before(150, absence(100, "n3", "up")).map(
+      ([seconds, kind, fields]) =>
+        [seconds, kind, { ...fields, ...(fields && "nodeName" in fields && { nodeName: formerName }) }] as const,
+    );
+    const added = merged(left, [
+      [3000, "node-joined", { nodeName: "3" }],
+      [3003, "node-added", { nodeName: "n3", isMember: true }],
+    ]);
+    return (await why([current(added), current(added), current()], { args: ["n3"] })).prose;
+  }
+  assert.match(await asked("n3"), /n3 left as if corosync had been stopped cleanly/);
+  assert.doesNotMatch(await asked("old3"), /stopped/);
 });

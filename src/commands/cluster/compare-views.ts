@@ -46,11 +46,7 @@ type OptionalConclusion = Conclusion<ClusterProblemCode> | undefined;
 export function compareViews(nodes: readonly NodeStatus[], first: StatusDocument): ClusterState {
   const views = availableNodeViews(nodes);
   if (views.length === 0) {
-    const headline =
-      nodes.length === 0
-        ? "the exporter does not know the nodes of the cluster yet"
-        : `no exporter sees corosync${stoppedNodesSuffix(nodes)}`;
-    return { health: "UNKNOWN", headline, conclusions: [], findings: [] };
+    return { health: "UNKNOWN", headline: headlineWithoutViews(nodes, first), conclusions: [], findings: [] };
   }
   const findings = collectNodeFindings(views, nodes);
   const split = detectSplitBrain(views);
@@ -74,6 +70,11 @@ export function compareViews(nodes: readonly NodeStatus[], first: StatusDocument
   const { severity, text } =
     worst === undefined || worst.severity === "info" ? ({ severity: "info", text: agreement } as const) : worst;
   return { health: healthOfSeverity[severity], headline: text, conclusions, findings };
+}
+
+function headlineWithoutViews(nodes: readonly NodeStatus[], first: StatusDocument): string {
+  if (nodes.length > 0) return `no exporter sees corosync${stoppedNodesSuffix(nodes)}`;
+  return first.up ? "the exporter does not know the nodes of the cluster yet" : first.summary;
 }
 
 function stoppedNodesSuffix(nodes: readonly NodeStatus[]): string {

@@ -52,7 +52,9 @@ interface NodeReport extends NamedNode {
 
 export interface QnetdHost {
   readonly nodeId: number;
-  /** A sentence on how the quorum device depends on the node. */
+  /** False if the check could not run. */
+  readonly isConfirmed: boolean;
+  /** A sentence on how the quorum device depends on the node, or on why that was not checked. */
   readonly text: string;
 }
 
@@ -61,7 +63,7 @@ const ASK_AGAIN_ADVICE = "Ask again soon.";
 /**
  * Decides whether the cluster keeps quorum if some nodes stop now.
  * @param asked the nodes to stop, by name, ID or host name
- * @param qnetdHost a node that the quorum device is known to depend on
+ * @param qnetdHost a node that the quorum device depends on, or may depend on
  */
 export function okToStop(reports: readonly NodeReport[], asked: readonly string[], qnetdHost?: QnetdHost): StopVerdict {
   const views = availableNodeViews(reports);
@@ -87,7 +89,7 @@ export function okToStop(reports: readonly NodeReport[], asked: readonly string[
     ? verdictFromRemainingVotes(reports, partition, stopping)
     : verdictForNonMembers(views, partition, stopping);
   const verdict =
-    qnetdHost && hasNode(stopping, qnetdHost) ? verdictWithoutDevice(byNodes, qnetdHost, partition, stopping) : byNodes;
+    qnetdHost && hasNode(stopping, qnetdHost) ? verdictWithQnetdHost(byNodes, qnetdHost, partition, stopping) : byNodes;
   // Skip the checks for a failing ring if the answer is already NO, because another failure cannot make it YES.
   if (answerByVerdictCode[verdict.code] === "no") return verdict;
   return (
@@ -301,6 +303,20 @@ function verdictFromRemainingVotes(
   }
   if (confirmedVotes - count.largestVote >= neededVotes) return { code: "quorum-kept", reason };
   return { code: "quorum-kept", reason, advice: "The next failure can then stop the cluster." };
+}
+
+/** A check that could not run does not change the answer, but is named if the answer depends on it. */
+function verdictWithQnetdHost(
+  withDevice: StopVerdict,
+  qnetdHost: QnetdHost,
+  partition: Partition,
+  stopping: readonly Voter[],
+): StopVerdict {
+  const withoutDevice = verdictWithoutDevice(withDevice, qnetdHost, partition, stopping);
+  if (qnetdHost.isConfirmed) return withoutDevice;
+  if (answerByVerdictCode[withoutDevice.code] === answerByVerdictCode[withDevice.code]) return withDevice;
+  const caveat = `${qnetdHost.text} If it does, this stop can cost the cluster its quorum.`;
+  return { ...withDevice, advice: `${caveat} ${withDevice.advice ?? ""}`.trimEnd() };
 }
 
 /** Counts again for a stop that takes the quorum device down too. */

@@ -5,6 +5,7 @@ import * as v from "valibot";
 import type { StatusDocument } from "../../api/status.ts";
 import { type CheckResult, warning } from "./check.ts";
 import type { HostAccess } from "./host.ts";
+import { listEntries } from "./iproute.ts";
 
 /** An item of `ip -json -details address`. */
 const deviceSchema = v.object({
@@ -21,7 +22,6 @@ const deviceSchema = v.object({
     }),
   ),
 });
-const devicesSchema = v.pipe(v.string(), v.parseJson(), v.array(deviceSchema));
 
 type Device = v.InferOutput<typeof deviceSchema>;
 
@@ -31,7 +31,8 @@ const BOND_RISK_TEXT =
 export async function checkBonds(host: HostAccess, { config }: StatusDocument): Promise<readonly CheckResult[]> {
   const ringAddresses = config?.boundAddresses ?? [];
   if (ringAddresses.length === 0) return [];
-  const devices = await readDevices(host);
+  const { entries: devices, error } = await listEntries(host, "ip", ["-details", "address"], deviceSchema);
+  if (devices === undefined) return [warning("bond", `Bonds below the ring were not checked, because ${error}.`)];
   const ringDevices = devices.filter(({ addr_info }) =>
     addr_info.some(({ local = "" }) => ringAddresses.includes(local)),
   );
@@ -39,14 +40,6 @@ export async function checkBonds(host: HostAccess, { config }: StatusDocument): 
     .filter((device) => device.linkinfo?.info_kind === "bond")
     .filter((bond) => portsOf(bond, devices).length > 1)
     .flatMap((bond) => checkBond(bond) ?? []);
-}
-
-/** The network devices; empty if `ip` is not installed, or too old to print JSON. */
-async function readDevices(host: HostAccess): Promise<readonly Device[]> {
-  const result = await host.run("ip", ["-json", "-details", "address"]);
-  if (result.state !== "succeeded") return [];
-  const parsed = v.safeParse(devicesSchema, result.output);
-  return parsed.success ? parsed.output : [];
 }
 
 /** Follows VLANs, bridges and bonds down to their ports. */

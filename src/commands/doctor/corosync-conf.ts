@@ -1,7 +1,5 @@
 // Parses the few keys of corosync.conf that the checks need. Validating the file is left to `corosync -t`.
 
-export const COROSYNC_CONF = "/etc/corosync/corosync.conf";
-
 interface CorosyncConf {
   readonly clusterName: string | undefined;
   /** The value of config_version, or 0 if it is not set. */

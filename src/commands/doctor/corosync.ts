@@ -1,24 +1,29 @@
 // Checks corosync's configuration file and shared memory on this host.
 import type { StatusDocument } from "../../api/status.ts";
+import { COROSYNC_CONF } from "../../corosync/installation.ts";
+import type { DownCode } from "../../state/health/down-reason.ts";
 import { listNames } from "../../text.ts";
 import { type NodeStatus, type NodeView, availableNodeViews } from "../cluster/compare.ts";
 import { type CheckResult, failed, passed, warning } from "./check.ts";
-import { COROSYNC_CONF, parseCorosyncConf } from "./corosync-conf.ts";
+import { parseCorosyncConf } from "./corosync-conf.ts";
 import type { HostAccess } from "./host.ts";
-import { standaloneReason } from "./standalone.ts";
 
 const MIB = 1024 * 1024;
 /** libqb creates three ring buffers of just over 1 MiB for each connection. */
 const SHM_BYTES_PER_CONNECTION = 3.1 * MIB;
 
-/** Finds out why corosync does not answer. */
+/** With these reasons, there is nothing to find in corosync's configuration or log. */
+const reasonsOutsideCorosync: readonly DownCode[] = ["refused", "not-visible", "no-cluster"];
+
+/** Looks for what may keep corosync from starting. */
 export async function checkCorosyncStart(
   host: HostAccess,
+  reason: DownCode | undefined,
   nodes: readonly NodeStatus[] = [],
 ): Promise<readonly CheckResult[]> {
+  if (reason !== undefined && reasonsOutsideCorosync.includes(reason)) return [];
   const file = await host.read(COROSYNC_CONF);
-  const standalone = standaloneReason(file);
-  if (standalone !== undefined) return [failed("corosync-conf", `${standalone}.`)];
+  if (file.state === "missing") return [];
   const { logFile } = parseCorosyncConf(file.text);
   const showLog = logFile ? `tail ${logFile}` : "journalctl -eu corosync";
   return [
@@ -74,7 +79,10 @@ export async function checkNodeList(
   host: HostAccess,
   { clusterName, config }: StatusDocument,
 ): Promise<readonly CheckResult[]> {
-  const conf = parseCorosyncConf((await host.read(COROSYNC_CONF)).text);
+  const file = await host.read(COROSYNC_CONF);
+  if (file.state === "unreadable" || file.state === "timeout")
+    return [warning("node-list", `The node list was not checked, because ${COROSYNC_CONF} cannot be read.`)];
+  const conf = parseCorosyncConf(file.text);
   // Skip a file with another cluster name: in a container, it may not belong to the monitored corosync.
   if (config === null || conf.clusterName !== clusterName) return [];
   const listed = conf.nodes.flatMap(({ nodeId }) => nodeId ?? []).sort((a, b) => a - b);

@@ -1,5 +1,5 @@
 // All checks of `doctor`.
-import { SEE_DOCTOR_ADVICE } from "../../api/config.ts";
+import type { ConfigReport } from "../../api/config.ts";
 import type { StatusDocument } from "../../api/status.ts";
 import type { NodeStatus } from "../cluster/compare.ts";
 import { failureText } from "../../peers/failure.ts";
@@ -42,11 +42,12 @@ export async function runAllChecks(
   }
   const { status, target } = exporter;
   const nodes = await fetchAllNodeStatuses(exporter);
-  const ofHost = host === undefined ? [] : await checkHost(host, status, nodes);
+  const configReport = host && (await fetchConfigReport(host.env));
   return [
     passed("exporter", `The exporter answers at ${target.name}`),
     ...checkQuorum(status, nodes),
-    ...withConfigErrorOnce(status, ofHost),
+    ...checkExporter(status, configReport),
+    ...(host ? await checkHost(host, status, nodes, configReport) : []),
     ...checkPeers(status, nodes),
     ...(host ? await checkPeersOutsideRing(host, exporter, nodes) : []),
     ...checkReceivers(status),
@@ -55,25 +56,12 @@ export async function runAllChecks(
   ];
 }
 
-/**
- * Returns the checks of the exporter and the host. The status says what an invalid configuration means and refers to
- * `doctor`, and only the host's check knows the mistake, so the two become one.
- */
-function withConfigErrorOnce(status: StatusDocument, ofHost: readonly CheckResult[]): readonly CheckResult[] {
-  const mistake = ofHost.find(({ code, outcome }) => code === "config" && outcome === "failed");
-  const ofExporter = checkExporter(status);
-  const referral = ofExporter.find(({ text }) => text.endsWith(SEE_DOCTOR_ADVICE));
-  if (mistake === undefined || referral === undefined) return [...ofExporter, ...ofHost];
-  const both = failed("config", referral.text.slice(0, -SEE_DOCTOR_ADVICE.length) + mistake.text);
-  return [...ofExporter.map((each) => (each === referral ? both : each)), ...ofHost.filter((each) => each !== mistake)];
-}
-
 async function checkHost(
   host: HostAccess,
   status: StatusDocument | undefined,
   nodes: readonly NodeStatus[],
+  configReport?: ConfigReport,
 ): Promise<readonly CheckResult[]> {
-  const configReport = status && (await fetchConfigReport(host.env));
   const checks = await Promise.all([
     checkRingAddresses(host, status, nodes),
     checkSharedMemory(host),
@@ -84,7 +72,7 @@ async function checkHost(
           checkBonds(host, status),
           checkQnetdRoute(host, status),
         ]
-      : [checkCorosyncStart(host, nodes)]),
+      : [checkCorosyncStart(host, status?.downReason, nodes)]),
     checkServiceFiles(host, nodeUnit, configReport),
   ]);
   return checks.flat();

@@ -1,10 +1,11 @@
 // Checks based on the status of the running exporter. Unlike a test run as root, it shows whether corosync and the
 // receivers can be reached with the service's user and sandbox.
+import { type ConfigReport, invalidConfigProblem } from "../../api/config.ts";
 import { isClusterWorking } from "../../api/health.ts";
 import type { AlertmanagerStatus, ReceiverStatus, StatusDocument } from "../../api/status.ts";
 import type { NodeStatus } from "../cluster/compare.ts";
 import { withoutSupersededFindings } from "../cluster/findings.ts";
-import { type Finding, findingText } from "../../state/health/finding.ts";
+import { capitalized, type Finding, findingText } from "../../state/health/finding.ts";
 import { type FindingEffect, hasCode, isAboutExporter, findingDefinitionOf } from "../../state/health/table.ts";
 import { isDueForRenewal } from "../../state/health/exporter-findings.ts";
 import { durationText } from "../../text.ts";
@@ -21,7 +22,7 @@ const outcomeByEffect: Readonly<Record<FindingEffect, CheckOutcome>> = {
 
 export function checkQuorum(status: StatusDocument, nodes: readonly NodeStatus[] = []): readonly CheckResult[] {
   const { quorum, summary } = status;
-  if (quorum === null) return [failed("quorum", `The quorum state is unknown: ${summary}.`)];
+  if (quorum === null) return [failed("quorum", `${capitalized(summary)}.`)];
   const works = isClusterWorking(status);
   return [
     works
@@ -41,20 +42,15 @@ export function checkQuorum(status: StatusDocument, nodes: readonly NodeStatus[]
   ];
 }
 
-export function checkExporter({
-  up,
-  clusterName,
-  config,
-  counters,
-  problems,
-  findings,
-  receivers,
-}: StatusDocument): readonly CheckResult[] {
+/** @param report if it names the mistake in the configuration, `checkServiceFiles()` reports that problem instead */
+export function checkExporter(status: StatusDocument, report?: ConfigReport): readonly CheckResult[] {
+  const { up, clusterName, config, counters, problems, findings, receivers } = status;
+  const explained = report?.error !== undefined && report.fallback && invalidConfigProblem(report.fallback);
   const hasOwnCheck = (finding: Finding) =>
     problems.includes(finding.message) ||
     (hasCode(finding, "receiver-failing") && receivers.some(({ error }) => error !== null));
   const checks = [
-    ...problems.map((text) => failed("exporter", text)),
+    ...problems.filter((text) => text !== explained).map((text) => failed("exporter", text)),
     ...findings
       .filter((each) => isAboutExporter(each) && !hasOwnCheck(each))
       .map((each) => warning(each.code, findingText(each))),
@@ -122,9 +118,7 @@ function checkAlertmanager({ url, error, clockSkewSeconds }: AlertmanagerStatus)
 function checkReceiver({ kind, name, error, sent }: ReceiverStatus): CheckResult {
   const title = `${kind.charAt(0).toUpperCase()}${kind.slice(1)} ${name}`;
   if (error !== null) return failed("receiver", `${title}: ${error}`);
-  if (sent > 0) return passed("receiver", title);
-  return warning(
-    "receiver",
-    `${title}: not tested since the exporter started. To test it, run "votequorum-exporter test-alert".`,
-  );
+  // No warning, because every healthy node is in this state after a boot.
+  const untested = ': nothing was sent since the exporter started; "votequorum-exporter test-alert" tests it';
+  return passed("receiver", sent > 0 ? title : title + untested);
 }

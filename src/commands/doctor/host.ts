@@ -4,6 +4,8 @@ import { lookup } from "node:dns/promises";
 import { readFile, statfs } from "node:fs/promises";
 import { hostname, networkInterfaces } from "node:os";
 import type { Environment } from "../../config/flags/command-line.ts";
+import { readInstallation } from "../../corosync/installation.ts";
+import type { Installation } from "../../state/quorum/corosync-event.ts";
 import { createToolRunner } from "../subprocess.ts";
 import { errorCodeOf } from "../../text.ts";
 
@@ -18,6 +20,7 @@ export interface HostAccess {
   readonly resolve: (name: string) => Promise<readonly string[]>;
   /** The IP addresses of the interfaces that are up and have a carrier. undefined if a sandbox hides them. */
   readonly addresses: () => readonly string[] | undefined;
+  readonly installation: () => Promise<Installation | undefined>;
 }
 
 export interface FileContent {
@@ -38,15 +41,21 @@ const TIMEOUT_MS = 3_000;
  */
 const RUN_TIMEOUT_MS = 10_000;
 
-export function createHostAccess(env: Environment): HostAccess {
+/** Debian has `bridge` and `corosync` only there, which is not in the PATH of cron or of a user other than root. */
+const SYSTEM_FOLDERS = ["/usr/sbin", "/sbin"];
+
+/** @param fallbackFolders where to look for a program that is not in the PATH */
+export function createHostAccess(env: Environment, fallbackFolders = SYSTEM_FOLDERS): HostAccess {
+  const PATH = [env["PATH"] ?? "/usr/bin:/bin", ...fallbackFolders].join(":");
   return {
     env,
     name: hostname(),
     read: (path) => withFallback(readHostFile(path), { state: "timeout", text: "" }),
-    run: (program, args) => runProgram(program, args, env),
+    run: (program, args) => runProgram(program, args, { ...env, PATH }),
     freeBytes: (path) => withFallback(freeBytes(path), undefined),
     resolve: (name) => withFallback(resolveHostName(name), []),
     addresses: localIpAddresses,
+    installation: () => withFallback<Installation | undefined>(readInstallation(), undefined),
   };
 }
 
@@ -68,9 +77,10 @@ async function runProgram(program: string, args: readonly string[], env: Environ
     case "failed":
       return { state: "failed", error: stderr.trim() || `${program} failed` };
     case "not-installed":
-      return { state: "not-run", error: `${program} is not in the PATH` };
-    case "too-slow":
+      return { state: "not-run", error: `${program} is not installed` };
     case "too-large":
+      return { state: "not-run", error: `the output of ${program} is too long` };
+    case "too-slow":
     case "aborted":
       return { state: "not-run", error: `${program} did not finish` };
   }

@@ -7,8 +7,9 @@ import type { QnetdHost } from "../cluster/ok-to-stop.ts";
 import { reportingNodeName } from "../status-node.ts";
 import { type CheckResult, warning } from "./check.ts";
 import type { HostAccess } from "./host.ts";
+import { listEntries, type Listing } from "./iproute.ts";
 
-/** The entries that `ip -json route get`, `ip -json neigh` and `bridge -json fdb` print. */
+/** The entries that `ip -json route get`, `ip -json neigh`, `bridge -json fdb` and `ip -json link` print. */
 const routeSchema = v.object({
   dst: v.optional(v.string()),
   dev: v.string(),
@@ -17,36 +18,53 @@ const routeSchema = v.object({
 });
 const neighbourSchema = v.object({ lladdr: v.optional(v.string()) });
 const forwardingSchema = v.object({ mac: v.string(), ifname: v.optional(v.string(), "") });
+const linkSchema = v.object({ link_netnsid: v.optional(v.number()) });
 
 type Route = v.InferOutput<typeof routeSchema>;
 
+/** Where qnetd is, as seen from this host. */
+type QnetdPlace =
+  | { readonly kind: "elsewhere" }
+  | { readonly kind: "here"; readonly where: string }
+  | { readonly kind: "unknown"; readonly reason: string };
+
 /**
- * The names that Proxmox VE, libvirt, Xen, LXC and Docker give to the ports of their guests. The kind of an interface
- * does not tell, because VPNs and virtual switches also use tap and veth.
+ * The names that Proxmox VE, libvirt, Xen, LXC, Incus, OpenStack and Docker give to the ports of their guests. The kind
+ * of an interface does not tell, because VPNs and virtual switches also use tap and veth.
  */
-const GUEST_PORT = /^(tap\d+i\d+|fwpr\d+p\d+|vnet\d+|vif\d+\.\d+|veth(\d+i\d+|[\dA-Za-z]{6,}))$/;
+const GUEST_PORT =
+  /^(tap(\d+i\d+|[\da-f]{8}(-[\da-f]{2})?)|fwpr\d+p\d+|vnet\d+|vif\d+\.\d+|veth(\d+i\d+|[\dA-Za-z]{6,}))$/;
 
 export async function checkQnetdRoute(host: HostAccess, status: StatusDocument): Promise<readonly CheckResult[]> {
   const onThisNode = await findQnetdOnThisNode(host, status);
   if (onThisNode === undefined) return checkQnetdOnRing(host, status);
-  return [warning("qnetd-on-node", `${onThisNode.text} Run it on a host outside the cluster.`)];
+  const { isConfirmed, text } = onThisNode;
+  if (isConfirmed) return [warning("qnetd-on-node", `${text} Run it on a host outside the cluster.`)];
+  return [warning("qnetd-on-node", text), ...(await checkQnetdOnRing(host, status))];
 }
 
-/** Finds out whether qnetd runs on this host or in one of its guests, or is reached through such a guest. */
+/**
+ * Finds out whether qnetd runs on this host or in one of its guests, or is reached through such a guest. Resolves with
+ * undefined if it does not.
+ */
 export async function findQnetdOnThisNode(host: HostAccess, status: StatusDocument): Promise<QnetdHost | undefined> {
   const qnetd = qnetdHostOf(status);
   const nodeId = ownNodeId(status);
-  const route = qnetd === undefined ? undefined : await routeTo(host, qnetd);
-  if (route === undefined || nodeId === undefined) return undefined;
+  if (qnetd === undefined || nodeId === undefined) return undefined;
   const name = reportingNodeName(status);
-  const dependency = (where: string) => ({
-    nodeId,
-    text: `corosync-qnetd on ${qnetd} ${where}, so the quorum device goes down with ${name}.`,
-  });
-  if (route.type === "local") return dependency("runs on this host");
-  const port = await guestPortOf(host, route);
-  if (port === undefined) return undefined;
-  return dependency(`${route.gateway ? "is reached through" : "runs in"} a guest of this host (port ${port})`);
+  const place = await locateQnetd(host, qnetd);
+  switch (place.kind) {
+    case "elsewhere":
+      return undefined;
+    case "here": {
+      const text = `corosync-qnetd on ${qnetd} ${place.where}, so the quorum device goes down with ${name}.`;
+      return { nodeId, isConfirmed: true, text };
+    }
+    case "unknown": {
+      const text = `It was not checked whether corosync-qnetd on ${qnetd} runs on ${name} or in one of its guests, because ${place.reason}.`;
+      return { nodeId, isConfirmed: false, text };
+    }
+  }
 }
 
 async function checkQnetdOnRing(host: HostAccess, status: StatusDocument): Promise<readonly CheckResult[]> {
@@ -54,7 +72,8 @@ async function checkQnetdOnRing(host: HostAccess, status: StatusDocument): Promi
   const peer = status.config?.nodes.find(({ nodeId }) => nodeId !== ownNodeId(status));
   const [ringAddress, secondLink] = peer?.addresses ?? [];
   if (qnetd === undefined || ringAddress === undefined || secondLink !== undefined) return [];
-  const [toQnetd, toPeer] = await Promise.all([routeTo(host, qnetd), routeTo(host, ringAddress)]);
+  const routes = await Promise.all([routesTo(host, qnetd), routesTo(host, ringAddress)]);
+  const [toQnetd, toPeer] = routes.map(({ entries }) => entries?.[0]);
   if (toQnetd === undefined || toQnetd.dev !== toPeer?.dev) return [];
   return [
     warning(
@@ -69,33 +88,50 @@ function qnetdHostOf({ config }: StatusDocument): string | undefined {
 }
 
 /** Looks up the route to a host, without sending to that host. */
-async function routeTo(host: HostAccess, name: string): Promise<Route | undefined> {
+async function routesTo(host: HostAccess, name: string): Promise<Listing<Route>> {
   const [address] = await host.resolve(name);
-  if (address === undefined) return undefined;
-  const [route] = await listEntries(host, "ip", ["route", "get", address], routeSchema);
-  return route;
+  if (address === undefined) return { error: `${name} does not resolve` };
+  return listEntries(host, "ip", ["route", "get", address], routeSchema);
 }
 
-/** The port of a guest behind which the next hop is. The kernel knows it, because corosync-qdevice sends heartbeats. */
-async function guestPortOf(host: HostAccess, { dst, dev, gateway }: Route): Promise<string | undefined> {
-  if (GUEST_PORT.test(dev)) return dev;
+async function locateQnetd(host: HostAccess, qnetd: string): Promise<QnetdPlace> {
+  const { entries: [route] = [], error = "there is no route to it" } = await routesTo(host, qnetd);
+  if (route === undefined) return { kind: "unknown", reason: error };
+  if (route.type === "local") return { kind: "here", where: "runs on this host" };
+  if (GUEST_PORT.test(route.dev)) return inGuest(route, route.dev);
+  const ports = await bridgePortsTo(host, route);
+  if (ports.error !== undefined) return { kind: "unknown", reason: ports.error };
+  for (const port of ports.entries) {
+    const place = await placeBehindPort(host, route, port);
+    if (place.kind !== "elsewhere") return place;
+  }
+  return { kind: "elsewhere" };
+}
+
+/** The ports behind which the next hop is. The kernel knows them, because corosync-qdevice sends heartbeats. */
+async function bridgePortsTo(host: HostAccess, { dst, dev, gateway }: Route): Promise<Listing<string>> {
   const nextHop = gateway ?? dst;
-  if (nextHop === undefined) return undefined;
-  const [neighbour] = await listEntries(host, "ip", ["neigh", "show", nextHop, "dev", dev], neighbourSchema);
-  if (neighbour?.lladdr === undefined) return undefined;
-  const entries = await listEntries(host, "bridge", ["fdb", "show"], forwardingSchema);
-  return entries.find(({ mac, ifname }) => mac === neighbour.lladdr && GUEST_PORT.test(ifname))?.ifname;
+  if (nextHop === undefined) return { entries: [] };
+  const neighbours = await listEntries(host, "ip", ["neigh", "show", nextHop, "dev", dev], neighbourSchema);
+  if (neighbours.error !== undefined) return neighbours;
+  const address = neighbours.entries[0]?.lladdr;
+  if (address === undefined) return { entries: [] };
+  // Leave out the permanent entries, of which a VLAN-aware bridge has one for each VLAN and port.
+  const table = await listEntries(host, "bridge", ["fdb", "show", "dynamic"], forwardingSchema);
+  if (table.error !== undefined) return table;
+  return { entries: table.entries.filter(({ mac }) => mac === address).map(({ ifname }) => ifname) };
 }
 
-/** Empty if the program fails, or is too old to print JSON. */
-async function listEntries<Entry>(
-  host: HostAccess,
-  program: string,
-  args: readonly string[],
-  schema: v.GenericSchema<unknown, Entry>,
-): Promise<readonly Entry[]> {
-  const result = await host.run(program, ["-json", ...args]);
-  if (result.state !== "succeeded") return [];
-  const parsed = v.safeParse(v.pipe(v.string(), v.parseJson(), v.array(schema)), result.output);
-  return parsed.success ? parsed.output : [];
+async function placeBehindPort(host: HostAccess, route: Route, port: string): Promise<QnetdPlace> {
+  if (GUEST_PORT.test(port)) return inGuest(route, port);
+  if (port.startsWith("tap")) return { kind: "unknown", reason: `its port ${port} can belong to a guest or to a VPN` };
+  if (!port.startsWith("veth")) return { kind: "elsewhere" };
+  // The other end is in a container if it is in another network namespace. Otherwise the pair joins two bridges.
+  const { entries, error } = await listEntries(host, "ip", ["link", "show", "dev", port], linkSchema);
+  if (error !== undefined) return { kind: "unknown", reason: error };
+  return entries[0]?.link_netnsid === undefined ? { kind: "elsewhere" } : inGuest(route, port);
+}
+
+function inGuest({ gateway }: Route, port: string): QnetdPlace {
+  return { kind: "here", where: `${gateway ? "is reached through" : "runs in"} a guest of this host (port ${port})` };
 }

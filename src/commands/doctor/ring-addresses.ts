@@ -3,10 +3,11 @@ import { isIP, isIPv6, SocketAddress } from "node:net";
 import { hasFinding } from "../../api/health.ts";
 import { ownNodeId, withoutDomain } from "../../api/node-names.ts";
 import type { StatusDocument } from "../../api/status.ts";
+import { COROSYNC_CONF } from "../../corosync/installation.ts";
 import { type NodeStatus, type NodeView, availableNodeViews } from "../cluster/compare.ts";
 import { memberIds } from "../../api/members.ts";
 import { type CheckResult, failed, warning } from "./check.ts";
-import { COROSYNC_CONF, parseCorosyncConf } from "./corosync-conf.ts";
+import { parseCorosyncConf } from "./corosync-conf.ts";
 import type { HostAccess } from "./host.ts";
 
 export async function checkRingAddresses(

@@ -1,8 +1,17 @@
 // Checks the exporter's systemd service on this host: its unit, its files and its access to corosync.
-import type { ConfigReport } from "../../api/config.ts";
-import { nodeUnit, SERVICE_NAME, type SystemdUnit } from "../../config/flags/environment-file.ts";
+import { configFallbackText, type ConfigReport } from "../../api/config.ts";
+import {
+  environmentFileMistakes,
+  nodeUnit,
+  SERVICE_NAME,
+  type SystemdUnit,
+} from "../../config/flags/environment-file.ts";
 import { loadAddon } from "../../corosync/addon.ts";
 import { explainConnectionFailure, addonLoadFailure } from "../../corosync/errors.ts";
+import { PID_FILE } from "../../corosync/installation.ts";
+import { reasonForFailure } from "../../state/health/down-reason.ts";
+import { downReasonText } from "../../state/health/down-text.ts";
+import { capitalized } from "../../state/health/finding.ts";
 import { configLoadErrorText, NOT_RELOADED_WARNING } from "../service-config.ts";
 import { type CheckResult, failed, passed, warning } from "./check.ts";
 import type { HostAccess } from "./host.ts";
@@ -21,17 +30,24 @@ export async function checkServiceFiles(
   unit = nodeUnit,
   report?: ConfigReport,
 ): Promise<readonly CheckResult[]> {
-  const checks = await Promise.all([
+  const [ofDisk, ...ofFlagFiles] = await Promise.all([
     checkStateDiskSpace(host, unit),
     ...unit.environmentFiles.map((path) => checkEnvironmentFile(host, path)),
-    // If the running service reports an error, show it and skip --config.check, which could contradict it: only the
-    // service knows for sure what it can read.
-    report?.error === undefined
-      ? checkConfiguration(host, unit)
-      : [failed("config", configLoadErrorText(report.error))],
   ]);
+  const mistakes = [...ofFlagFiles.flat(), ...checkConfigReport(report)];
   const warnings = [...(report?.needsReload ? [NOT_RELOADED_WARNING] : []), ...(report?.warnings ?? [])];
-  return [...checks.flat(), ...warnings.map((text) => warning("config", text))];
+  return [
+    ...ofDisk,
+    // After a mistake, --config.check would repeat it or contradict it: only the service knows for sure what it can read.
+    ...(mistakes.length > 0 ? mistakes : await checkConfiguration(host, unit, report)),
+    ...warnings.map((text) => warning("config", text)),
+  ];
+}
+
+function checkConfigReport(report: ConfigReport | undefined): readonly CheckResult[] {
+  if (report?.error === undefined) return [];
+  const consequence = report.fallback === undefined ? "" : `${configFallbackText(report.fallback)}. `;
+  return [failed("config", consequence + configLoadErrorText(report.error))];
 }
 
 export async function checkUnit(host: HostAccess, unit: SystemdUnit): Promise<readonly CheckResult[]> {
@@ -91,12 +107,14 @@ async function checkCorosyncAccess(host: HostAccess): Promise<CheckResult> {
   ]);
   if (answer.state === "succeeded") return passed("access", "corosync accepts the service");
   const [code] = /CS_ERR_\w+/.exec(answer.error) ?? [];
-  return failed(
-    "access",
-    code === undefined
-      ? `Cannot check whether corosync accepts the service: ${answer.error}`
-      : explainConnectionFailure({ call: "votequorum_initialize", code }, Number(user.output)),
-  );
+  if (code === undefined) return failed("access", `Cannot check whether corosync accepts the service: ${answer.error}`);
+  const reason = reasonForFailure({
+    call: "cmap_initialize",
+    code,
+    hasPidFile: (await host.read(PID_FILE)).state !== "missing",
+    installation: await host.installation(),
+  });
+  return failed("access", `${capitalized(downReasonText(reason, Number(user.output)))}.`);
 }
 
 async function checkStateDiskSpace(host: HostAccess, { name }: SystemdUnit): Promise<readonly CheckResult[]> {
@@ -106,17 +124,21 @@ async function checkStateDiskSpace(host: HostAccess, { name }: SystemdUnit): Pro
 }
 
 /**
- * Runs --config.check in another process, because that check switches to the service's user. It is skipped unless
- * `doctor` runs as root, because other users cannot read the service's files.
+ * Runs --config.check in another process, because that check switches to the service's user. It needs root, because
+ * other users cannot read the service's files.
  */
 async function checkConfiguration(
   host: HostAccess,
   { command, environmentFiles }: SystemdUnit,
+  report: ConfigReport | undefined,
 ): Promise<readonly CheckResult[]> {
   const files = await Promise.all(environmentFiles.map(host.read));
   if (files.every(({ state }) => state === "missing")) return [];
   const user = await host.run("id", ["-u"]);
-  if (user.state !== "succeeded" || user.output !== "0") return [];
+  if (user.state !== "succeeded" || user.output !== "0") {
+    // In a container there is no root, and the service has checked its files itself.
+    return report ? [] : [warning("config", "The flags and files of the service were not checked: run this as root.")];
+  }
   const result = await host.run(SERVICE_NAME, [...command, "--config.check"]);
   switch (result.state) {
     case "succeeded":
@@ -130,16 +152,7 @@ async function checkConfiguration(
   }
 }
 
-/** Checks the ARGS= lines of an environment file. The messages never quote them, because flags can contain secrets. */
 async function checkEnvironmentFile(host: HostAccess, path: string): Promise<readonly CheckResult[]> {
   const { text } = await host.read(path);
-  const assignments = text.match(/^[^#;\n]*\bARGS\s*=/gm) ?? [];
-  const checks: CheckResult[] = [];
-  if (assignments.some((line) => !/^[ \t]*ARGS\s*=$/.test(line))) {
-    checks.push(failed("flag-file", `systemd ignores a line of ${path}: it must begin with ARGS=`));
-  }
-  if (assignments.length > 1) {
-    checks.push(failed("flag-file", `${path} sets ARGS ${assignments.length} times: only the last one counts.`));
-  }
-  return checks;
+  return environmentFileMistakes(path, text).map((mistake) => failed("flag-file", mistake));
 }

@@ -27,16 +27,48 @@ const ASSIGNMENT = new RegExp(
   "gms",
 );
 
+const COMMENT_ADVICE = "systemd allows no comment after a value, so put it on a line of its own";
+
+interface Assignment {
+  readonly name: string;
+  readonly value: string;
+  /** Whether a shell would read the end of the line as a comment. systemd makes it a part of the value. */
+  readonly hasComment: boolean;
+}
+
 export function parseEnvironmentFile(text: string): Readonly<Record<string, string>> {
-  const assignments = [...text.matchAll(ASSIGNMENT)].map(({ groups = {} }) => {
+  return Object.fromEntries(parseAssignments(text).map(({ name, value }) => [name, value]));
+}
+
+/** Where systemd reads ARGS otherwise than its author meant. The messages quote no flag, because it can be a secret. */
+export function environmentFileMistakes(path: string, text: string): readonly string[] {
+  const starts = text.match(/^[^#;\n]*\bARGS\s*=/gm) ?? [];
+  const assignments = parseAssignments(text).filter(({ name }) => name === "ARGS");
+  const mistakes: string[] = [];
+  if (starts.some((start) => !/^[ \t]*ARGS\s*=$/.test(start)))
+    mistakes.push(`systemd ignores a line of ${path}: it must begin with ARGS=`);
+  if (assignments.slice(0, -1).some(({ value }) => value !== ""))
+    mistakes.push(`${path} sets ARGS ${assignments.length} times: only the last one counts.`);
+  if (assignments.at(-1)?.hasComment) mistakes.push(`${path} has a # after ARGS: ${COMMENT_ADVICE}.`);
+  return mistakes;
+}
+
+/** For a service that refuses its flags: the likely reason, if ARGS seems to end with a comment. */
+export function explainCommentInArgs({ environmentFiles }: SystemdUnit, args = ""): string | undefined {
+  if (!/(?:^|\s)#|#(?:\s|$)/.test(args)) return undefined;
+  return `ARGS in ${environmentFiles.join(" or ")} has a #: ${COMMENT_ADVICE}`;
+}
+
+function parseAssignments(text: string): readonly Assignment[] {
+  return [...text.matchAll(ASSIGNMENT)].map(({ groups = {} }) => {
     const { name = "", quoted = "", rest = "" } = groups;
     const start = quoted.replace(
       QUOTED_STRING,
       (_match, single?: string, double?: string) => single ?? (double ?? "").replace(/\\(?:\n|(["\\`$]))/g, "$1"),
     );
-    return [name, start + rest.trim().replace(/\\(?:\n|(.))/g, "$1")] as const;
+    const value = start + rest.trim().replace(/\\(?:\n|(.))/g, "$1");
+    return { name, value, hasComment: /[ \t]#/.test(rest) };
   });
-  return Object.fromEntries(assignments);
 }
 
 /** As `$ARGS` in ExecStart=: split at white space outside of quotes, which are then removed. */

@@ -1,6 +1,7 @@
 // The headline of the status page: the most severe current problem, with a link to its runbook.
 import { worstFinding } from "../../api/health.ts";
 import type { StatusDocument, StatusQuorum } from "../../api/status.ts";
+import { downHeadlines } from "../../state/health/down-text.ts";
 import { type FindingEffect, findingDefinitionOf } from "../../state/health/table.ts";
 import { capitalized } from "../../state/health/finding.ts";
 import type { StatusTone } from "./tone.ts";
@@ -23,10 +24,15 @@ const toneByEffect: Readonly<Record<FindingEffect, StatusTone>> = {
 };
 
 export function statusPageVerdict(status: StatusDocument): PageVerdict {
-  const { quorum, summary, lastExit } = status;
+  const { quorum, summary, downReason = "error" } = status;
   if (quorum === null) {
-    const headline = lastExit === undefined ? "Quorum unknown" : "corosync is not running";
-    return { tone: "unknown", headline, detail: `${summary}.`, help: "docs/troubleshooting" };
+    const headline = capitalized(downHeadlines[downReason]);
+    return {
+      tone: "unknown",
+      headline,
+      detail: `${capitalized(summary)}.`,
+      help: "docs/troubleshooting#corosync-does-not-answer",
+    };
   }
   const worst = worstFinding(status);
   if (worst === undefined) return { ...exporterHealthVerdict(status), detail: toleratedFailuresText(quorum) };

@@ -1,15 +1,7 @@
 // Describes the state to people: a summary, who is missing, and what this node's own facts show. Used by alerts, the
 // status page and commands.
 import type { Instant } from "../../instant.ts";
-import { dateText } from "../../text.ts";
-import {
-  type CurrentQuorum,
-  currentConfig,
-  currentStats,
-  isMember,
-  type LastExit,
-  lacksQdeviceVote,
-} from "../quorum/current.ts";
+import { type CurrentQuorum, currentConfig, currentStats, isMember, lacksQdeviceVote } from "../quorum/current.ts";
 import { type Finding, findingText } from "./finding.ts";
 import { displayName, nameWithIdIfAmbiguous } from "../quorum/names.ts";
 import { quorumFindings } from "./quorum-findings.ts";
@@ -35,16 +27,6 @@ export function quorumSummaryText(quorum: CurrentQuorum): string {
   const failures = quorum.nodeFailuresTolerated;
   const margin = `${failures || "no"} ${failures > 1 ? "failures" : "failure"}`;
   return `quorate, ${votes}, tolerates ${margin}`;
-}
-
-/** When and how corosync exited, and what to do. */
-export function lastExitText({ at, hasCrashed }: LastExit): string {
-  const time = `${dateText(at.realtimeMs)} UTC`;
-  const start =
-    'start it with "systemctl start corosync", or under Pacemaker with "pcs cluster start" or "crm cluster start"';
-  if (hasCrashed === false) return `corosync was stopped cleanly at ${time}: ${start}`;
-  const how = hasCrashed === true ? "crashed or was killed" : "exited";
-  return `corosync ${how} at ${time}: see "journalctl -u corosync", then ${start}`;
 }
 
 /** Names of the nodes that are not members of this partition. */

@@ -78,7 +78,7 @@ function stateAfterEvent(state: State, event: CorosyncEvent): State {
     case "timeout":
       return { ...state, isLost, connection: { kind: "timeout" } };
     case "disconnected": {
-      const { call, code } = event;
+      const { call, code, installation } = event;
       const errors = state.connectionErrors;
       const isUnprovided = code === "CS_ERR_LIBRARY" && lacksQuorumProvider(state, at);
       const wasConnected = ["answering", "timeout"].includes(state.connection.kind);
@@ -101,6 +101,7 @@ function stateAfterEvent(state: State, event: CorosyncEvent): State {
           call,
           code: reason,
           ...(event.hasPidFile === true && reason === code && { hasPidFile: true }),
+          ...(installation && { installation }),
         },
         connectionErrors: { ...errors, [code]: (errors[code] ?? 0) + 1 },
       };

@@ -67,6 +67,8 @@ export type CorosyncEvent = { readonly at: Instant } &
         readonly kind: "disconnected";
         /** Whether corosync's PID file exists: after a crash, but also for a moment while corosync starts or stops. */
         readonly hasPidFile?: boolean;
+        /** Absent until it has been read, which takes until the next attempt to connect. */
+        readonly installation?: Installation;
       } & ConnectionFailure)
     /** The token is late or has just come back, or totem's state has changed. */
     | { readonly kind: "token"; readonly sample: TokenSample }
@@ -85,4 +87,12 @@ export interface ConnectionFailure {
   readonly call: string;
   /** The name of a `cs_error_t`, LIBRARY_MISSING, ADDON_MISSING, NO_PROVIDER or TIMEOUT. */
   readonly code: string;
+}
+
+/** What the exporter can see of corosync's installation. */
+export interface Installation {
+  readonly hasProgram: boolean;
+  readonly isContainer: boolean;
+  /** The state of corosync.conf. A file that cannot be read is present. */
+  readonly conf: "present" | "empty" | "missing";
 }

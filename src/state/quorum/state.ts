@@ -5,7 +5,7 @@ import { addChangeToCounters, type Counters, zeroCounters } from "./counters.ts"
 import type { ClusterConfig } from "../cmap/cluster-config.ts";
 import type { CmapStats } from "../cmap/cmap-stats.ts";
 import { type Instant, instantAt } from "../../instant.ts";
-import type { ConnectionFailure, NodeInfo } from "./corosync-event.ts";
+import type { ConnectionFailure, Installation, NodeInfo } from "./corosync-event.ts";
 import type { TrafficSample } from "../ring/degradation.ts";
 import type { LinkQuality } from "../ring/link-quality.ts";
 import { noTokenGaps, type TokenGaps } from "../ring/token-gaps.ts";
@@ -18,6 +18,7 @@ export type Connection =
       readonly kind: "disconnected";
       /** Whether corosync's PID file exists although corosync is unreachable. */
       readonly hasPidFile?: boolean;
+      readonly installation?: Installation;
     } & ConnectionFailure);
 
 /** The values that are compared to detect changes. Each is missing until this corosync process has reported it. */

@@ -1,5 +1,5 @@
 // Selects the incidents that match the time and nodes that the user asked about, and the one to explain in full.
-import type { NodeId } from "../records.ts";
+import type { NodeId, NodeNameLookup } from "../records.ts";
 import type { Incident } from "./incidents.ts";
 
 export interface IncidentQuery {
@@ -8,16 +8,28 @@ export interface IncidentQuery {
   readonly nodes: readonly NodeId[];
 }
 
-/** The incidents of the requested time, including those that began earlier and lasted into it. */
+/**
+ * The incidents of the requested time, including those that began earlier and lasted into it.
+ * @param configured the current nodes. A former node counts as the current one with its label, as after a reinstallation.
+ */
 export function selectIncidents(
   incidents: readonly Incident[],
   { sinceMs, nodes }: IncidentQuery,
+  configured: readonly NodeId[],
+  labelOf: NodeNameLookup,
 ): readonly Incident[] {
-  const involves = ({ faults, quorumLost }: Incident, node: NodeId) =>
-    quorumLost.includes(node) || faults.some((fault) => fault.nodes.includes(node));
+  const labels = nodes.map(labelOf);
+  const isAsked = (node: NodeId) => (configured.includes(node) ? nodes.includes(node) : labels.includes(labelOf(node)));
   return incidents
     .filter(({ endMs }) => endMs >= sinceMs)
-    .filter((incident) => nodes.length === 0 || nodes.some((node) => involves(incident, node)));
+    .filter((incident) => nodes.length === 0 || involvedNodes(incident).some(isAsked));
+}
+
+function involvedNodes({ faults, quorumLost }: Incident): readonly NodeId[] {
+  const edited = faults
+    .flatMap(({ configChanges }) => configChanges)
+    .flatMap(({ edit }) => ("nodeId" in edit ? edit.nodeId : []));
+  return [...quorumLost, ...faults.flatMap(({ nodes }) => nodes), ...edited];
 }
 
 /**

@@ -354,14 +354,17 @@ test("ok-to-stop warns only of findings that affect the cluster's health and com
   assert.deepEqual(stopWarnings(reports), ["On #1, #2: A link loses packets."]);
 });
 
-test("the vote of a quorum device that goes down with the node does not count", () => {
-  function answer(size: number, asked: string): string {
+test("the vote of a quorum device that goes down with the node does not count, and a YES says if that was not checked", () => {
+  function answer(size: number, asked: string, isConfirmed = true): string {
     const seen = { size, quorum: { qdevice: { votes: 1, voting: true } } };
     const reports = namedNodes(statusOf(1, seen)).map((node) => ({ ...node, status: statusOf(node.nodeId, seen) }));
-    const { code, reason, advice } = okToStop(reports, [asked], { nodeId: 1, text: "It is a guest." });
+    const text = isConfirmed ? "It is a guest." : "It was not checked.";
+    const { code, reason, advice } = okToStop(reports, [asked], { nodeId: 1, isConfirmed, text });
     return `${answerByVerdictCode[code]}: ${reason} ${advice}`;
   }
   assert.match(answer(2, "1"), /^no: without #1 and the quorum device, 1 of 3 votes .* It is a guest\. First move it/);
   assert.match(answer(2, "2"), /^yes: without #2, 2 of 3 votes/);
   assert.match(answer(4, "1"), /^yes: without #1 and the quorum device, 3 of 5 votes .* It is a guest\.$/);
+  assert.match(answer(2, "1", false), /^yes: without #1, .* It was not checked\. If it does, this stop can cost/);
+  assert.doesNotMatch(answer(2, "2", false) + answer(4, "1", false), /checked/);
 });

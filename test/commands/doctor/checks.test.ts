@@ -2,18 +2,20 @@ import assert from "node:assert/strict";
 import { writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { test, type TestContext } from "node:test";
+import { type ConfigReport, invalidConfigProblem } from "../../../src/api/config.ts";
 import type { ReceiverStatus } from "../../../src/api/status.ts";
 import { checkBonds } from "../../../src/commands/doctor/bonds.ts";
 import type { CheckResult } from "../../../src/commands/doctor/check.ts";
-import { COROSYNC_CONF } from "../../../src/commands/doctor/corosync-conf.ts";
 import { checkConfigVersion, checkCorosyncStart, checkNodeList } from "../../../src/commands/doctor/corosync.ts";
 import { checkClusterDesign } from "../../../src/commands/doctor/design.ts";
-import { checkQuorum, checkReceivers } from "../../../src/commands/doctor/exporter.ts";
+import { checkExporter, checkQuorum, checkReceivers } from "../../../src/commands/doctor/exporter.ts";
 import { type HostAccess, createHostAccess } from "../../../src/commands/doctor/host.ts";
 import { checkQnetdRoute } from "../../../src/commands/doctor/qnetd-route.ts";
 import { checkRingAddresses } from "../../../src/commands/doctor/ring-addresses.ts";
 import { checkServiceFiles, checkServiceStart } from "../../../src/commands/doctor/service.ts";
 import { checkWatchdogs } from "../../../src/commands/doctor/watchdogs.ts";
+import { COROSYNC_CONF } from "../../../src/corosync/installation.ts";
+import { configFindings } from "../../../src/state/health/exporter-findings.ts";
 import { RELOAD_REFUSED_MESSAGE } from "../../../src/state/health/quorum-findings.ts";
 import { folderOf } from "../../service/http/serve.ts";
 import { clusterOf, nodeList, seenBy, TOTEM, withConfig, withQuorum } from "./views.ts";
@@ -33,6 +35,7 @@ function hostWith(files: Texts, names: Texts = {}): HostAccess {
     freeBytes: () => Promise.resolve(undefined),
     resolve: (name) => Promise.resolve([names[name] ?? name]),
     addresses: () => ["127.0.0.1", "10.0.0.1", "fd00::1"],
+    installation: () => Promise.resolve({ hasProgram: true, isContainer: false, conf: "present" }),
   };
 }
 
@@ -42,7 +45,7 @@ function withTools(t: TestContext, host: HostAccess, tools: Texts): HostAccess {
   for (const [name, script] of Object.entries(tools)) {
     writeFileSync(join(folder, name), `#!/bin/sh\n${script}\n`, { mode: 0o755 });
   }
-  return { ...host, run: createHostAccess({ PATH: folder }).run };
+  return { ...host, run: createHostAccess({ PATH: folder }, []).run };
 }
 
 function textOf(checks: readonly CheckResult[]): string {
@@ -87,7 +90,7 @@ test("each receiver's health is shown, and a node that can notify nobody is warn
   const webhook = { kind: "webhook", name: "ntfy", pending: 0, error: null, sent: 1, failed: 0 };
   assert.match(checked(), /^warning: This node can notify nobody.*$/);
   assert.equal(checked(webhook), "passed: Webhook ntfy");
-  assert.match(checked({ ...webhook, sent: 0 }), /^warning: .*not tested .*test-alert/);
+  assert.match(checked({ ...webhook, sent: 0 }), /^passed: .*nothing was sent .*test-alert/);
   assert.equal(checked({ ...webhook, error: "HTTP 403" }), "failed: Webhook ntfy: HTTP 403");
   assert.match(checked({ ...webhook, kind: "heartbeat" }), /^passed: Heartbeat ntfy\nwarning: /);
 });
@@ -220,6 +223,7 @@ test("if the exporter is not running, doctor reports the failed unit, a missing 
   assert.match(refused, /^failed: .*addon cannot be loaded/m);
   assert.match(refused, /^failed: corosync refuses user ID 998/m);
   assert.match(refused, /--web.port/);
+  assert.match(await checked("echo Error CS_ERR_LIBRARY >&2; exit 1"), /^failed: corosync is not running: start it/m);
   assert.match(await checked("echo totem.version = 2"), /^passed: corosync accepts the service$/m);
 });
 
@@ -250,43 +254,85 @@ test("doctor reports an ARGS line that systemd ignores, without printing the fla
     return text;
   }
   assert.deepEqual(await checkServiceFiles(hostWith({})), []);
-  assert.equal(await checked('# ARGS="--secret"\nARGS="--secret \\\n--other=ARGS"\n'), "");
+  assert.match(
+    await checked('# ARGS="--secret"\nARGS="--secret \\\n--other=ARGS"\n'),
+    /^warning: .* not checked: run this as root\.$/,
+  );
   assert.match(await checked('export ARGS="--secret"\n'), /^failed: systemd ignores a line/);
   assert.match(await checked('\ufeffARGS="--secret"\n'), /^failed: systemd ignores a line/);
   assert.match(await checked('ARGS="--secret"\nARGS="--secret"\n'), /^failed: .* 2 times: only the last/);
 });
 
-test("doctor says why corosync does not start: no configuration, or one that it refuses", async (t) => {
+test("doctor says why corosync does not start if it refuses its configuration", async (t) => {
   const corosync = `echo 'Dec 22 23:20:16 warning [MAIN  ] Please migrate config file to nodelist.' >&2
 echo 'Dec 22 23:20:16 error   [MAIN  ] parse error in config: No node list' >&2
 echo 'Dec 22 23:20:16 error   [MAIN  ] Corosync Cluster Engine exiting' >&2
 exit 8`;
   const checked = async (files: Texts, tools: Texts = { corosync }) =>
-    textOf(await checkCorosyncStart(withTools(t, hostWith(files), tools)));
-  assert.match(await checked({}), /^failed: .* not part of a cluster\.$/);
-  assert.match(await checked({ [COROSYNC_CONF]: "" }), /^failed: .* removed from its cluster\.$/);
+    textOf(await checkCorosyncStart(withTools(t, hostWith(files), tools), "not-started"));
   const files = { [COROSYNC_CONF]: "totem {\n}\nlogging {\n  logfile: /var/log/corosync/own.log\n}\n" };
   const refused = await checked(files);
   assert.match(refused, /^failed: .* configuration: parse error in config: No node list$/m);
   assert.match(refused, /\/var\/log\/corosync\/own\.log/);
-  assert.match(await checked(files, {}), /^warning: Cannot test .* not in the PATH/);
+  assert.match(await checked(files, {}), /^warning: Cannot test .* not installed/);
 });
 
-test("doctor warns if qnetd runs on this node or in one of its guests, but not behind an ordinary port", async (t) => {
+test("doctor warns if qnetd runs on this node or in one of its guests, but not behind an ordinary port, and says if it cannot tell", async (t) => {
   const status = withConfig(seenBy(1), { quorum: { "quorum.device.net.host": "10.0.0.9" } });
   const mac = "bc:24:11:00:00:09";
-  async function said(route: object, port: string): Promise<string> {
+  async function said(route: object, port: string, tools: Texts = {}, link: object = {}): Promise<string> {
     const prints = (entry: object) => `echo '${JSON.stringify([entry])}'`;
     const toQnetd = prints({ dst: "10.0.0.9", dev: "vmbr0", ...route });
     const host = withTools(t, hostWith({}), {
-      ip: `case "$*" in *neigh*) ${prints({ lladdr: mac })} ;; *10.0.0.9) ${toQnetd} ;; esac`,
-      bridge: prints({ mac, ifname: port }),
+      ip: `case "$*" in *neigh*) ${prints({ lladdr: mac })} ;; *link*) ${prints(link)} ;; *10.0.0.9) ${toQnetd} ;; esac`,
+      bridge: `[ "$4" = dynamic ] && ${prints({ mac, ifname: port })}`,
+      ...tools,
     });
     return textOf(await checkQnetdRoute(host, status));
   }
-  for (const port of ["tap100i0", "veth100i0", "fwpr100p0", "vnet3"])
+  for (const port of ["tap100i0", "veth100i0", "fwpr100p0", "vnet3", "tap1a2b3c4d", "tap1a2b3c4d-5e"])
     assert.match(await said({}, port), /^warning: .* runs in a guest of this host .* goes down with pve1/);
   assert.match(await said({ gateway: "10.0.0.254" }, "tap101i0"), /is reached through a guest/);
   assert.match(await said({ type: "local", dev: "lo" }, "eno1"), /runs on this host/);
-  for (const port of ["eno1", "bond0", "tap0"]) assert.equal(await said({}, port), "");
+  for (const port of ["eno1", "bond0", "veth0"]) assert.equal(await said({}, port), "");
+  assert.match(await said({}, "veth0", {}, { link_netnsid: 0 }), /runs in a guest/);
+  assert.match(await said({}, "tap0"), /^warning: It was not checked .* tap0 can belong to a guest or to a VPN/);
+  for (const [tools, reason] of [
+    [{ bridge: "exec /usr/bin/yes" }, /not checked .* the output of bridge is too long/],
+    [{ bridge: "echo Usage >&2; exit 1" }, /not checked .* bridge failed \(Usage\)/],
+    [{ ip: "echo 10.0.0.9 dev vmbr0" }, /not checked .* ip does not print the expected JSON/],
+  ] as const)
+    assert.match(await said({}, "eno1", tools), reason);
+  assert.match(textOf(await checkQnetdRoute(withTools(t, hostWith({}), {}), status)), /because ip is not installed/);
+});
+
+test("a program is found in the system's folders although the PATH lacks them, as that of cron does", async (t) => {
+  const folder = folderOf(t);
+  writeFileSync(join(folder, "bridge"), "#!/bin/sh\necho found\n", { mode: 0o755 });
+  const { run } = createHostAccess({ PATH: "/nonexistent" }, [folder]);
+  assert.deepEqual(await run("bridge", []), { state: "succeeded", output: "found" });
+});
+
+test("the checks of bonds and of the node list say if they could not run", async () => {
+  const status = withConfig(seenBy(1), { boundAddresses: ["10.0.0.1"] });
+  assert.match(textOf(await checkBonds(hostWith({}), status)), /^warning: Bonds .* were not checked/);
+  const host: HostAccess = { ...hostWith({}), read: () => Promise.resolve({ state: "unreadable", text: "" }) };
+  assert.match(textOf(await checkNodeList(host, status)), /^warning: The node list was not checked/);
+});
+
+test("an invalid configuration is one failure, with its consequence and its mistake, and hides no other problem", async () => {
+  const report = {
+    error: "a.yml:3: wrong",
+    fallback: "valid parts",
+    needsReload: false,
+    warnings: [],
+    timeoutMs: 0,
+  } satisfies ConfigReport;
+  const problems = [invalidConfigProblem(report.fallback), "The disk is full."];
+  const status = { ...seenBy(1), problems, findings: configFindings(problems.slice(0, 1)) };
+  assert.match(
+    textOf([...checkExporter(status, report), ...(await checkServiceFiles(hostWith({}), undefined, report))]),
+    /^failed: The disk is full\.\nfailed: .* receivers are not notified\. .*: a\.yml:3: wrong$/,
+  );
+  assert.match(textOf(checkExporter(status)), /Run "votequorum-exporter doctor" as root/);
 });

@@ -1,7 +1,11 @@
 // The expected words are what systemd 257 passed to a service with each file.
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { parseEnvironmentFile, splitWords } from "../../../src/config/flags/environment-file.ts";
+import {
+  environmentFileMistakes,
+  parseEnvironmentFile,
+  splitWords,
+} from "../../../src/config/flags/environment-file.ts";
 
 const cases: readonly (readonly [file: string, words: readonly string[]])[] = [
   ['ARGS=""\n', []],
@@ -20,4 +24,14 @@ test("ARGS in an environment file is split into the same arguments as systemd wo
     const { ARGS = "" } = parseEnvironmentFile(file);
     assert.deepEqual(splitWords(ARGS), words, file);
   }
+});
+
+test("a file is a mistake if systemd reads ARGS otherwise than a shell would, or drops flags", () => {
+  const mistakes = (file: string) => environmentFileMistakes("FILE", file).join("\n");
+  for (const file of ['ARGS="--a" # checked\n', 'ARGS="--a=1" #checked\n', "ARGS=--a # checked\n", 'ARGS="" # none\n'])
+    assert.match(mistakes(file), /^FILE has a # after ARGS: systemd allows no comment/, file);
+  assert.match(mistakes('export ARGS="--a"\n'), /^systemd ignores a line of FILE/);
+  assert.match(mistakes('ARGS="--a"\nARGS="--b"\n'), /^FILE sets ARGS 2 times/);
+  for (const file of ['ARGS=""\nARGS="--a"\n', `ARGS="--a='x #y'"\n`, "ARGS=--a=x#y\n", '# ARGS="--a" # no\n'])
+    assert.equal(mistakes(file), "", file);
 });

@@ -127,13 +127,19 @@ for (const qnetdNetwork of ["ring0", "management"] as const) {
   });
 }
 
-test("on a host without corosync.conf, every command says that it is not part of a cluster", async () => {
+test("--config.check refuses a file in which systemd would ignore or misread the flags, and the service names that file", async () => {
   await using cluster = await startCluster({ nodes: 1, start: false });
   const node = cluster.node(1);
-  await node.run("rm /etc/corosync/corosync.conf");
-  await startExporter(node);
-  for (const command of ["status", "status --cluster", "ok-to-stop", "why", "doctor"]) {
-    const { stdout } = await runCommand(node, command.split(" "));
-    assert.match(stdout, /not\s+part\s+of\s+a\s+cluster/, command);
+  for (const [line, expected] of [
+    ['export ARGS="--log.level=debug"', /systemd ignores a line of \/etc\/default\/votequorum-exporter/],
+    ['ARGS="--log.level=debug" # checked', /\/etc\/default\/votequorum-exporter has a # after ARGS/],
+  ] as const) {
+    await node.writeFile("/etc/default/votequorum-exporter", `${line}\n`);
+    const { exitCode, stderr } = await runCommand(node, ["--config.check"]);
+    assert.equal(exitCode, 2);
+    assert.match(stderr, expected);
   }
+  const ARGS = "--log.level=debug# checked";
+  const { stderr } = await runCommand(node, ARGS.split(" "), { env: { ARGS } });
+  assert.match(stderr, /ARGS in \/etc\/default\/votequorum-exporter .* systemd allows no comment/);
 });

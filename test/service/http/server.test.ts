@@ -53,10 +53,10 @@ test("the status page is served for any Host header", async (t) => {
 
 test("after CS_ERR_LIBRARY, the status page says that corosync is not reachable, rather than stopped", async (t) => {
   const summary = explainConnectionFailure({ call: "votequorum_initialize", code: "CS_ERR_LIBRARY" });
-  const status = () => ({ ...noCorosync, summary });
+  const status = () => ({ ...noCorosync, summary, downReason: "unreachable" as const });
   const { get } = await serve(t, {}, { status });
   const { body } = await get("/");
-  assert.match(body, /<title>\? Quorum unknown/);
+  assert.match(body, /<title>\? No answer from corosync/);
   assert.match(body, /<\/h1>\s*<p>corosync is not reachable/);
 });
 

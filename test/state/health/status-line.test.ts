@@ -36,14 +36,14 @@ test("the status says when and how corosync exited, as far as the exporter saw i
   assert.match(summary(exit, refused(1000, false)), /^corosync was stopped cleanly at .* 08:02:00 UTC: start it/);
   assert.match(summary(exit, refused(11_000, true)), /^corosync crashed or was killed at .*journalctl/);
   assert.match(summary(disconnected(END_MS), refused(1000)), /^corosync exited at /);
-  assert.equal(statusPageVerdict(statusIn({ last: [exit, refused(1000, false)] })).headline, "corosync is not running");
+  assert.equal(statusPageVerdict(statusIn({ last: [exit, refused(1000, false)] })).headline, "corosync was stopped");
 });
 
 test("an exit that the exporter did not see, or that a new corosync may have followed, leaves the possibilities open", () => {
   const stopped = [exit, refused(1000, false)];
   for (const [last, expected] of [
-    [[connected(END_MS), refused(1000)], /it is not running, runs in another network namespace, or/],
-    [[...stopped, refused(2000, true)], /it is not running, runs in another network namespace, or/],
+    [[connected(END_MS), refused(1000)], /^corosync is not reachable: see/],
+    [[...stopped, refused(2000, true)], /^corosync is not reachable: see/],
     [[...stopped, refused(2000, true, "CS_ERR_ACCESS")], /^corosync refuses user ID/],
   ] as const) {
     const { summary, lastExit } = statusIn({ last });
