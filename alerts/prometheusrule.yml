@@ -21,6 +21,10 @@ spec:
                 and on (job, instance) (up{} == 0 or (up{} unless on (job, instance) votequorum_up{cluster_name!=""}))
               )
             )
+        - record: instance:votequorum_finding:last
+          expr: |
+            votequorum_finding
+            or (last_over_time(votequorum_finding[3m]) unless on (job, instance, cluster_name, node_name) votequorum_up == 1)
         - record: instance:votequorum_relabelled:timestamp_seconds
           expr: |
             time() * group by (job, instance, cluster_name) (votequorum_up{cluster_name!=""} unless on (job, instance) up{})
@@ -144,7 +148,10 @@ spec:
             and on (cluster_name) (
               (
                 ALERTS_FOR_STATE{alertname="CorosyncClusterDown"} > time() - 180
-                and on () count(ALERTS_FOR_STATE{alertname="CorosyncClusterDown"} > time() - 180) >= 5
+                and on () count(
+                  time() - ALERTS_FOR_STATE{alertname="CorosyncClusterDown"} > 65 < 180
+                  unless on (cluster_name) ALERTS{alertname="CorosyncClusterDown", alertstate="firing"} offset 3m
+                ) >= 5
               )
               or ALERTS{alertname="CorosyncManyClustersDown"}
             )
@@ -156,7 +163,13 @@ spec:
             runbook_url: https://github.com/votequorum-exporter/votequorum-exporter/blob/main/docs/runbooks/CorosyncManyClustersDown.md
         - alert: CorosyncQuorumLost
           expr: |
-            max by (cluster_name, node_name) (instance:votequorum_quorate:live == 0)
+            max by (cluster_name, node_name) (
+              instance:votequorum_quorate:live == 0
+              or (
+                last_over_time(instance:votequorum_quorate:live[3m]) == 0
+                and on (cluster_name, node_name) ALERTS{alertname="CorosyncQuorumLost", alertstate="firing"}
+              )
+            )
             unless on (cluster_name) cluster:votequorum_just_healed:group
             unless on (cluster_name) (
               ALERTS{alertname="CorosyncClusterDown", alertstate="firing"}
@@ -171,7 +184,7 @@ spec:
             description: "Node {{ $labels.node_name }} of cluster {{ $labels.cluster_name }} has no quorum: its services are blocked, and it may be fenced."
             runbook_url: https://github.com/votequorum-exporter/votequorum-exporter/blob/main/docs/runbooks/CorosyncQuorumLost.md
         - alert: CorosyncMembershipStuck
-          expr: max by (cluster_name, node_name) (instance:votequorum_sync_blocked_seconds:live > 0)
+          expr: max by (cluster_name, node_name) (last_over_time(instance:votequorum_sync_blocked_seconds:live[3m]) > 0)
           labels:
             severity: critical
             source: rules
@@ -181,8 +194,18 @@ spec:
             runbook_url: https://github.com/votequorum-exporter/votequorum-exporter/blob/main/docs/runbooks/CorosyncMembershipStuck.md
         - alert: CorosyncQuorumAtRisk
           expr: |
-            min by (cluster_name) (instance:votequorum_missing_voters:live) >= 2
+            (
+              min by (cluster_name) (instance:votequorum_missing_voters:live)
+              or max by (cluster_name) (
+                (last_over_time(instance:votequorum_missing_voters:live[3m]) unless on (cluster_name) votequorum_missing_voters == 0)
+                and on (cluster_name) ALERTS{alertname="CorosyncQuorumAtRisk", alertstate="firing"}
+              )
+            ) >= 2
             unless on (cluster_name) instance:votequorum_node_failures_tolerated:live > 0
+            unless on (cluster_name) (
+              votequorum_finding{code="expected-votes-lowered"}
+              unless on (cluster_name) ALERTS{alertname="CorosyncQuorumAtRisk", alertstate="firing"}
+            )
             unless on (cluster_name) instance:votequorum_quorate:live == 0
             unless on (cluster_name) cluster:votequorum_split_brain_pairs:count
             unless on (cluster_name) last_over_time(ALERTS{alertname="CorosyncClusterDown", alertstate="firing"}[5m])
@@ -194,30 +217,44 @@ spec:
             description: Cluster {{ $labels.cluster_name }} has quorum, but {{ $value }} of its voters (nodes or the quorum device) are missing. One more failure stops the cluster.
             runbook_url: https://github.com/votequorum-exporter/votequorum-exporter/blob/main/docs/runbooks/CorosyncQuorumAtRisk.md
         - alert: CorosyncSplitBrain
-          expr: cluster:votequorum_split_brain_pairs:count > 0
+          expr: |
+            cluster:votequorum_split_brain_pairs:count > 0
+            or (
+              (last_over_time(cluster:votequorum_split_brain_pairs:count[3m]) unless on (cluster_name) votequorum_missing_voters == 0)
+              and on (cluster_name) ALERTS{alertname="CorosyncSplitBrain", alertstate="firing"}
+            )
           for: 1m
           labels:
             severity: critical
           annotations:
             summary: Two partitions of one cluster have quorum.
-            description: Two partitions of cluster {{ $labels.cluster_name }} have quorum at the same time. Both may be running the same services and writing to the same data.
+            description: Do not reconnect the partitions yet. Two partitions of cluster {{ $labels.cluster_name }} have quorum at the same time. Both may be running the same services and writing to the same data.
             runbook_url: https://github.com/votequorum-exporter/votequorum-exporter/blob/main/docs/runbooks/CorosyncSplitBrain.md
         - alert: CorosyncNodeLost
           expr: |
-            max by (cluster_name, peer_name) (
-              votequorum_node_state{state="member"}
-              unless on (instance, cluster_name, node_name) instance:votequorum_silence:seconds > 0
+            label_replace(
+              max by (cluster_name, peer_name) (
+                votequorum_node_state{state="member"}
+                unless on (instance, cluster_name, node_name) instance:votequorum_silence:seconds > 0
+              )
+              or 0 * group by (cluster_name, peer_name) (
+                ALERTS{alertname="CorosyncNodeLost", alertstate="firing"}
+                and on (cluster_name, peer_name) last_over_time(path:votequorum_excluded:count[3m])
+              )
+              or 0 * group by (cluster_name, peer_name) (
+                ALERTS{alertname="CorosyncNodeLost", alertstate="firing"} and on (cluster_name) ALERTS{alertname="CorosyncClusterDown"}
+              ),
+              "node_name", "$1", "peer_name", "(.+)"
             ) == 0
           for: 10m
           labels:
             severity: warning
-            node_name: "{{ $labels.peer_name }}"
           annotations:
             summary: A cluster node is down.
             description: Node {{ $labels.peer_name }} of cluster {{ $labels.cluster_name }} is down or cut off, or corosync is not running on it.
             runbook_url: https://github.com/votequorum-exporter/votequorum-exporter/blob/main/docs/runbooks/CorosyncNodeLost.md
     - name: corosync-tickets
-      interval: 1m
+      interval: 70s
       rules:
         - alert: CorosyncQuorumLostUnnoticed
           expr: |
@@ -235,8 +272,15 @@ spec:
             runbook_url: https://github.com/votequorum-exporter/votequorum-exporter/blob/main/docs/runbooks/CorosyncQuorumLostUnnoticed.md
         - alert: CorosyncQdeviceNotVoting
           expr: |
-            count by (cluster_name) (corosync_qdevice_configured == 1 and votequorum_qdevice_cast_vote == 0)
-            unless on (cluster_name) instance:corosync_qnetd_cluster:last <= 0
+            count by (cluster_name) (
+              group by (cluster_name, node_name) (
+                last_over_time(corosync_qdevice_configured[3m]) == 1 and last_over_time(votequorum_qdevice_cast_vote[3m]) == 0
+              )
+            )
+            unless on (cluster_name) (
+              instance:corosync_qnetd_cluster:last <= 0
+              unless on (cluster_name) ALERTS{alertname="CorosyncQdeviceNotVoting", alertstate="firing"}
+            )
           for: 10m
           labels:
             severity: warning
@@ -246,23 +290,25 @@ spec:
             runbook_url: https://github.com/votequorum-exporter/votequorum-exporter/blob/main/docs/runbooks/CorosyncQdeviceNotVoting.md
         - alert: CorosyncLinkDown
           expr: |
-            min by (cluster_name, peer_name, link) (
-              corosync_knet_link_connected == 0
-              and on (cluster_name, node_name, peer_name) votequorum_node_state{state="member"} == 1
+            label_replace(
+              min by (cluster_name, peer_name, link) (
+                last_over_time(corosync_knet_link_connected[3m]) == 0
+                and on (cluster_name, node_name, peer_name) last_over_time(votequorum_node_state{state="member"}[3m]) == 1
+              ),
+              "node_name", "$1", "peer_name", "(.+)"
             )
             unless on (cluster_name, peer_name, link) corosync_knet_link_connected == 1
             unless on (cluster_name, peer_name, link) increase(corosync_knet_link_up_total[5m]) > 0
           for: 10m
           labels:
             severity: warning
-            node_name: "{{ $labels.peer_name }}"
           annotations:
             summary: A link to a cluster node is down.
             description: No other node can reach node {{ $labels.peer_name }} of cluster {{ $labels.cluster_name }} over link {{ $labels.link }}.
             runbook_url: https://github.com/votequorum-exporter/votequorum-exporter/blob/main/docs/runbooks/CorosyncLinkDown.md
         - alert: CorosyncPathDown
           expr: |
-            group by (cluster_name, node_name) (votequorum_finding{code=~"link-down|member-unreachable"})
+            group by (cluster_name, node_name) (instance:votequorum_finding:last{code=~"link-down|member-unreachable"})
             unless on (cluster_name) (
               ALERTS{alertname=~"Corosync(LinkDown|LinkFlapping|LinkDegraded|MembershipStuck)"}
               unless on (cluster_name) ALERTS{alertname="CorosyncPathDown", alertstate="firing"}
@@ -275,7 +321,7 @@ spec:
             description: Node {{ $labels.node_name }} of cluster {{ $labels.cluster_name }} cannot reach another member over a link that works between other nodes.
             runbook_url: https://github.com/votequorum-exporter/votequorum-exporter/blob/main/docs/runbooks/CorosyncPathDown.md
         - alert: CorosyncRingFaulty
-          expr: max by (cluster_name, ring) (corosync_rrp_ring_faulty) == 1
+          expr: max by (cluster_name, ring) (last_over_time(corosync_rrp_ring_faulty[3m])) == 1
           for: 10m
           labels:
             severity: warning
@@ -291,13 +337,12 @@ spec:
             )
         - alert: CorosyncLinkFlapping
           expr: |
-            link:corosync_knet_flapping_peers:count
+            label_replace(link:corosync_knet_flapping_peers:count, "node_name", "$1", "peer_name", "(.+)")
             == on (cluster_name, link) group_left
             max by (cluster_name, link) (link:corosync_knet_flapping_peers:count)
           for: 2m
           labels:
             severity: warning
-            node_name: "{{ $labels.peer_name }}"
           annotations:
             summary: A link to a cluster node is flapping.
             description: Link {{ $labels.link }} of node {{ $labels.peer_name }} of cluster {{ $labels.cluster_name }} went down at least 5 times in 15 minutes, as seen by {{ $value }} of its peers.
@@ -305,15 +350,19 @@ spec:
         - alert: CorosyncConfigMismatch
           expr: |
             (
-              max by (cluster_name) (corosync_config_hash) != min by (cluster_name) (corosync_config_hash)
+              max by (cluster_name) (last_over_time(corosync_config_hash[3m]))
+              != min by (cluster_name) (last_over_time(corosync_config_hash[3m]))
               unless on (cluster_name) (
-                votequorum_finding{code="expected-votes-lowered"}
+                instance:votequorum_finding:last{code="expected-votes-lowered"}
                 unless on (cluster_name) ALERTS{alertname="CorosyncConfigMismatch", alertstate="firing"}
               )
             )
             or group by (cluster_name) (
               cluster:votequorum_name_shared:group
-              or (votequorum_finding{code="node-unlisted"} and on (instance, cluster_name, node_name) votequorum_quorate == 1)
+              or (
+                instance:votequorum_finding:last{code="node-unlisted"}
+                and on (instance, cluster_name, node_name) last_over_time(votequorum_quorate[3m]) == 1
+              )
             )
           for: 10m
           labels:
@@ -323,7 +372,7 @@ spec:
             description: The nodes of cluster {{ $labels.cluster_name }} differ in config_version, node list or expected votes, so they may disagree about quorum. Or two clusters share the name, so that one can hide a fault of the other.
             runbook_url: https://github.com/votequorum-exporter/votequorum-exporter/blob/main/docs/runbooks/CorosyncConfigMismatch.md
         - alert: CorosyncReloadFailed
-          expr: max by (cluster_name, node_name) (corosync_reload_failed) == 1
+          expr: max by (cluster_name, node_name) (last_over_time(corosync_reload_failed[3m])) == 1
           for: 10m
           labels:
             severity: warning
@@ -367,7 +416,10 @@ spec:
         - alert: CorosyncLinkDegraded
           expr: |
             (
-              count by (cluster_name, peer_name, link) (path:corosync_knet_degraded:minutes > 5)
+              label_replace(
+                count by (cluster_name, peer_name, link) (path:corosync_knet_degraded:minutes > 5),
+                "node_name", "$1", "peer_name", "(.+)"
+              )
               == on (cluster_name, link) group_left
               max by (cluster_name, link) (count by (cluster_name, peer_name, link) (path:corosync_knet_degraded:minutes > 5))
               and on (cluster_name, link) path:corosync_knet_degraded:minutes > 10
@@ -378,7 +430,6 @@ spec:
             )
           labels:
             severity: warning
-            node_name: "{{ $labels.peer_name }}"
           annotations:
             summary: A link to a cluster node is losing packets or is slow.
             description: |-
@@ -437,7 +488,7 @@ spec:
               )
               unless on (cluster_name) ALERTS{alertname="CorosyncTokenLate", alertstate="firing"}
             )
-          for: 5m
+          for: 10m
           labels:
             severity: warning
           annotations:
@@ -450,10 +501,10 @@ spec:
               {{- end }} The longest stall took {{ $value }}% of the token timeout. A longer one can get a node fenced.
             runbook_url: https://github.com/votequorum-exporter/votequorum-exporter/blob/main/docs/runbooks/CorosyncTokenLate.md
     - name: corosync-votes
-      interval: 1m
+      interval: 70s
       rules:
         - alert: CorosyncQuorumForced
-          expr: group by (cluster_name) (votequorum_finding{code="expected-votes-lowered"})
+          expr: group by (cluster_name) (instance:votequorum_finding:last{code="expected-votes-lowered"})
           for: 10m
           labels:
             severity: warning
@@ -464,8 +515,11 @@ spec:
         - alert: CorosyncExpectedVotesTooHigh
           expr: |
             group by (cluster_name) (
-              votequorum_finding{code=~"expected-votes-raised|quorum-raised"}
-              or (votequorum_finding{code="node-missing"} unless on (cluster_name) votequorum_node_state{state="member"} == 0)
+              instance:votequorum_finding:last{code=~"expected-votes-raised|quorum-raised"}
+              or (
+                instance:votequorum_finding:last{code="node-missing"}
+                unless on (cluster_name) last_over_time(votequorum_node_state{state="member"}[3m]) == 0
+              )
             )
             unless on (cluster_name) (
               ALERTS{alertname="CorosyncConfigMismatch"}
@@ -481,7 +535,7 @@ spec:
         - alert: CorosyncSplitBrainPossible
           expr: |
             group by (cluster_name, code) (
-              votequorum_finding{code=~"expected-votes-overridden|two-node-misused", severity="warning"}
+              instance:votequorum_finding:last{code=~"expected-votes-overridden|two-node-misused", severity="warning"}
             )
           for: 10m
           labels:
@@ -495,7 +549,7 @@ spec:
               {{- end }} Two partitions can have quorum at the same time.
             runbook_url: https://github.com/votequorum-exporter/votequorum-exporter/blob/main/docs/runbooks/CorosyncSplitBrainPossible.md
     - name: votequorum-exporter
-      interval: 1m
+      interval: 70s
       rules:
         - alert: VotequorumScrapesTooRare
           expr: max by (cluster_name) (count_over_time(votequorum_up{cluster_name!=""}[10m])) < 8
@@ -509,7 +563,7 @@ spec:
         - alert: VotequorumExporterDown
           expr: |
             label_replace(
-              max by (cluster_name, peer_name) (votequorum_node_state{state="member"}) == 1,
+              max by (cluster_name, peer_name) (last_over_time(votequorum_node_state{state="member"}[3m])) == 1,
               "node_name", "$1", "peer_name", "(.+)"
             )
             unless on (cluster_name, node_name) votequorum_up == 1
@@ -521,7 +575,14 @@ spec:
             description: Node {{ $labels.node_name }} of cluster {{ $labels.cluster_name }} is running, but there is no data from its exporter. A quorum loss there may go unnoticed.
             runbook_url: https://github.com/votequorum-exporter/votequorum-exporter/blob/main/docs/runbooks/VotequorumExporterDown.md
         - alert: VotequorumClusterUnknown
-          expr: max by (instance) (votequorum_up{cluster_name=""}) >= 0
+          expr: |
+            max by (instance) (
+              votequorum_up{cluster_name=""}
+              or (
+                last_over_time(votequorum_up{cluster_name=""}[3m])
+                and on (instance) ALERTS{alertname="VotequorumClusterUnknown", alertstate="firing"}
+              )
+            )
           for: 10m
           labels:
             severity: warning
@@ -530,7 +591,7 @@ spec:
             description: The exporter at {{ $labels.instance }} has never reached corosync, or totem.cluster_name is not set. The alerting rules do not cover this node.
             runbook_url: https://github.com/votequorum-exporter/votequorum-exporter/blob/main/docs/runbooks/VotequorumClusterUnknown.md
         - alert: VotequorumAlertsNotDelivered
-          expr: max by (cluster_name, node_name, alertmanager) (votequorum_alerts_pending) > 0
+          expr: max by (cluster_name, node_name, alertmanager) (last_over_time(votequorum_alerts_pending[3m])) > 0
           for: 10m
           labels:
             severity: warning
@@ -539,7 +600,8 @@ spec:
             description: Node {{ $labels.node_name }} of cluster {{ $labels.cluster_name }} cannot send alerts to {{ $labels.alertmanager }}. A quorum loss may not page anyone.
             runbook_url: https://github.com/votequorum-exporter/votequorum-exporter/blob/main/docs/runbooks/VotequorumAlertsNotDelivered.md
         - alert: VotequorumWebhookFailing
-          expr: min by (cluster_name, node_name, kind, receiver) (votequorum_receiver_healthy{kind!="alertmanager"}) == 0
+          expr: |
+            min by (cluster_name, node_name, kind, receiver) (last_over_time(votequorum_receiver_healthy{kind!="alertmanager"}[3m])) == 0
           for: 10m
           labels:
             severity: warning
@@ -559,8 +621,8 @@ spec:
         - alert: VotequorumConfigInvalid
           expr: |
             min by (cluster_name, node_name) (
-              votequorum_exporter_config_last_reload_successful == 0
-              or votequorum_exporter_web_config_last_reload_successful == 0
+              last_over_time(votequorum_exporter_config_last_reload_successful[3m]) == 0
+              or last_over_time(votequorum_exporter_web_config_last_reload_successful[3m]) == 0
             )
           for: 10m
           labels:
@@ -570,7 +632,7 @@ spec:
             description: A configuration file of the exporter on node {{ $labels.node_name }} of cluster {{ $labels.cluster_name }} is invalid or unreadable. The exporter runs on an older one, or lacks receivers.
             runbook_url: https://github.com/votequorum-exporter/votequorum-exporter/blob/main/docs/runbooks/VotequorumConfigInvalid.md
         - alert: VotequorumAlertingFailing
-          expr: group by (cluster_name, node_name) (votequorum_finding{code="alerting-failed"})
+          expr: group by (cluster_name, node_name) (instance:votequorum_finding:last{code="alerting-failed"})
           for: 10m
           labels:
             severity: warning
@@ -579,7 +641,7 @@ spec:
             description: Alerting in the exporter on node {{ $labels.node_name }} of cluster {{ $labels.cluster_name }} keeps failing with an internal error. The node may not report a quorum loss itself.
             runbook_url: https://github.com/votequorum-exporter/votequorum-exporter/blob/main/docs/runbooks/VotequorumAlertingFailing.md
         - alert: VotequorumListenAddressMissing
-          expr: group by (cluster_name, node_name) (votequorum_finding{code="listen-address-missing"})
+          expr: group by (cluster_name, node_name) (instance:votequorum_finding:last{code="listen-address-missing"})
           for: 10m
           labels:
             severity: warning
@@ -590,11 +652,11 @@ spec:
         - alert: VotequorumCertificateExpiring
           expr: |
             min by (cluster_name, node_name, certificate) (
-              (votequorum_exporter_certificate_not_after_timestamp_seconds - time())
+              (last_over_time(votequorum_exporter_certificate_not_after_timestamp_seconds[3m]) - time())
               < clamp_max(
                 (
-                  votequorum_exporter_certificate_not_after_timestamp_seconds
-                  - votequorum_exporter_certificate_not_before_timestamp_seconds
+                  last_over_time(votequorum_exporter_certificate_not_after_timestamp_seconds[3m])
+                  - last_over_time(votequorum_exporter_certificate_not_before_timestamp_seconds[3m])
                 ) / 4,
                 14 * 86400
               )
@@ -606,8 +668,66 @@ spec:
             summary: A certificate of an exporter needs to be renewed.
             description: The {{ $labels.certificate }} on node {{ $labels.node_name }} of cluster {{ $labels.cluster_name }} expires within two weeks, or has expired.
             runbook_url: https://github.com/votequorum-exporter/votequorum-exporter/blob/main/docs/runbooks/VotequorumCertificateExpiring.md
+    - name: corosync-states
+      interval: 20s
+      rules:
+        - record: cluster:votequorum_state:code
+          expr: |
+            10 * group by (cluster_name) (
+              (cluster:votequorum_split_brain_pairs:count and cluster:votequorum_split_brain_pairs:count offset 1m)
+              or ALERTS{alertname="CorosyncSplitBrain", alertstate="firing"}
+            )
+            or 9 * group by (cluster_name) (cluster:votequorum_namesakes_down:count)
+            or 8 * group by (cluster_name) (max by (cluster_name) (instance:votequorum_quorate:live) == 0)
+            or 7 * group by (cluster_name) (instance:votequorum_sync_blocked_seconds:live > 0)
+            or 6 * group by (cluster_name) (
+              instance:votequorum_finding:last{code="expected-votes-lowered"}
+              and on (cluster_name, node_name) instance:votequorum_quorate:live == 1
+            )
+            or 5 * group by (cluster_name) (instance:votequorum_quorate:live == 0)
+            or 4 * group by (cluster_name) (
+              min by (cluster_name) (instance:votequorum_missing_voters:live) >= 2
+              unless on (cluster_name) instance:votequorum_node_failures_tolerated:live > 0
+            )
+            or 3 * group by (cluster_name) (
+              instance:votequorum_finding:last{code=~"expected-votes-raised|quorum-raised|expected-votes-overridden|two-node-misused", severity="warning"}
+              and on (cluster_name, node_name) instance:votequorum_quorate:live
+            )
+            or 2 * group by (cluster_name) (instance:votequorum_missing_voters:live)
+            or 1 * group by (cluster_name) (instance:votequorum_quorate:live)
+            or 9 * group by (cluster_name) (instance:votequorum_cluster:last)
+        - record: node:votequorum_state:code
+          expr: |
+            9 * group by (cluster_name, node_name) (
+              path:votequorum_excluded:count and on (cluster_name) cluster:votequorum_state:code == 10
+            )
+            or 8 * group by (cluster_name, node_name) (instance:votequorum_sync_blocked_seconds:live > 0)
+            or max by (cluster_name, node_name) (
+              7 - 6 * instance:votequorum_quorate:live
+              or (
+                4 * instance:votequorum_finding:last{code="expected-votes-lowered"}
+                and on (cluster_name, node_name) instance:votequorum_quorate:live
+              )
+            )
+            or 6 * group by (cluster_name, node_name) (
+              votequorum_up{cluster_name!=""} == 0
+              unless on (instance, cluster_name, node_name) instance:votequorum_silence:seconds > 0
+            )
+            or max by (cluster_name, node_name) (
+              label_replace(
+                5 * group by (cluster_name, peer_name) (path:votequorum_excluded:count)
+                or 5 - 3 * max by (cluster_name, peer_name) (
+                  votequorum_node_state{cluster_name!="", state="member"}
+                  unless on (instance, cluster_name, node_name) instance:votequorum_silence:seconds > 0
+                ),
+                "node_name", "$1", "peer_name", "(.+)"
+              )
+            )
+            or 3 * group by (cluster_name, node_name) (
+              node:votequorum_state:code and on (cluster_name) cluster:votequorum_state:code == 9
+            )
     - name: corosync-qnetd
-      interval: 1m
+      interval: 70s
       rules:
         - record: instance:corosync_qnetd_cluster:last
           expr: |
@@ -625,7 +745,7 @@ spec:
         - alert: CorosyncQnetdDown
           expr: |
             count by (job, instance) (instance:corosync_qnetd_cluster:last == -1)
-            or max by (job, instance) (corosync_qnetd_up) == 0
+            or max by (job, instance) (last_over_time(corosync_qnetd_up[3m])) == 0
           for: 10m
           labels:
             severity: warning
@@ -640,9 +760,15 @@ spec:
             runbook_url: https://github.com/votequorum-exporter/votequorum-exporter/blob/main/docs/runbooks/CorosyncQnetdDown.md
         - alert: CorosyncQnetdClusterDisconnected
           expr: |
-            instance:corosync_qnetd_cluster:last == 0
-            unless on (cluster_name) instance:corosync_qnetd_cluster:last != 0
-            unless on (cluster_name) ALERTS{alertname="CorosyncClusterDown", alertstate="firing"}
+            (
+              instance:corosync_qnetd_cluster:last == 0
+              unless on (cluster_name) instance:corosync_qnetd_cluster:last != 0
+              unless on (cluster_name) ALERTS{alertname="CorosyncClusterDown", alertstate="firing"}
+            )
+            or (
+              instance:corosync_qnetd_cluster:last <= 0
+              and on (job, instance, cluster_name) ALERTS{alertname="CorosyncQnetdClusterDisconnected", alertstate="firing"}
+            )
           for: 10m
           labels:
             severity: warning

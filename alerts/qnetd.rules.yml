@@ -1,8 +1,8 @@
 # Alerts for the hosts of quorum devices, on the metrics of `votequorum-exporter qnetd`. Load them beside
-# votequorum.rules.yml. Each is a ticket after 10 minutes.
+# votequorum.rules.yml. Each is a ticket after 10 minutes. That file explains the interval and `last_over_time(x[3m])`.
 groups:
   - name: corosync-qnetd
-    interval: 1m
+    interval: 70s
     rules:
       # Record how many nodes of each cluster are connected to each quorum device. While corosync-qnetd or its host does not
       # answer, record -1 for the clusters of its last answer, until the target is removed. last_over_time keeps that memory
@@ -26,7 +26,7 @@ groups:
       - alert: CorosyncQnetdDown
         expr: |
           count by (job, instance) (instance:corosync_qnetd_cluster:last == -1)
-          or max by (job, instance) (corosync_qnetd_up) == 0
+          or max by (job, instance) (last_over_time(corosync_qnetd_up[3m])) == 0
         for: 10m
         labels: { severity: warning }
         annotations:
@@ -40,11 +40,18 @@ groups:
           runbook_url: https://github.com/votequorum-exporter/votequorum-exporter/blob/main/docs/runbooks/CorosyncQnetdDown.md
 
       # There is no ticket if the cluster has moved to another quorum device, or if all of its nodes are down, which pages.
+      # One that is open goes on while the quorum device does not answer.
       - alert: CorosyncQnetdClusterDisconnected
         expr: |
-          instance:corosync_qnetd_cluster:last == 0
-          unless on (cluster_name) instance:corosync_qnetd_cluster:last != 0
-          unless on (cluster_name) ALERTS{alertname="CorosyncClusterDown", alertstate="firing"}
+          (
+            instance:corosync_qnetd_cluster:last == 0
+            unless on (cluster_name) instance:corosync_qnetd_cluster:last != 0
+            unless on (cluster_name) ALERTS{alertname="CorosyncClusterDown", alertstate="firing"}
+          )
+          or (
+            instance:corosync_qnetd_cluster:last <= 0
+            and on (job, instance, cluster_name) ALERTS{alertname="CorosyncQnetdClusterDisconnected", alertstate="firing"}
+          )
         for: 10m
         labels: { severity: warning }
         annotations:

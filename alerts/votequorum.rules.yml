@@ -7,9 +7,16 @@
 # Every join with a recorded series names its labels, because Thanos Ruler and `labels` of a group add some of their own.
 # `up{}` reads the targets of all jobs. With many thousands of them, put a selector for your job between the braces.
 #
+# A failed scrape ends all series of a node, which must not resolve an alert. `last_over_time(x[3m])` keeps the last value
+# through one, even with scrapes every 60 s. `keep_firing_for` is not used, because the vmalert of Debian 12 refuses it.
+#
+# A restart of Prometheus must not resolve an alert either. It restores only a `for` of 10 minutes or more, so each `for` is
+# that long, or short enough to pass again before Alertmanager lets the alert expire. Versions 2.53 to 3.10 do not restore
+# it if `labels` has a template, so label_replace sets node_name instead.
+#
 # Prometheus evaluates a group from top to bottom, so the recording rules come first. To review the alerts, start at 4.
 #
-#   1. Which clusters exist
+#   1. Which clusters and findings exist
 #   2. Relabelling, shared names and pushing
 #   3. What the live nodes say
 #   4. Pages (severity critical)
@@ -17,11 +24,12 @@
 #   6. Tickets that warn early
 #   7. Tickets about votes
 #   8. Tickets about the monitoring itself
+#   9. States for the dashboards
 groups:
   - name: corosync-targets
     interval: 20s
     rules:
-      # ==== 1. Which clusters exist ===================================================================================
+      # ==== 1. Which clusters and findings exist ======================================================================
 
       # A dead cluster exports nothing, and `up` has no cluster_name. Remember the cluster of each target while the target
       # is down or names no cluster, and forget it when the target is removed. Here and below, a rule that reads its own
@@ -37,6 +45,12 @@ groups:
               and on (job, instance) (up{} == 0 or (up{} unless on (job, instance) votequorum_up{cluster_name!=""}))
             )
           )
+
+      # The series of a finding ends with the finding, and also with a failed scrape. Keep it only in the second case.
+      - record: instance:votequorum_finding:last
+        expr: |
+          votequorum_finding
+          or (last_over_time(votequorum_finding[3m]) unless on (job, instance, cluster_name, node_name) votequorum_up == 1)
 
       # ==== 2. Relabelling, shared names and pushing ==================================================================
       # These rules record nothing unless metric_relabel_configs replaces `instance`, two clusters have the same name, or
@@ -176,6 +190,8 @@ groups:
       # ==== 4. Pages ==================================================================================================
       # Here and in the tickets, `unless (OTHER_ALERT unless THIS_ALERT)` keeps an alert from starting while another one
       # covers the same fault. If it is already firing it continues, because it would otherwise be reported as resolved.
+      # `last_over_time(…) and THIS_ALERT` keeps a page firing through a failed scrape. It must not start one, because the
+      # last samples of a node that was fenced would outlast the `for`.
 
       # No node of a known cluster reports quorum. The alert resolves as soon as one does, so that nobody is paged when a
       # maintenance silence expires.
@@ -205,13 +221,18 @@ groups:
 
       # Five or more clusters went down together, which usually has one cause. Alertmanager sends these alerts as one page,
       # and inhibits their CorosyncClusterDown. A cluster that goes down later is not among them, and gets a page of its own.
+      # A cluster counts after 65 s. That is longer than one failed scrape, and before the first of them pages alone. One
+      # that was down before does not count, although a restart of Prometheus begins its `for` again.
       - alert: CorosyncManyClustersDown
         expr: |
           group by (cluster_name) (ALERTS{alertname="CorosyncClusterDown", alertstate="firing"})
           and on (cluster_name) (
             (
               ALERTS_FOR_STATE{alertname="CorosyncClusterDown"} > time() - 180
-              and on () count(ALERTS_FOR_STATE{alertname="CorosyncClusterDown"} > time() - 180) >= 5
+              and on () count(
+                time() - ALERTS_FOR_STATE{alertname="CorosyncClusterDown"} > 65 < 180
+                unless on (cluster_name) ALERTS{alertname="CorosyncClusterDown", alertstate="firing"} offset 3m
+              ) >= 5
             )
             or ALERTS{alertname="CorosyncManyClustersDown"}
           )
@@ -226,7 +247,13 @@ groups:
       # nodes wait longer than that, which CorosyncClusterDown covers.
       - alert: CorosyncQuorumLost
         expr: |
-          max by (cluster_name, node_name) (instance:votequorum_quorate:live == 0)
+          max by (cluster_name, node_name) (
+            instance:votequorum_quorate:live == 0
+            or (
+              last_over_time(instance:votequorum_quorate:live[3m]) == 0
+              and on (cluster_name, node_name) ALERTS{alertname="CorosyncQuorumLost", alertstate="firing"}
+            )
+          )
           unless on (cluster_name) cluster:votequorum_just_healed:group
           unless on (cluster_name) (
             ALERTS{alertname="CorosyncClusterDown", alertstate="firing"}
@@ -241,7 +268,7 @@ groups:
 
       # The nodes send this alert as well (source="node"), because a cluster manager may reset all of them after a minute.
       - alert: CorosyncMembershipStuck
-        expr: max by (cluster_name, node_name) (instance:votequorum_sync_blocked_seconds:live > 0)
+        expr: max by (cluster_name, node_name) (last_over_time(instance:votequorum_sync_blocked_seconds:live[3m]) > 0)
         labels: { severity: critical, source: rules }
         annotations:
           summary: Cluster membership is stuck.
@@ -249,12 +276,23 @@ groups:
           runbook_url: https://github.com/votequorum-exporter/votequorum-exporter/blob/main/docs/runbooks/CorosyncMembershipStuck.md
 
       # Two or more voters are missing, and the next failure stops the cluster. One missing voter is only a ticket, so that
-      # a small cluster can reboot a node. The last three lines leave out what has paged already: a node without quorum,
-      # a split brain, and a cluster that was down and whose last nodes are still booting.
+      # a small cluster can reboot a node. Whoever forces quorum knows that voters are missing, and gets the ticket
+      # CorosyncQuorumForced. The last three lines leave out what has paged already: a node without quorum, a split brain,
+      # and a cluster that was down and whose last nodes are still booting.
       - alert: CorosyncQuorumAtRisk
         expr: |
-          min by (cluster_name) (instance:votequorum_missing_voters:live) >= 2
+          (
+            min by (cluster_name) (instance:votequorum_missing_voters:live)
+            or max by (cluster_name) (
+              (last_over_time(instance:votequorum_missing_voters:live[3m]) unless on (cluster_name) votequorum_missing_voters == 0)
+              and on (cluster_name) ALERTS{alertname="CorosyncQuorumAtRisk", alertstate="firing"}
+            )
+          ) >= 2
           unless on (cluster_name) instance:votequorum_node_failures_tolerated:live > 0
+          unless on (cluster_name) (
+            votequorum_finding{code="expected-votes-lowered"}
+            unless on (cluster_name) ALERTS{alertname="CorosyncQuorumAtRisk", alertstate="firing"}
+          )
           unless on (cluster_name) instance:votequorum_quorate:live == 0
           unless on (cluster_name) cluster:votequorum_split_brain_pairs:count
           unless on (cluster_name) last_over_time(ALERTS{alertname="CorosyncClusterDown", alertstate="firing"}[5m])
@@ -266,13 +304,19 @@ groups:
           runbook_url: https://github.com/votequorum-exporter/votequorum-exporter/blob/main/docs/runbooks/CorosyncQuorumAtRisk.md
 
       # Two nodes each have quorum without the other. The alert waits a minute because they are scraped at different times.
+      # A side that stops answering may still run, so the alert goes on for 3 minutes, unless all voters are back.
       - alert: CorosyncSplitBrain
-        expr: cluster:votequorum_split_brain_pairs:count > 0
+        expr: |
+          cluster:votequorum_split_brain_pairs:count > 0
+          or (
+            (last_over_time(cluster:votequorum_split_brain_pairs:count[3m]) unless on (cluster_name) votequorum_missing_voters == 0)
+            and on (cluster_name) ALERTS{alertname="CorosyncSplitBrain", alertstate="firing"}
+          )
         for: 1m
         labels: { severity: critical }
         annotations:
           summary: Two partitions of one cluster have quorum.
-          description: "Two partitions of cluster {{ $labels.cluster_name }} have quorum at the same time. Both may be running the same services and writing to the same data."
+          description: "Do not reconnect the partitions yet. Two partitions of cluster {{ $labels.cluster_name }} have quorum at the same time. Both may be running the same services and writing to the same data."
           runbook_url: https://github.com/votequorum-exporter/votequorum-exporter/blob/main/docs/runbooks/CorosyncSplitBrain.md
 
       # ==== 5. Tickets about the cluster ==============================================================================
@@ -283,22 +327,34 @@ groups:
 
       # No node sees this one as a member. A node that is cut off but still scraped sees itself, and is CorosyncQuorumLost.
       # This ticket is in the group of the pages so that it resolves before CorosyncPeerVanished, which inhibits it.
+      # While no node reports on this one, the ticket goes on for 3 minutes, or as long as the whole cluster is down.
       - alert: CorosyncNodeLost
         expr: |
-          max by (cluster_name, peer_name) (
-            votequorum_node_state{state="member"}
-            unless on (instance, cluster_name, node_name) instance:votequorum_silence:seconds > 0
+          label_replace(
+            max by (cluster_name, peer_name) (
+              votequorum_node_state{state="member"}
+              unless on (instance, cluster_name, node_name) instance:votequorum_silence:seconds > 0
+            )
+            or 0 * group by (cluster_name, peer_name) (
+              ALERTS{alertname="CorosyncNodeLost", alertstate="firing"}
+              and on (cluster_name, peer_name) last_over_time(path:votequorum_excluded:count[3m])
+            )
+            or 0 * group by (cluster_name, peer_name) (
+              ALERTS{alertname="CorosyncNodeLost", alertstate="firing"} and on (cluster_name) ALERTS{alertname="CorosyncClusterDown"}
+            ),
+            "node_name", "$1", "peer_name", "(.+)"
           ) == 0
         for: 10m
-        labels: { severity: warning, node_name: "{{ $labels.peer_name }}" }
+        labels: { severity: warning }
         annotations:
           summary: A cluster node is down.
           description: "Node {{ $labels.peer_name }} of cluster {{ $labels.cluster_name }} is down or cut off, or corosync is not running on it."
           runbook_url: https://github.com/votequorum-exporter/votequorum-exporter/blob/main/docs/runbooks/CorosyncNodeLost.md
 
-  # The other tickets can wait, so they are evaluated only once a minute to spare Prometheus.
+  # The other tickets can wait, so they are evaluated rarely to spare Prometheus. An alert expires four intervals after it was
+  # sent, and a restart takes three until it is sent again. With 1m, Prometheus would send it only at every second one.
   - name: corosync-tickets
-    interval: 1m
+    interval: 70s
     rules:
       # A quorum loss ended before any Alertmanager accepted the alert, and no rule has reported the node either.
       - alert: CorosyncQuorumLostUnnoticed
@@ -318,8 +374,15 @@ groups:
       # qnetd.rules.yml, if loaded, reports the cause when no node of the cluster is connected to the quorum device.
       - alert: CorosyncQdeviceNotVoting
         expr: |
-          count by (cluster_name) (corosync_qdevice_configured == 1 and votequorum_qdevice_cast_vote == 0)
-          unless on (cluster_name) instance:corosync_qnetd_cluster:last <= 0
+          count by (cluster_name) (
+            group by (cluster_name, node_name) (
+              last_over_time(corosync_qdevice_configured[3m]) == 1 and last_over_time(votequorum_qdevice_cast_vote[3m]) == 0
+            )
+          )
+          unless on (cluster_name) (
+            instance:corosync_qnetd_cluster:last <= 0
+            unless on (cluster_name) ALERTS{alertname="CorosyncQdeviceNotVoting", alertstate="firing"}
+          )
         for: 10m
         labels: { severity: warning }
         annotations:
@@ -331,14 +394,17 @@ groups:
       # the last 5 minutes is flapping, even if every scrape finds it down.
       - alert: CorosyncLinkDown
         expr: |
-          min by (cluster_name, peer_name, link) (
-            corosync_knet_link_connected == 0
-            and on (cluster_name, node_name, peer_name) votequorum_node_state{state="member"} == 1
+          label_replace(
+            min by (cluster_name, peer_name, link) (
+              last_over_time(corosync_knet_link_connected[3m]) == 0
+              and on (cluster_name, node_name, peer_name) last_over_time(votequorum_node_state{state="member"}[3m]) == 1
+            ),
+            "node_name", "$1", "peer_name", "(.+)"
           )
           unless on (cluster_name, peer_name, link) corosync_knet_link_connected == 1
           unless on (cluster_name, peer_name, link) increase(corosync_knet_link_up_total[5m]) > 0
         for: 10m
-        labels: { severity: warning, node_name: "{{ $labels.peer_name }}" }
+        labels: { severity: warning }
         annotations:
           summary: A link to a cluster node is down.
           description: "No other node can reach node {{ $labels.peer_name }} of cluster {{ $labels.cluster_name }} over link {{ $labels.link }}."
@@ -347,7 +413,7 @@ groups:
       # CorosyncLinkDown misses a link that is down only between some nodes, as after a change of a firewall.
       - alert: CorosyncPathDown
         expr: |
-          group by (cluster_name, node_name) (votequorum_finding{code=~"link-down|member-unreachable"})
+          group by (cluster_name, node_name) (instance:votequorum_finding:last{code=~"link-down|member-unreachable"})
           unless on (cluster_name) (
             ALERTS{alertname=~"Corosync(LinkDown|LinkFlapping|LinkDegraded|MembershipStuck)"}
             unless on (cluster_name) ALERTS{alertname="CorosyncPathDown", alertstate="firing"}
@@ -361,7 +427,7 @@ groups:
 
       # corosync 2 has redundant rings instead of knet links. It marks a ring as faulty on all nodes, whichever caused it.
       - alert: CorosyncRingFaulty
-        expr: max by (cluster_name, ring) (corosync_rrp_ring_faulty) == 1
+        expr: max by (cluster_name, ring) (last_over_time(corosync_rrp_ring_faulty[3m])) == 1
         for: 10m
         labels: { severity: warning }
         annotations:
@@ -381,11 +447,11 @@ groups:
       # Peers do not count each flap at the same moment, so `for` waits until they agree.
       - alert: CorosyncLinkFlapping
         expr: |
-          link:corosync_knet_flapping_peers:count
+          label_replace(link:corosync_knet_flapping_peers:count, "node_name", "$1", "peer_name", "(.+)")
           == on (cluster_name, link) group_left
           max by (cluster_name, link) (link:corosync_knet_flapping_peers:count)
         for: 2m
-        labels: { severity: warning, node_name: "{{ $labels.peer_name }}" }
+        labels: { severity: warning }
         annotations:
           summary: A link to a cluster node is flapping.
           description: "Link {{ $labels.link }} of node {{ $labels.peer_name }} of cluster {{ $labels.cluster_name }} went down at least 5 times in 15 minutes, as seen by {{ $value }} of its peers."
@@ -396,15 +462,19 @@ groups:
       - alert: CorosyncConfigMismatch
         expr: |
           (
-            max by (cluster_name) (corosync_config_hash) != min by (cluster_name) (corosync_config_hash)
+            max by (cluster_name) (last_over_time(corosync_config_hash[3m]))
+            != min by (cluster_name) (last_over_time(corosync_config_hash[3m]))
             unless on (cluster_name) (
-              votequorum_finding{code="expected-votes-lowered"}
+              instance:votequorum_finding:last{code="expected-votes-lowered"}
               unless on (cluster_name) ALERTS{alertname="CorosyncConfigMismatch", alertstate="firing"}
             )
           )
           or group by (cluster_name) (
             cluster:votequorum_name_shared:group
-            or (votequorum_finding{code="node-unlisted"} and on (instance, cluster_name, node_name) votequorum_quorate == 1)
+            or (
+              instance:votequorum_finding:last{code="node-unlisted"}
+              and on (instance, cluster_name, node_name) last_over_time(votequorum_quorate[3m]) == 1
+            )
           )
         for: 10m
         labels: { severity: warning }
@@ -414,7 +484,7 @@ groups:
           runbook_url: https://github.com/votequorum-exporter/votequorum-exporter/blob/main/docs/runbooks/CorosyncConfigMismatch.md
 
       - alert: CorosyncReloadFailed
-        expr: max by (cluster_name, node_name) (corosync_reload_failed) == 1
+        expr: max by (cluster_name, node_name) (last_over_time(corosync_reload_failed[3m])) == 1
         for: 10m
         labels: { severity: warning }
         annotations:
@@ -478,7 +548,10 @@ groups:
       - alert: CorosyncLinkDegraded
         expr: |
           (
-            count by (cluster_name, peer_name, link) (path:corosync_knet_degraded:minutes > 5)
+            label_replace(
+              count by (cluster_name, peer_name, link) (path:corosync_knet_degraded:minutes > 5),
+              "node_name", "$1", "peer_name", "(.+)"
+            )
             == on (cluster_name, link) group_left
             max by (cluster_name, link) (count by (cluster_name, peer_name, link) (path:corosync_knet_degraded:minutes > 5))
             and on (cluster_name, link) path:corosync_knet_degraded:minutes > 10
@@ -487,7 +560,7 @@ groups:
             last_over_time(ALERTS{alertname="CorosyncLinkFlapping", alertstate="firing"}[20m])
             unless on (cluster_name, link) ALERTS{alertname="CorosyncLinkDegraded", alertstate="firing"}
           )
-        labels: { severity: warning, node_name: "{{ $labels.peer_name }}" }
+        labels: { severity: warning }
         annotations:
           summary: A link to a cluster node is losing packets or is slow.
           description: |-
@@ -560,7 +633,7 @@ groups:
             )
             unless on (cluster_name) ALERTS{alertname="CorosyncTokenLate", alertstate="firing"}
           )
-        for: 5m
+        for: 10m
         labels: { severity: warning }
         annotations:
           summary: A cluster stalled and came close to losing a node.
@@ -573,7 +646,7 @@ groups:
           runbook_url: https://github.com/votequorum-exporter/votequorum-exporter/blob/main/docs/runbooks/CorosyncTokenLate.md
 
   - name: corosync-votes
-    interval: 1m
+    interval: 70s
     rules:
       # ==== 7. Tickets about votes ====================================================================================
       # The exporter compares votes and configuration. It allows for nodes that are added or removed, for a quorum device
@@ -581,7 +654,7 @@ groups:
 
       # Forcing quorum resolves the pages, although the cluster is less safe than before. No other alert suppresses this one.
       - alert: CorosyncQuorumForced
-        expr: group by (cluster_name) (votequorum_finding{code="expected-votes-lowered"})
+        expr: group by (cluster_name) (instance:votequorum_finding:last{code="expected-votes-lowered"})
         for: 10m
         labels: { severity: warning }
         annotations:
@@ -594,8 +667,11 @@ groups:
       - alert: CorosyncExpectedVotesTooHigh
         expr: |
           group by (cluster_name) (
-            votequorum_finding{code=~"expected-votes-raised|quorum-raised"}
-            or (votequorum_finding{code="node-missing"} unless on (cluster_name) votequorum_node_state{state="member"} == 0)
+            instance:votequorum_finding:last{code=~"expected-votes-raised|quorum-raised"}
+            or (
+              instance:votequorum_finding:last{code="node-missing"}
+              unless on (cluster_name) last_over_time(votequorum_node_state{state="member"}[3m]) == 0
+            )
           )
           unless on (cluster_name) (
             ALERTS{alertname="CorosyncConfigMismatch"}
@@ -611,7 +687,7 @@ groups:
       - alert: CorosyncSplitBrainPossible
         expr: |
           group by (cluster_name, code) (
-            votequorum_finding{code=~"expected-votes-overridden|two-node-misused", severity="warning"}
+            instance:votequorum_finding:last{code=~"expected-votes-overridden|two-node-misused", severity="warning"}
           )
         for: 10m
         labels: { severity: warning }
@@ -625,7 +701,7 @@ groups:
           runbook_url: https://github.com/votequorum-exporter/votequorum-exporter/blob/main/docs/runbooks/CorosyncSplitBrainPossible.md
 
   - name: votequorum-exporter
-    interval: 1m
+    interval: 70s
     rules:
       # ==== 8. Tickets about the monitoring itself ====================================================================
 
@@ -645,7 +721,7 @@ groups:
       - alert: VotequorumExporterDown
         expr: |
           label_replace(
-            max by (cluster_name, peer_name) (votequorum_node_state{state="member"}) == 1,
+            max by (cluster_name, peer_name) (last_over_time(votequorum_node_state{state="member"}[3m])) == 1,
             "node_name", "$1", "peer_name", "(.+)"
           )
           unless on (cluster_name, node_name) votequorum_up == 1
@@ -658,7 +734,14 @@ groups:
 
       # The other alerts need the name to distinguish clusters.
       - alert: VotequorumClusterUnknown
-        expr: max by (instance) (votequorum_up{cluster_name=""}) >= 0
+        expr: |
+          max by (instance) (
+            votequorum_up{cluster_name=""}
+            or (
+              last_over_time(votequorum_up{cluster_name=""}[3m])
+              and on (instance) ALERTS{alertname="VotequorumClusterUnknown", alertstate="firing"}
+            )
+          )
         for: 10m
         labels: { severity: warning }
         annotations:
@@ -667,7 +750,7 @@ groups:
           runbook_url: https://github.com/votequorum-exporter/votequorum-exporter/blob/main/docs/runbooks/VotequorumClusterUnknown.md
 
       - alert: VotequorumAlertsNotDelivered
-        expr: max by (cluster_name, node_name, alertmanager) (votequorum_alerts_pending) > 0
+        expr: max by (cluster_name, node_name, alertmanager) (last_over_time(votequorum_alerts_pending[3m])) > 0
         for: 10m
         labels: { severity: warning }
         annotations:
@@ -677,7 +760,8 @@ groups:
 
       # A webhook is only requested when there is something to send, so this fires until the next request succeeds.
       - alert: VotequorumWebhookFailing
-        expr: min by (cluster_name, node_name, kind, receiver) (votequorum_receiver_healthy{kind!="alertmanager"}) == 0
+        expr: |
+          min by (cluster_name, node_name, kind, receiver) (last_over_time(votequorum_receiver_healthy{kind!="alertmanager"}[3m])) == 0
         for: 10m
         labels: { severity: warning }
         annotations:
@@ -697,8 +781,8 @@ groups:
       - alert: VotequorumConfigInvalid
         expr: |
           min by (cluster_name, node_name) (
-            votequorum_exporter_config_last_reload_successful == 0
-            or votequorum_exporter_web_config_last_reload_successful == 0
+            last_over_time(votequorum_exporter_config_last_reload_successful[3m]) == 0
+            or last_over_time(votequorum_exporter_web_config_last_reload_successful[3m]) == 0
           )
         for: 10m
         labels: { severity: warning }
@@ -709,7 +793,7 @@ groups:
 
       # The finding holds for 5 minutes after an error, so a single error raises no ticket.
       - alert: VotequorumAlertingFailing
-        expr: group by (cluster_name, node_name) (votequorum_finding{code="alerting-failed"})
+        expr: group by (cluster_name, node_name) (instance:votequorum_finding:last{code="alerting-failed"})
         for: 10m
         labels: { severity: warning }
         annotations:
@@ -719,7 +803,7 @@ groups:
 
       # If Prometheus scrapes the missing address, VotequorumExporterDown fires instead.
       - alert: VotequorumListenAddressMissing
-        expr: group by (cluster_name, node_name) (votequorum_finding{code="listen-address-missing"})
+        expr: group by (cluster_name, node_name) (instance:votequorum_finding:last{code="listen-address-missing"})
         for: 10m
         labels: { severity: warning }
         annotations:
@@ -732,11 +816,11 @@ groups:
       - alert: VotequorumCertificateExpiring
         expr: |
           min by (cluster_name, node_name, certificate) (
-            (votequorum_exporter_certificate_not_after_timestamp_seconds - time())
+            (last_over_time(votequorum_exporter_certificate_not_after_timestamp_seconds[3m]) - time())
             < clamp_max(
               (
-                votequorum_exporter_certificate_not_after_timestamp_seconds
-                - votequorum_exporter_certificate_not_before_timestamp_seconds
+                last_over_time(votequorum_exporter_certificate_not_after_timestamp_seconds[3m])
+                - last_over_time(votequorum_exporter_certificate_not_before_timestamp_seconds[3m])
               ) / 4,
               14 * 86400
             )
@@ -747,3 +831,77 @@ groups:
           summary: A certificate of an exporter needs to be renewed.
           description: "The {{ $labels.certificate }} on node {{ $labels.node_name }} of cluster {{ $labels.cluster_name }} expires within two weeks, or has expired."
           runbook_url: https://github.com/votequorum-exporter/votequorum-exporter/blob/main/docs/runbooks/VotequorumCertificateExpiring.md
+
+  - name: corosync-states
+    interval: 20s
+    rules:
+      # ==== 9. States for the dashboards ==============================================================================
+
+      # The state of each cluster, of which a higher one is worse. The first line that has a cluster decides.
+      #
+      #   10 split brain    8 no node has quorum    6 quorum is forced      4 quorum is at risk        2 a voter is missing
+      #    9 no response    7 membership is stuck   5 a node has no quorum  3 votes are misconfigured  1 healthy
+      #
+      # A split brain counts after a minute, as for its alert. Grafana-managed alerting records series but has no ALERTS.
+      - record: cluster:votequorum_state:code
+        expr: |
+          10 * group by (cluster_name) (
+            (cluster:votequorum_split_brain_pairs:count and cluster:votequorum_split_brain_pairs:count offset 1m)
+            or ALERTS{alertname="CorosyncSplitBrain", alertstate="firing"}
+          )
+          or 9 * group by (cluster_name) (cluster:votequorum_namesakes_down:count)
+          or 8 * group by (cluster_name) (max by (cluster_name) (instance:votequorum_quorate:live) == 0)
+          or 7 * group by (cluster_name) (instance:votequorum_sync_blocked_seconds:live > 0)
+          or 6 * group by (cluster_name) (
+            instance:votequorum_finding:last{code="expected-votes-lowered"}
+            and on (cluster_name, node_name) instance:votequorum_quorate:live == 1
+          )
+          or 5 * group by (cluster_name) (instance:votequorum_quorate:live == 0)
+          or 4 * group by (cluster_name) (
+            min by (cluster_name) (instance:votequorum_missing_voters:live) >= 2
+            unless on (cluster_name) instance:votequorum_node_failures_tolerated:live > 0
+          )
+          or 3 * group by (cluster_name) (
+            instance:votequorum_finding:last{code=~"expected-votes-raised|quorum-raised|expected-votes-overridden|two-node-misused", severity="warning"}
+            and on (cluster_name, node_name) instance:votequorum_quorate:live
+          )
+          or 2 * group by (cluster_name) (instance:votequorum_missing_voters:live)
+          or 1 * group by (cluster_name) (instance:votequorum_quorate:live)
+          or 9 * group by (cluster_name) (instance:votequorum_cluster:last)
+
+      # The state of each node, of which a higher one is worse. What a node says comes before what the others say about it.
+      #
+      #   9 split brain           7 no quorum                 5 down: not a member  3 no response    1 quorum
+      #   8 membership is stuck   6 corosync does not answer  4 quorum is forced    2 not monitored
+      #
+      # The last line remembers the nodes of a cluster in which none answers.
+      - record: node:votequorum_state:code
+        expr: |
+          9 * group by (cluster_name, node_name) (
+            path:votequorum_excluded:count and on (cluster_name) cluster:votequorum_state:code == 10
+          )
+          or 8 * group by (cluster_name, node_name) (instance:votequorum_sync_blocked_seconds:live > 0)
+          or max by (cluster_name, node_name) (
+            7 - 6 * instance:votequorum_quorate:live
+            or (
+              4 * instance:votequorum_finding:last{code="expected-votes-lowered"}
+              and on (cluster_name, node_name) instance:votequorum_quorate:live
+            )
+          )
+          or 6 * group by (cluster_name, node_name) (
+            votequorum_up{cluster_name!=""} == 0
+            unless on (instance, cluster_name, node_name) instance:votequorum_silence:seconds > 0
+          )
+          or max by (cluster_name, node_name) (
+            label_replace(
+              5 * group by (cluster_name, peer_name) (path:votequorum_excluded:count)
+              or 5 - 3 * max by (cluster_name, peer_name) (
+                votequorum_node_state{cluster_name!="", state="member"}
+                unless on (instance, cluster_name, node_name) instance:votequorum_silence:seconds > 0
+              ),
+              "node_name", "$1", "peer_name", "(.+)"
+            )
+          )
+          or 3 * group by (cluster_name, node_name) (
+            node:votequorum_state:code and on (cluster_name) cluster:votequorum_state:code == 9
+          )

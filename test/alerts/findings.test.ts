@@ -3,7 +3,7 @@ import assert from "node:assert/strict";
 import { test } from "node:test";
 import { healthTable } from "../../src/state/health/table.ts";
 import { needs } from "../needs.ts";
-import { finding, firedUntil, firingAt, type Node, play, sees } from "./nodes.ts";
+import { finding, firedUntil, firingAt, type Node, play, sees, valueAt } from "./nodes.ts";
 import { WITHOUT_PUSH_RULES } from "./promtool.ts";
 import { rules } from "./shipped.ts";
 
@@ -103,4 +103,18 @@ test(
 test("expected votes of an exporter without findings raise none of the tickets about votes", withPrometheus, () => {
   const lowered = { votequorum_expected_votes: "3 1x30", votequorum_total_votes: "3 1x30" };
   play([{ cluster: "old", metrics: lowered }], [firedUntil("25m", [])], everyMinute);
+});
+
+test("the ticket about a quorum device counts a node once, even if two jobs scrape it", withPrometheus, () => {
+  const metrics = { corosync_qdevice_configured: "1x12", votequorum_qdevice_cast_vote: "0x12" };
+  const nodes = ["n1", "n2"].flatMap((name) =>
+    ["a", "b"].map((job) => ({ cluster: "c", name, instance: `${name}.${job}`, metrics })),
+  );
+  const { expr } = rules.find(({ alert }) => alert === "CorosyncQdeviceNotVoting") ?? assert.fail();
+  play(nodes, [valueAt("1m", `sum(${expr})`, 2)], everyMinute);
+});
+
+test("a finding that ends after 9 minutes raises no ticket", withPrometheus, () => {
+  const metrics = { [finding("expected-votes-lowered")]: "1x8 stale" };
+  play([{ cluster: "c", metrics }], [firedUntil("15m", [])], everyMinute);
 });

@@ -1,8 +1,8 @@
 // What starts and what holds back each page when Prometheus scrapes the nodes, and how often it has to scrape them.
 import { test } from "node:test";
 import { needs } from "../needs.ts";
-import { finding, firedUntil, firingAt, margin, type Node, play, sees } from "./nodes.ts";
-import { WITH_PUSH_RULES, WITHOUT_PUSH_RULES } from "./promtool.ts";
+import { finding, firedUntil, firingAt, margin, type Node, play, sees, seriesOf } from "./nodes.ts";
+import { assertRuleTests, WITH_PUSH_RULES, WITHOUT_PUSH_RULES } from "./promtool.ts";
 
 const withPrometheus = needs("prometheus");
 const scraped = { files: WITHOUT_PUSH_RULES };
@@ -77,6 +77,21 @@ test(
     );
   },
 );
+
+test("forced quorum starts no CorosyncQuorumAtRisk, and resolves none that is open", withPrometheus, () => {
+  const noMargin = margin("0x8 2x71", "2x8 0x71");
+  play(
+    [
+      { cluster: "forced", metrics: { ...noMargin, [finding("expected-votes-lowered")]: "_x9 1x71" } },
+      { cluster: "later", metrics: { ...noMargin, [finding("expected-votes-lowered")]: "_x20 1x60" } },
+    ],
+    [
+      firingAt("8m", ["CorosyncQuorumAtRisk later"]),
+      firedUntil("14m", ["CorosyncQuorumAtRisk later", "CorosyncQuorumForced forced"]),
+    ],
+    scraped,
+  );
+});
 
 test("with scrapes every 60 s, a single bad scrape pages nobody, and a lasting fault does", withPrometheus, () => {
   const nodes: readonly Node[] = [
@@ -189,4 +204,34 @@ test("four clusters that go down together are four pages, even while an older ou
     ],
     scraped,
   );
+});
+
+test("a cluster that dies is not one of many because a scrape of four others fails", withPrometheus, () => {
+  const missed = ["a", "b", "c", "d"].map((cluster) => ({ cluster, up: "1x3 0 1x9", exporter: "1x3 stale 1x9" }));
+  play(
+    [{ cluster: "dead", up: "1x2 0x11", exporter: "1x2 stale" }, ...missed],
+    [firedUntil("8m", ["CorosyncClusterDown dead"])],
+    { ...scraped, scrapeInterval: "1m" },
+  );
+});
+
+test("five clusters that are scraped at different times are many as soon as the first pages", withPrometheus, () => {
+  const later = ["a", "b", "c", "d"].map((cluster) => ({ cluster, up: "1x9 0x40", exporter: "1x9 stale" }));
+  play(
+    [{ cluster: "first", up: "1x8 0x40", exporter: "1x8 stale" }, ...later],
+    [firingAt("3m40s", []), firingAt("3m50s", ["CorosyncClusterDown first", "CorosyncManyClustersDown first"])],
+    scraped,
+  );
+});
+
+test("clusters that were down before a restart of Prometheus do not become many", withPrometheus, () => {
+  const names = ["a", "b", "c", "d", "e"];
+  const beforeRestart = names.map((name) => ({
+    series: `ALERTS{alertname="CorosyncClusterDown",alertstate="firing",cluster_name="${name}",run="earlier"}`,
+    values: "1x16 stale",
+  }));
+  const down = names.flatMap((cluster) => seriesOf({ cluster, up: "1x16 0x40", exporter: "1x16 stale" }));
+  const pages = names.map((cluster) => `CorosyncClusterDown ${cluster}` as const);
+  const input_series = [...beforeRestart, ...down];
+  assertRuleTests([{ interval: "15s", input_series, promql_expr_test: [firedUntil("8m", pages)] }], "10s");
 });

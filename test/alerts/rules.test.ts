@@ -111,6 +111,28 @@ test("each group has an interval that Grafana-managed alerting accepts: a multip
   for (const { name, interval } of groups) assert.match(interval, /^[1-9]\d*(0s|m)$/, name);
 });
 
+// Prometheus sends a firing alert again once more than a minute has passed, and lets it expire after four intervals or
+// minutes. A restart begins with two evaluations that restore `for`, but only one of 10 minutes or more.
+test("after a restart of Prometheus that takes a minute, each alert fires again before it has expired", () => {
+  const secondsOf = (duration: string) => parseInt(duration) * (duration.endsWith("m") ? 60 : 1);
+  for (const group of groups) {
+    const interval = secondsOf(group.interval);
+    const inEvaluations = (seconds: number) => Math.ceil(seconds / interval) * interval;
+    const sinceSent = Math.floor(60 / interval) * interval;
+    const untilFirstEvaluation = inEvaluations(60) + interval;
+    for (const { alert, for: wait = "0s" } of group.rules.filter((rule) => rule.alert !== undefined)) {
+      const untilFiring = secondsOf(wait) >= 600 ? 2 * interval : inEvaluations(secondsOf(wait));
+      assert.ok(sinceSent + untilFirstEvaluation + untilFiring <= 4 * Math.max(interval, 60), alert);
+    }
+  }
+});
+
+test("no label is a template, for which Prometheus 2.53 to 3.10 would not restore `for` after a restart", () => {
+  for (const { alert, labels = {} } of groups.flatMap((group) => group.rules)) {
+    assert.doesNotMatch(Object.values(labels).join(), /\{\{/, alert);
+  }
+});
+
 test("no rule mixes and, or and unless without parentheses", () => {
   const isMixed = (expr: string) => chainsOf(expr).some(({ operators }) => new Set(operators).size > 1);
   assert.ok(isMixed('max by (a, b) (x{a="("} or y and on (a, b) z)'));
@@ -123,16 +145,21 @@ test("the recorded series of earlier releases are still recorded", () => {
   const released = [
     "cluster:corosync_totem_retransmitting:ratio",
     "cluster:corosync_totem_token_gap:max_ratio",
+    "cluster:votequorum_just_healed:group",
     "cluster:votequorum_name_shared:group",
     "cluster:votequorum_namesakes_down:count",
     "cluster:votequorum_split_brain_pairs:count",
     "instance:corosync_qnetd_cluster:last",
     "instance:votequorum_cluster:last",
     "instance:votequorum_last_seen:timestamp_seconds",
+    "instance:votequorum_missing_voters:live",
     "instance:votequorum_namesake_config:last",
     "instance:votequorum_newest_sample:timestamp_seconds",
+    "instance:votequorum_node_failures_tolerated:live",
+    "instance:votequorum_quorate:live",
     "instance:votequorum_relabelled:timestamp_seconds",
     "instance:votequorum_silence:seconds",
+    "instance:votequorum_sync_blocked_seconds:live",
     "link:corosync_knet_flapping_peers:count",
     "path:corosync_knet_degraded:minutes",
     "path:corosync_knet_lossy:ratio",

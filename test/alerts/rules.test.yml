@@ -177,7 +177,7 @@ tests:
               cluster_name: split
             exp_annotations:
               summary: Two partitions of one cluster have quorum.
-              description: "Two partitions of cluster split have quorum at the same time. Both may be running the same services and writing to the same data."
+              description: "Do not reconnect the partitions yet. Two partitions of cluster split have quorum at the same time. Both may be running the same services and writing to the same data."
               runbook_url: https://github.com/votequorum-exporter/votequorum-exporter/blob/main/docs/runbooks/CorosyncSplitBrain.md
 
   - name: CorosyncMembershipStuck fires for stuck membership, but not for a slow membership change
@@ -205,6 +205,8 @@ tests:
   - name: CorosyncNodeLost fires for a node that is off, but not for one that is cut off and still runs
     interval: 15s
     input_series:
+      - series: 'votequorum_quorate{cluster_name="c",node_name="n1"}'
+        values: "1x64"
       - series: 'votequorum_node_state{cluster_name="c",node_name="n1",peer_name="n2",state="member"}'
         values: "1x4 0x60"
       - series: 'votequorum_node_state{cluster_name="c",node_name="n2",peer_name="n2",state="member"}'
@@ -622,8 +624,8 @@ tests:
       - series: 'corosync_totem_token_gaps_total{cluster_name="lost",over="1"}'
         values: "0x4 1x80"
     alert_rule_test:
-      - { eval_time: 5m, alertname: CorosyncTokenLate, exp_alerts: [] }
-      - eval_time: 12m
+      - { eval_time: 10m, alertname: CorosyncTokenLate, exp_alerts: [] }
+      - eval_time: 15m
         alertname: CorosyncTokenLate
         exp_alerts:
           - exp_labels:

@@ -92,7 +92,8 @@ test("the last samples of a dead node neither raise a page nor suppress one", wi
       { cluster: "risk", name: "n2", metrics: margin("0x8 2x40", "2x8 0x40") },
     ],
     [
-      firingAt(IN_TIME, ["CorosyncQuorumAtRisk risk"]),
+      firingAt(IN_TIME, ["CorosyncQuorumAtRisk risk", "CorosyncMembershipStuck stuck"]),
+      firingAt("6m", ["CorosyncQuorumAtRisk risk"]),
       firedUntil("8m", ["CorosyncQuorumAtRisk risk", "CorosyncMembershipStuck stuck"]),
     ],
   );

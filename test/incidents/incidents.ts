@@ -40,8 +40,8 @@ const untilTicket = "wait 390";
 /** Early warnings need 11 bad minutes, then an evaluation and group_wait. A second ticket would follow soon after. */
 const untilEarlyWarning = "wait 960";
 
-/** CorosyncTokenLate waits 5 minutes, then an evaluation and group_wait. */
-const untilTokenTicket = "wait 480";
+/** A `for` of 10 minutes takes 9 evaluations of 70 s. Before it come a scrape and two evaluations, and then group_wait. */
+const untilLasting = "wait 810";
 
 /** The token timeout is 3.65 s. */
 const defaultTimers: ClusterOptions = { nodes: 3, timers: "default" };
@@ -179,7 +179,7 @@ export const incidents: readonly Incident[] = [
     name: "qnetd",
     what: "qnetd dead",
     cluster: { nodes: 4, qdevice: true },
-    steps: ["kill qnetd", "wait 780"],
+    steps: ["kill qnetd", untilLasting],
     pages: 0,
     tickets: 1,
   },
@@ -378,7 +378,7 @@ export const incidents: readonly Incident[] = [
     name: "token-late",
     what: "the network stalls three times for more than half the token timeout",
     cluster: { ...defaultTimers, totem: { token: 10_000, transport: "udpu" } },
-    steps: ["traffic 1", ...[1, 2, 3].flatMap(() => ["split 2", "wait 6", "heal 2", "wait 30"]), untilTokenTicket],
+    steps: ["traffic 1", ...[1, 2, 3].flatMap(() => ["split 2", "wait 6", "heal 2", "wait 30"]), untilLasting],
     pages: 0,
     tickets: 1,
     firstTicket: ["CorosyncTokenLate"],
@@ -387,7 +387,7 @@ export const incidents: readonly Incident[] = [
     name: "host-pauses",
     what: "a host pauses three times for most of the token timeout",
     cluster: { ...defaultTimers, totem: { token: 10_000 } },
-    steps: [...[1, 2, 3].flatMap(() => pause(9)), untilTokenTicket],
+    steps: [...[1, 2, 3].flatMap(() => pause(9)), untilLasting],
     pages: 0,
     tickets: 1,
     firstTicket: ["CorosyncNotScheduled node2"],
@@ -396,7 +396,7 @@ export const incidents: readonly Incident[] = [
     name: "token-lost",
     what: "the token is lost once, and the same members meet again",
     cluster: { ...defaultTimers, totem: { token: 10_000 } },
-    steps: [...pause(13), untilTokenTicket],
+    steps: [...pause(13), untilLasting],
     pages: 0,
     tickets: 1,
     firstTicket: ["CorosyncTokenLate"],
@@ -459,10 +459,10 @@ export const incidents: readonly Incident[] = [
     name: "forced-quorum",
     what: "two of three nodes are shut down, quorum is forced for 13 min, and they boot again",
     cluster: { nodes: 3 },
-    steps: ["shutdown 2 3", "lost 1", "wait 120", "expected 1 1", "wait 780", "boot 2 3", untilTicket],
-    // The node's quorum loss, the cluster's, and then that it has no margin.
-    pages: 3,
-    resolved: 3,
+    steps: ["shutdown 2 3", "lost 1", "wait 120", "expected 1 1", untilLasting, "boot 2 3", untilTicket],
+    // The node's quorum loss, and the cluster's.
+    pages: 2,
+    resolved: 2,
     // The two nodes that are down, and the forced quorum.
     tickets: 2,
   },
@@ -470,7 +470,7 @@ export const incidents: readonly Incident[] = [
     name: "votes-undone",
     what: "a node gets a second vote and gives it back, which leaves the expected votes too high",
     cluster: { nodes: 3 },
-    steps: ["on 1 corosync-quorumtool -v 2", "wait 5", "on 1 corosync-quorumtool -v 1", "wait 780"],
+    steps: ["on 1 corosync-quorumtool -v 2", "wait 5", "on 1 corosync-quorumtool -v 1", untilLasting],
     pages: 0,
     tickets: 1,
     firstTicket: ["CorosyncExpectedVotesTooHigh"],
@@ -479,7 +479,7 @@ export const incidents: readonly Incident[] = [
     name: "expected-votes-in-file",
     what: "a reload sets expected_votes: 1 for three nodes",
     cluster: { nodes: 3 },
-    steps: [...reload([1, 2, 3], `sed -i '/provider:/a expected_votes: 1' ${CONF}`), "wait 780"],
+    steps: [...reload([1, 2, 3], `sed -i '/provider:/a expected_votes: 1' ${CONF}`), untilLasting],
     pages: 0,
     tickets: 1,
     firstTicket: ["CorosyncSplitBrainPossible"],
@@ -491,10 +491,10 @@ export const incidents: readonly Incident[] = [
     steps: [
       "stop 4",
       ...reload([1, 2, 3], `sed -z -i.before 's/node {[^}]*nodeid: 4[^}]*}//' ${CONF}`),
-      "wait 780",
+      untilLasting,
       ...reload([1, 2, 3], `mv ${CONF}.before ${CONF}`),
       "start 4",
-      "wait 780",
+      untilLasting,
     ],
     pages: 0,
     tickets: 0,
@@ -503,7 +503,7 @@ export const incidents: readonly Incident[] = [
     name: "last-man-standing",
     what: "last_man_standing lowers the expected votes while one node is down for 13 min",
     cluster: { nodes: 4, quorum: { last_man_standing: 1 } },
-    steps: ["shutdown 4", "wait 780"],
+    steps: ["shutdown 4", untilLasting],
     pages: 0,
     tickets: 1,
     firstTicket: ["CorosyncNodeLost node4"],

@@ -180,6 +180,7 @@ async function startVictoriaMetrics(site: Site): Promise<readonly Service[]> {
       `-httpListenAddr=:${vmalert}`,
       `-datasource.url=${url}`,
       `-remoteWrite.url=${url}`,
+      `-remoteRead.url=${url}`,
       `-notifier.url=http://${addressOf(site, "alertmanager")}`,
     ]),
   ];
