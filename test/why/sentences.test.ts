@@ -132,8 +132,12 @@ test("the headline describes each kind of impact, omits a duration of zero, and 
     "All nodes lost quorum for up to 9 s; the cluster was also blocked for 7 s",
   );
   assert.match(
-    said({ kind: "split-brain", nodes: [1, 3], lengthMs: 5, reset: [3] }),
+    said({ kind: "split-brain", sides: [[1], [3]], lengthMs: 5, reset: [3] }),
     /had quorum until the reset of n3$/,
+  );
+  assert.equal(
+    said({ kind: "split-brain", sides: [[1, 2], [3]], lengthMs: 5_000, reset: [] }),
+    "Split brain: n1 and n2 were separated from n3, and both sides had quorum for 5 s",
   );
   assert.match(said({ kind: "all-down", isOngoing: false }), /^All nodes were down/);
   assert.equal(said({ kind: "quorum-kept" }, { endMs: Infinity }), "Quorum was kept (not everything is back yet)");

@@ -173,6 +173,19 @@ test("two separated nodes that both keep quorum for 55 s are reported as a split
   assert.equal(impacts(30_000)[0], "split-brain");
 });
 
+test("forced quorum and a later shutdown of that node are told in the order in which they happened", () => {
+  const forced: Lines = [
+    [100, "quorum-lost"],
+    [200, "expected-votes-changed", { from: 3, to: 1 }],
+    [200, "quorum-gained"],
+    [1499, "corosync-lost", ended],
+    [1600, "host-booted", { since: 1500, wasStopped: true }],
+  ];
+  const cluster = clusterOf({ n1: gone("n3"), n2: gone("n3"), n3: merged(gone("n1"), gone("n2"), forced) }, totemOf(3));
+  const messages = findIncidents(cluster).flatMap((each) => explainIncident(each, shortName).faults);
+  assert.match(messages.map(({ message }) => message).join("\n"), /Quorum was restored on n3 .* Then n3 was shut down/);
+});
+
 test("lowering expected votes is named if it restored quorum, also long after the fault began", () => {
   const messages = (...later: Lines) =>
     findIncidents(clusterOf({ n1: merged(gone("n2"), [[100, "quorum-lost"]], later), n2: null }, totemOf(3))).flatMap(

@@ -1,5 +1,5 @@
 // The worst that an incident did to the cluster, and whether some node had quorum throughout.
-import type { Group } from "../../groups.ts";
+import { type Group, groupBy } from "../../groups.ts";
 import type { Fault } from "../causes/fault.ts";
 import { earliestStartMs, latestEndMs, periodLengthMs, maxOf, nodesOf, type Period } from "../periods.ts";
 import type { NodeId } from "../records.ts";
@@ -12,7 +12,8 @@ import type { FaultEffects } from "./effects.ts";
 export type Impact =
   | {
       readonly kind: "split-brain";
-      readonly nodes: readonly NodeId[];
+      /** The nodes of each partition. */
+      readonly sides: readonly (readonly NodeId[])[];
       readonly lengthMs: number;
       /** The nodes whose reset ended the split brain. */
       readonly reset: readonly NodeId[];
@@ -45,7 +46,7 @@ export function worstImpact(effects: FaultEffects, isKept: boolean, timeline: Ti
   if (splitBrains.some(({ reset }) => !isAllDown || reset.length === 0)) {
     return {
       kind: "split-brain",
-      nodes: nodesOf(splitBrains),
+      sides: sidesOf(splitBrains),
       lengthMs: maxOf(splitBrains, periodLengthMs),
       reset: [...new Set(splitBrains.flatMap(({ reset }) => reset))],
     };
@@ -69,6 +70,13 @@ export function worstImpact(effects: FaultEffects, isKept: boolean, timeline: Ti
     };
   if (isKept) return { kind: "quorum-kept" };
   return { kind: "unknown", down: blackouts.length > 0 ? answering : [] };
+}
+
+/** Nodes are on one side if they were separated from the same nodes. @param splitBrains one for each pair of nodes */
+function sidesOf(splitBrains: readonly Period[]): readonly (readonly NodeId[])[] {
+  const opponentsOf = (node: NodeId) =>
+    nodesOf(splitBrains.filter(({ nodes }) => nodes.includes(node))).filter((other) => other !== node);
+  return [...groupBy(nodesOf(splitBrains), (node) => opponentsOf(node).join()).values()];
 }
 
 /** Whether at every moment some node had quorum. It need not always be the same node, as in a rolling restart. */

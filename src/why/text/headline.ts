@@ -19,10 +19,10 @@ function impactText(incident: Incident, names: (nodes: readonly NodeId[]) => str
   const isOnce = incident.faults.every(({ times }) => times === 1);
   switch (impact.kind) {
     case "split-brain": {
-      const { nodes, reset, lengthMs } = impact;
+      const { sides, reset, lengthMs } = impact;
       const length =
         reset.length > 0 ? ` until the reset of ${names(reset)}` : durationSuffix(lengthMs, isOnce ? "" : "up to ");
-      return `Split brain: ${names(nodes)} were separated, and both sides had quorum${length}`;
+      return `Split brain: ${separationText(sides, names)}, and ${sides.length > 2 ? "all" : "both"} sides had quorum${length}`;
     }
     case "all-down":
       return impact.isOngoing
@@ -51,6 +51,12 @@ function impactText(incident: Incident, names: (nodes: readonly NodeId[]) => str
         ? `corosync was down on ${names(impact.down)}; the state of the other nodes is unknown`
         : "No node recorded a loss of quorum";
   }
+}
+
+function separationText(sides: readonly (readonly NodeId[])[], names: (nodes: readonly NodeId[]) => string): string {
+  if (sides.every((side) => side.length === 1)) return `${names(sides.flat())} were separated`;
+  const [first = [], ...others] = sides;
+  return `${names(first)} ${first.length > 1 ? "were" : "was"} separated from ${others.map(names).join(", and from ")}`;
 }
 
 /**

@@ -4,10 +4,10 @@ import { groupBy } from "../../groups.ts";
 import { configEditText } from "../../state/cmap/config-edits.ts";
 import { listText } from "../../text.ts";
 import { explainDegradation } from "./degradation-text.ts";
-import { nodesBootedAfterFault, canBeNetworkFailure, type Fault } from "../causes/fault.ts";
+import { canBeNetworkFailure, type Fault } from "../causes/fault.ts";
 import { incidentHeadline } from "./headline.ts";
 import type { Incident } from "../incidents/incidents.ts";
-import { nodesOf } from "../periods.ts";
+import { earliestStartMs, minOf, nodesOf } from "../periods.ts";
 import type { NodeNameLookup, NodeId } from "../records.ts";
 import { affectsQuorum } from "../incidents/selection.ts";
 import { hasKnownTime } from "../timeline/timeline.ts";
@@ -59,6 +59,13 @@ export interface SystemLogFact {
 interface LocalHostEvidence {
   readonly facts: readonly SystemLogFact[];
   readonly manager: ClusterManager;
+}
+
+/** Something that happened after a fault, and belongs to its story. */
+interface FaultSequel {
+  readonly atMs: number;
+  readonly sentence: string;
+  readonly nextSteps?: readonly string[];
 }
 
 const EMPTY_HOST_EVIDENCE: LocalHostEvidence = { facts: [], manager: "unknown" };
@@ -184,31 +191,9 @@ export function explainFault(
   }
   sentences.push(...new Set(facts.map(({ message }) => message)));
 
-  const boots = fault.boots.filter(hasKnownTime);
-  const reset = nodesBootedAfterFault({ boots }, "reset").filter((node) => !factsAbout(node).some(isFencing));
-  if (reset.length > 0 && (cause === "stopped" || cause === "shut-down")) {
-    // Do not suggest fencing for this reset, because a node is not fenced for leaving cleanly.
-    sentences.push(`Then ${wordingsByCause.reset(subject(reset)).summary}.`);
-  } else if (reset.length > 0 && cause === "vanished") {
-    sentences.push(`Later ${subject(reset).nodes} booted without having been shut down.`);
-    nextSteps.push(...wordingsByCause.reset(subject(reset)).nextSteps);
-  } else if (reset.length > 0) {
-    const { nodes, was, commands } = subject(reset);
-    sentences.push(`Then ${nodes} ${was} reset: probably fenced, or by a watchdog.`);
-    nextSteps.push(`${commands.fencingHistory} for who fenced ${nodes}`);
-  }
-  const rebooted = nodesBootedAfterFault({ boots }, "rebooted");
-  if (rebooted.length > 0) sentences.push(`Later ${subject(rebooted).nodes} booted.`);
-  const shutDown = nodesBootedAfterFault({ boots }, "shut-down");
-  if (shutDown.length > 0) {
-    const { nodes, was } = subject(shutDown);
-    sentences.push(`Then ${nodes} ${was} shut down cleanly.`);
-  }
-  const [forced] = fault.forcedQuorum;
-  if (forced) {
-    const { nodes } = subject(nodesOf(fault.forcedQuorum));
-    sentences.push(`Quorum was restored on ${nodes} by lowering expected votes from ${forced.from} to ${forced.to}.`);
-  }
+  const sequels = faultSequels(fault, subject, facts);
+  sentences.push(...sequels.map(({ sentence }) => sentence));
+  nextSteps.push(...sequels.flatMap((sequel) => sequel.nextSteps ?? []));
   return {
     cause,
     startMs,
@@ -217,6 +202,52 @@ export function explainFault(
     message: sentences.join(" "),
     nextSteps,
     quotes: [...new Set(facts.flatMap(({ quotes }) => quotes))],
+  };
+}
+
+/** The boots and the forcing of quorum that followed a fault, in the order in which they happened. */
+function faultSequels(
+  fault: Fault,
+  subject: (nodes: readonly NodeId[]) => FaultTextParams,
+  facts: readonly SystemLogFact[],
+): readonly FaultSequel[] {
+  const { cause, forcedQuorum } = fault;
+  const boots = fault.boots.filter(hasKnownTime);
+  const wasFenced = (node: NodeId) => facts.some((fact) => fact.nodeId === node && isFencing(fact));
+  const sequels = (["reset", "rebooted", "shut-down"] as const).flatMap((kind): FaultSequel[] => {
+    const downtimes = boots.filter((boot) => boot.kind === kind && !(kind === "reset" && wasFenced(boot.node)));
+    if (downtimes.length === 0) return [];
+    const when = { downMs: earliestStartMs(downtimes), bootedMs: minOf(downtimes, ({ endMs }) => endMs) };
+    return [bootSequel(kind, cause, subject(nodesOf(downtimes)), when)];
+  });
+  const [forced] = forcedQuorum;
+  if (forced) {
+    const { nodes } = subject(nodesOf(forcedQuorum));
+    const sentence = `Quorum was restored on ${nodes} by lowering expected votes from ${forced.from} to ${forced.to}.`;
+    sequels.push({ atMs: forced.startMs, sentence });
+  }
+  return sequels.sort((a, b) => a.atMs - b.atMs);
+}
+
+function bootSequel(
+  kind: "reset" | "rebooted" | "shut-down",
+  cause: Cause,
+  params: FaultTextParams,
+  { downMs, bootedMs }: { readonly downMs: number; readonly bootedMs: number },
+): FaultSequel {
+  const { nodes, was, commands } = params;
+  if (kind === "rebooted") return { atMs: bootedMs, sentence: `Later ${nodes} booted.` };
+  if (kind === "shut-down") return { atMs: downMs, sentence: `Then ${nodes} ${was} shut down cleanly.` };
+  const { summary, nextSteps } = wordingsByCause.reset(params);
+  // Do not suggest fencing for this reset, because a node is not fenced for leaving cleanly.
+  if (cause === "stopped" || cause === "shut-down") return { atMs: downMs, sentence: `Then ${summary}.` };
+  if (cause === "vanished") {
+    return { atMs: bootedMs, sentence: `Later ${nodes} booted without having been shut down.`, nextSteps };
+  }
+  return {
+    atMs: downMs,
+    sentence: `Then ${nodes} ${was} reset: probably fenced, or by a watchdog.`,
+    nextSteps: [`${commands.fencingHistory} for who fenced ${nodes}`],
   };
 }
 
