@@ -536,7 +536,7 @@ components:
                     subject:
                       type: string
                       maxLength: 512
-                      description: "`node/ID`, `membership` or `qdevice`."
+                      description: "`node/ID`, `membership`, `qdevice`, `votes` or `partitions`."
                     name:
                       type: string
                       maxLength: 512
@@ -549,6 +549,8 @@ components:
                         - reset
                         - stuck
                         - qdevice
+                        - split-brain
+                        - forced
                       type: string
                     overallKind:
                       enum:
@@ -559,6 +561,8 @@ components:
                         - reset
                         - stuck
                         - qdevice
+                        - split-brain
+                        - forced
                       type: string
                       description: The kind that describes all of it, whereas `kind` is the latest.
                     phase:
@@ -606,6 +610,13 @@ components:
                         maxLength: 512
                       maxItems: 256
                       description: The subjects of the nodes that were stopped cleanly while this one had no quorum.
+                    involved:
+                      type: array
+                      items:
+                        type: string
+                        maxLength: 512
+                      maxItems: 384
+                      description: The subjects of the nodes on all sides of a split brain. It is over only when they are members again.
                   required:
                     - subject
                     - name
@@ -620,6 +631,109 @@ components:
                     - wasAnnounced
                 maxItems: 256
                 description: What this node has seen, until an all-clear is delivered.
+              unsafeQuorumProblems:
+                type: array
+                items:
+                  type: object
+                  properties:
+                    subject:
+                      type: string
+                      maxLength: 512
+                      description: "`node/ID`, `membership`, `qdevice`, `votes` or `partitions`."
+                    name:
+                      type: string
+                      maxLength: 512
+                    kind:
+                      enum:
+                        - vanished
+                        - absent
+                        - no-quorum
+                        - not-answering
+                        - reset
+                        - stuck
+                        - qdevice
+                        - split-brain
+                        - forced
+                      type: string
+                    overallKind:
+                      enum:
+                        - vanished
+                        - absent
+                        - no-quorum
+                        - not-answering
+                        - reset
+                        - stuck
+                        - qdevice
+                        - split-brain
+                        - forced
+                      type: string
+                      description: The kind that describes all of it, whereas `kind` is the latest.
+                    phase:
+                      enum:
+                        - firing
+                        - unclear
+                        - recovering
+                        - over
+                      type: string
+                    phaseSinceMs:
+                      type: number
+                      minimum: -10000000000000
+                      maximum: 0
+                      description: Relative to this answer, so that clocks need not agree.
+                    lastSeenMs:
+                      type: number
+                      minimum: -10000000000000
+                      maximum: 0
+                      description: Relative to this answer, so that clocks need not agree.
+                    beganMs:
+                      anyOf:
+                        - type: number
+                          minimum: -10000000000000
+                          maximum: 0
+                          description: Relative to this answer, so that clocks need not agree.
+                        - type: "null"
+                    count:
+                      type: integer
+                      minimum: 0
+                      description: How often it began.
+                    lastedMs:
+                      anyOf:
+                        - type: number
+                          minimum: 0
+                        - type: "null"
+                      description: In total, until it last recovered. null if that was not observed.
+                    wasReset:
+                      type: boolean
+                    wasAnnounced:
+                      type: boolean
+                    stopped:
+                      type: array
+                      items:
+                        type: string
+                        maxLength: 512
+                      maxItems: 256
+                      description: The subjects of the nodes that were stopped cleanly while this one had no quorum.
+                    involved:
+                      type: array
+                      items:
+                        type: string
+                        maxLength: 512
+                      maxItems: 384
+                      description: The subjects of the nodes on all sides of a split brain. It is over only when they are members again.
+                  required:
+                    - subject
+                    - name
+                    - kind
+                    - phase
+                    - phaseSinceMs
+                    - lastSeenMs
+                    - beganMs
+                    - count
+                    - lastedMs
+                    - wasReset
+                    - wasAnnounced
+                maxItems: 2
+                description: The problems of the kinds split-brain and forced, which are never in `problems`.
               sent:
                 type: array
                 items:
@@ -759,7 +873,7 @@ components:
                     subject:
                       type: string
                       maxLength: 512
-                      description: "`node/ID`, `membership` or `qdevice`."
+                      description: "`node/ID`, `membership`, `qdevice`, `votes` or `partitions`."
                     name:
                       type: string
                       maxLength: 512
@@ -772,6 +886,8 @@ components:
                         - reset
                         - stuck
                         - qdevice
+                        - split-brain
+                        - forced
                       type: string
                     overallKind:
                       enum:
@@ -782,6 +898,8 @@ components:
                         - reset
                         - stuck
                         - qdevice
+                        - split-brain
+                        - forced
                       type: string
                       description: The kind that describes all of it, whereas `kind` is the latest.
                     phase:
@@ -829,6 +947,13 @@ components:
                         maxLength: 512
                       maxItems: 256
                       description: The subjects of the nodes that were stopped cleanly while this one had no quorum.
+                    involved:
+                      type: array
+                      items:
+                        type: string
+                        maxLength: 512
+                      maxItems: 384
+                      description: The subjects of the nodes on all sides of a split brain. It is over only when they are members again.
                   required:
                     - subject
                     - name
@@ -843,6 +968,109 @@ components:
                     - wasAnnounced
                 maxItems: 256
                 description: What this node has seen, until an all-clear is delivered.
+              unsafeQuorumProblems:
+                type: array
+                items:
+                  type: object
+                  properties:
+                    subject:
+                      type: string
+                      maxLength: 512
+                      description: "`node/ID`, `membership`, `qdevice`, `votes` or `partitions`."
+                    name:
+                      type: string
+                      maxLength: 512
+                    kind:
+                      enum:
+                        - vanished
+                        - absent
+                        - no-quorum
+                        - not-answering
+                        - reset
+                        - stuck
+                        - qdevice
+                        - split-brain
+                        - forced
+                      type: string
+                    overallKind:
+                      enum:
+                        - vanished
+                        - absent
+                        - no-quorum
+                        - not-answering
+                        - reset
+                        - stuck
+                        - qdevice
+                        - split-brain
+                        - forced
+                      type: string
+                      description: The kind that describes all of it, whereas `kind` is the latest.
+                    phase:
+                      enum:
+                        - firing
+                        - unclear
+                        - recovering
+                        - over
+                      type: string
+                    phaseSinceMs:
+                      type: number
+                      minimum: -10000000000000
+                      maximum: 0
+                      description: Relative to this answer, so that clocks need not agree.
+                    lastSeenMs:
+                      type: number
+                      minimum: -10000000000000
+                      maximum: 0
+                      description: Relative to this answer, so that clocks need not agree.
+                    beganMs:
+                      anyOf:
+                        - type: number
+                          minimum: -10000000000000
+                          maximum: 0
+                          description: Relative to this answer, so that clocks need not agree.
+                        - type: "null"
+                    count:
+                      type: integer
+                      minimum: 0
+                      description: How often it began.
+                    lastedMs:
+                      anyOf:
+                        - type: number
+                          minimum: 0
+                        - type: "null"
+                      description: In total, until it last recovered. null if that was not observed.
+                    wasReset:
+                      type: boolean
+                    wasAnnounced:
+                      type: boolean
+                    stopped:
+                      type: array
+                      items:
+                        type: string
+                        maxLength: 512
+                      maxItems: 256
+                      description: The subjects of the nodes that were stopped cleanly while this one had no quorum.
+                    involved:
+                      type: array
+                      items:
+                        type: string
+                        maxLength: 512
+                      maxItems: 384
+                      description: The subjects of the nodes on all sides of a split brain. It is over only when they are members again.
+                  required:
+                    - subject
+                    - name
+                    - kind
+                    - phase
+                    - phaseSinceMs
+                    - lastSeenMs
+                    - beganMs
+                    - count
+                    - lastedMs
+                    - wasReset
+                    - wasAnnounced
+                maxItems: 2
+                description: The problems of the kinds split-brain and forced, which are never in `problems`.
               sent:
                 type: array
                 items:
@@ -1069,6 +1297,8 @@ components:
         - quorum-gained
         - expected-votes-changed
         - total-votes-changed
+        - votes-forced
+        - votes-restored
         - node-joined
         - node-left
         - node-added
@@ -1210,6 +1440,55 @@ components:
             - kind
             - from
             - to
+        - type: object
+          properties:
+            id:
+              type: integer
+              minimum: 0
+              description: Increases, also across restarts
+            time:
+              type: string
+              format: date-time
+            since:
+              type: string
+              format: date-time
+              description: "Set if the change was not observed directly: it happened between `since` and `time`"
+            monotonicSeconds:
+              type: number
+              minimum: 0
+              maximum: 10000000000
+              description: "CLOCK_MONOTONIC at `time`: it cannot be set, and starts anew with each boot"
+            kind:
+              const: votes-forced
+          required:
+            - id
+            - time
+            - kind
+          description: Expected votes are lower, or the votes of a member higher, than corosync.conf specifies
+        - type: object
+          properties:
+            id:
+              type: integer
+              minimum: 0
+              description: Increases, also across restarts
+            time:
+              type: string
+              format: date-time
+            since:
+              type: string
+              format: date-time
+              description: "Set if the change was not observed directly: it happened between `since` and `time`"
+            monotonicSeconds:
+              type: number
+              minimum: 0
+              maximum: 10000000000
+              description: "CLOCK_MONOTONIC at `time`: it cannot be set, and starts anew with each boot"
+            kind:
+              const: votes-restored
+          required:
+            - id
+            - time
+            - kind
         - type: object
           properties:
             id:
@@ -1716,6 +1995,9 @@ components:
                 type: integer
                 minimum: 0
               description: Node IDs
+            areVotesForced:
+              type: boolean
+              description: Set if an earlier `votes-forced` still holds
             ringId:
               type: string
               description: Of the membership, if corosync has just started and has joined others already

@@ -86,6 +86,11 @@ export const eventSchemas: EventSchemas = {
   "quorum-gained": eventSchemaOfKind("quorum-gained", {}),
   "expected-votes-changed": eventSchemaOfKind("expected-votes-changed", voteChangeFields),
   "total-votes-changed": eventSchemaOfKind("total-votes-changed", voteChangeFields),
+  "votes-forced": described(
+    "Expected votes are lower, or the votes of a member higher, than corosync.conf specifies",
+    eventSchemaOfKind("votes-forced", {}),
+  ),
+  "votes-restored": eventSchemaOfKind("votes-restored", {}),
   "node-joined": eventSchemaOfKind("node-joined", memberFields),
   "node-left": eventSchemaOfKind("node-left", {
     ...memberFields,
@@ -155,6 +160,7 @@ export const eventSchemas: EventSchemas = {
     eventSchemaOfKind("observation-started", {
       quorate: v.boolean(),
       members: described("Node IDs", v.array(countSchema)),
+      areVotesForced: v.exactOptional(described("Set if an earlier `votes-forced` still holds", v.boolean())),
       ringId: v.exactOptional(
         described("Of the membership, if corosync has just started and has joined others already", v.string()),
       ),

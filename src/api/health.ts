@@ -14,6 +14,8 @@ import type { StatusDocument } from "./status.ts";
 
 export type NagiosHealth = "OK" | "WARNING" | "CRITICAL" | "UNKNOWN";
 
+type QuorumStatus = Pick<StatusDocument, "quorum" | "findings">;
+
 export const healthOfSeverity: Readonly<Record<Severity, NagiosHealth>> = {
   critical: "CRITICAL",
   warning: "WARNING",
@@ -49,13 +51,12 @@ export function subjectsOf(findings: readonly Finding[], code: string): string {
 }
 
 /** Whether the services that need corosync can work on this node. */
-export function isClusterWorking(status: StatusDocument): boolean {
-  const health = healthOf(status);
-  return health === "OK" || health === "WARNING";
+export function isClusterWorking({ quorum, findings }: QuorumStatus): boolean {
+  return quorum !== null && findings.every((finding) => findingDefinitionOf(finding).effect !== "outage");
 }
 
 /** Whether the node has quorum and works with it. Up to version 0.5.0, an old flag with too few votes is no finding. */
-export function hasWorkingQuorum(status: StatusDocument): boolean {
+export function hasWorkingQuorum(status: QuorumStatus): boolean {
   const { quorum } = status;
   if (quorum === null || !isClusterWorking(status)) return false;
   return !quorum.syncInProgress || mayHaveEnoughVotes(quorum, quorum.flags.includes("auto_tie_breaker"));

@@ -5,15 +5,30 @@ import { countSchema, described, type Parsed } from "./schema.ts";
 /** The maximum length of each list in a message log: several times the number of nodes in the largest cluster. */
 export const MAX_MESSAGE_LOG_ENTRIES = 256;
 
+/** corosync supports no more nodes than this. */
+const MAX_INVOLVED_NODES = 384;
+
 /** The messages of each topic are sent independently of the others. */
 export const messageTopics = ["outage", "fault", "all-clear", "warning"] as const;
 export type MessageTopic = (typeof messageTopics)[number];
+
+/** With these, the cluster works where it should not. Versions up to 0.6.0 refuse a log that has one in `problems`. */
+export const unsafeQuorumKinds = ["split-brain", "forced"] as const;
 
 /**
  * If nodes saw the same problem differently, or it has changed over time, the kind that comes first in this list
  * describes it.
  */
-export const problemKinds = ["vanished", "absent", "no-quorum", "not-answering", "reset", "stuck", "qdevice"] as const;
+export const problemKinds = [
+  "vanished",
+  "absent",
+  "no-quorum",
+  "not-answering",
+  "reset",
+  "stuck",
+  "qdevice",
+  ...unsafeQuorumKinds,
+] as const;
 export type ProblemKind = (typeof problemKinds)[number];
 
 const shortTextSchema = v.pipe(v.string(), v.maxLength(512));
@@ -25,7 +40,7 @@ const relativeTimeMsSchema = described(
 );
 
 const problemSchema = v.object({
-  subject: described("`node/ID`, `membership` or `qdevice`.", shortTextSchema),
+  subject: described("`node/ID`, `membership`, `qdevice`, `votes` or `partitions`.", shortTextSchema),
   name: shortTextSchema,
   kind: v.picklist(problemKinds),
   overallKind: v.optional(
@@ -49,6 +64,12 @@ const problemSchema = v.object({
       v.pipe(v.array(shortTextSchema), v.maxLength(MAX_MESSAGE_LOG_ENTRIES)),
     ),
   ),
+  involved: v.optional(
+    described(
+      "The subjects of the nodes on all sides of a split brain. It is over only when they are members again.",
+      v.pipe(v.array(shortTextSchema), v.maxLength(MAX_INVOLVED_NODES)),
+    ),
+  ),
 });
 
 const sentMessageSchema = v.object({
@@ -64,6 +85,12 @@ export const messageLogSchema = v.object({
   problems: described(
     "What this node has seen, until an all-clear is delivered.",
     v.pipe(v.array(problemSchema), v.maxLength(MAX_MESSAGE_LOG_ENTRIES)),
+  ),
+  unsafeQuorumProblems: v.exactOptional(
+    described(
+      "The problems of the kinds split-brain and forced, which are never in `problems`.",
+      v.pipe(v.array(problemSchema), v.maxLength(unsafeQuorumKinds.length)),
+    ),
   ),
   sent: described(
     "The last message of each topic about each subject that any node is known to have delivered.",
@@ -89,5 +116,8 @@ export const receiverReportsSchema = v.array(receiverReportSchema);
 
 export type TrackedProblem = Parsed<typeof problemSchema>;
 export type SentMessage = Parsed<typeof sentMessageSchema>;
-export type MessageLog = Parsed<typeof messageLogSchema>;
+/** The log as peers and the journal get it. */
+export type ExportedMessageLog = Parsed<typeof messageLogSchema>;
+/** The log in memory, where all problems are in `problems`. */
+export type MessageLog = Omit<ExportedMessageLog, "unsafeQuorumProblems">;
 export type ReceiverReport = Parsed<typeof receiverReportSchema>;

@@ -1,6 +1,7 @@
 // The answer of `why`, laid out for a terminal.
 import { explainFailures } from "../peers/failure.ts";
 import type { ClusterJournals } from "../peers/journals.ts";
+import { type Conclusion, conclusionText } from "./cluster/compare.ts";
 import { wrapParagraph } from "./help/layout.ts";
 import { dateText, durationText, listText } from "../text.ts";
 import type { Incident } from "../why/incidents/incidents.ts";
@@ -23,13 +24,16 @@ interface WhyReport {
   readonly downReasons: readonly string[];
   readonly manager: ClusterManager;
   readonly nameOf: NodeNameLookup;
+  /** A split brain that the exporters show now. The journals lack one whose sides have started apart. */
+  readonly splitBrain: Conclusion | undefined;
 }
 
 const MAX_OTHER_INCIDENTS = 10;
 
 export function reportLines(report: WhyReport): readonly string[] {
-  const { main, journals, log, downReasons } = report;
+  const { main, journals, log, downReasons, splitBrain } = report;
   return [
+    ...(splitBrain ? [...wrapParagraph("", conclusionText(splitBrain)), ""] : []),
     ...(main ? incidentDetailLines(main, report) : noIncidentsLines(report)),
     ...labelledParagraphs("Now", downReasons),
     ...labelledParagraphs("Unknown", explainFailures(journals.unread)),
@@ -64,7 +68,7 @@ function noIncidentsLines({ question, journals, nameOf }: WhyReport): readonly s
   return wrapParagraph("", `No incidents are recorded${about} since ${since}`);
 }
 
-function incidentDetailLines(incident: Incident, { nameOf, log, manager }: WhyReport): readonly string[] {
+function incidentDetailLines(incident: Incident, { nameOf, log, manager, splitBrain }: WhyReport): readonly string[] {
   const { startMs, headline, faults } = explainIncident(incident, nameOf, { facts: log.facts, manager });
   return [
     `${dateText(startMs)} UTC`,
@@ -72,7 +76,8 @@ function incidentDetailLines(incident: Incident, { nameOf, log, manager }: WhyRe
     ...faults.flatMap((fault, index) => [
       ...labelledParagraphs(timeOfDay(fault.startMs), [fault.message + recoveryTimeText(fault)]),
       ...labelledParagraphs("Log", fault.quotes),
-      ...labelledParagraphs("Check", nextStepsNotYetShown(fault, faults.slice(0, index))),
+      // The steps are about repairing the network, which has to wait in a split brain.
+      ...labelledParagraphs("Check", splitBrain ? [] : nextStepsNotYetShown(fault, faults.slice(0, index))),
     ]),
   ];
 }

@@ -14,6 +14,7 @@ import type { NodeId } from "../why/records.ts";
 import { mainIncident, selectIncidents } from "../why/incidents/selection.ts";
 import type { Command } from "../runtime/command.ts";
 import { explainUnreadableCorosync } from "./cluster/compare.ts";
+import { detectSplitBrain } from "./cluster/split-brain.ts";
 import { installedClusterManager } from "./why-cluster-manager.ts";
 import { readLogFacts } from "./why-log.ts";
 import { debugLines, reportLines } from "./why-report.ts";
@@ -63,7 +64,8 @@ export const command: Command<"why"> = {
     const manager = exporter.isLocal ? await installedClusterManager() : "unknown";
     const asked = answers.filter(({ nodeId }) => nodes.length === 0 || nodes.includes(nodeId));
     const downReasons = explainUnreadableCorosync(asked);
-    const report = { question, incidents, main, journals, log, downReasons, manager, nameOf };
+    const splitBrain = detectSplitBrain(answers);
+    const report = { question, incidents, main, journals, log, downReasons, splitBrain, manager, nameOf };
     reportLines(report).forEach(print);
     if (line.flags.debug) debugLines(report).forEach(print);
     return 0;

@@ -65,6 +65,7 @@ const lastObservationSchema = v.object({
     expectedVotes: v.exactOptional(countSchema),
     totalVotes: v.exactOptional(countSchema),
     isQdeviceVoting: v.exactOptional(v.boolean()),
+    areVotesForced: v.exactOptional(v.boolean()),
     members: v.exactOptional(v.pipe(v.array(countSchema), v.maxLength(MAX_NODES))),
   }),
   isLost: v.boolean(),

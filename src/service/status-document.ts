@@ -19,7 +19,8 @@ import { assessLinks, LOSS_WINDOW_MS } from "../state/ring/degradation.ts";
 import { type Finding, findingText } from "../state/health/finding.ts";
 import { type MissingNodesReason, wasNodeStoppedCleanly } from "../state/health/redundancy-findings.ts";
 import type { Certificate } from "../state/health/exporter-findings.ts";
-import { sortFindingsWorstFirst } from "../state/health/table.ts";
+import { withoutNextSteps } from "../state/health/split-brain.ts";
+import { hasCode, sortFindingsWorstFirst } from "../state/health/table.ts";
 import { lossRatio } from "../state/ring/link-quality.ts";
 import { type VotequorumFlag, flagBits, hasFlag } from "../state/quorum/flags.ts";
 import { ownClusterAndNodeName, nodeName } from "../state/quorum/names.ts";
@@ -46,7 +47,7 @@ interface StatusSources {
   readonly hostname: string;
   readonly listeners: readonly StatusListener[];
   readonly receivers: readonly ReceiverStatus[];
-  /** The findings about exporters, as opposed to the cluster. */
+  /** The findings that do not come from this corosync: those about exporters, and a split brain. */
   readonly exporterFindings: readonly Finding[];
   readonly certificates: readonly Certificate[];
   readonly watchesPeers: boolean;
@@ -56,7 +57,9 @@ export function statusDocument(sources: StatusSources, now: Instant): StatusDocu
   const { version, state, isRestored, absences, alertmanagers, problems } = sources;
   const quorum = currentQuorumState(state, now);
   const { clusterName, nodeName: ownName } = ownClusterAndNodeName(state);
-  const found = quorum === undefined ? [] : detectAllFindings(state, quorum, now, absences);
+  const detected = quorum === undefined ? [] : detectAllFindings(state, quorum, now, absences);
+  const isSplit = sources.exporterFindings.some((finding) => hasCode(finding, "split-brain"));
+  const found = isSplit ? withoutNextSteps(detected) : detected;
   const exit = lastExit(state);
   return {
     version,

@@ -1,9 +1,11 @@
 // A simulated host: its clock, its disk, and an exporter with the real store, pager and saved state.
 import type { ReceiversConfig } from "../../src/config/receivers/receivers-file.ts";
+import type { StatusDocument } from "../../src/api/status.ts";
 import type { Instant } from "../../src/instant.ts";
 import { parseSavedState, type SavedParts } from "../../src/journal/saved-state.ts";
 import type { HttpSender } from "../../src/net/client.ts";
 import type { Pager, PagerDeps } from "../../src/alerting/delivery/pager.ts";
+import { statusDocument } from "../../src/service/status-document.ts";
 import { initialState, toSavedState } from "../../src/state/quorum/state.ts";
 import { createStore, type Store } from "../../src/state/store.ts";
 import { realDeps } from "../alerting/delivery/receivers.ts";
@@ -26,6 +28,7 @@ export interface Exporter {
   readonly store: Store;
   readonly pager: Pager;
   readonly client: Client;
+  readonly now: () => Instant;
 }
 
 export interface Host {
@@ -52,6 +55,25 @@ const noReceivers: ReceiversConfig = {
 
 /** Polls are left out while nothing happens, and a corosync that does not answer is an event. */
 const FRESH_FOR_MS = 86_400_000;
+
+/** What the exporter answers a peer. */
+export function statusOf({ store, pager, now }: Exporter): StatusDocument {
+  const sources = {
+    version: "",
+    hostname: "",
+    state: store.state(),
+    isRestored: true,
+    absences: [],
+    alertmanagers: [],
+    problems: [],
+    listeners: [],
+    certificates: [],
+    receivers: pager.receivers(),
+    exporterFindings: pager.findings(),
+    watchesPeers: pager.watchesPeers(),
+  };
+  return statusDocument(sources, now());
+}
 
 export function simulateHost({ clock, connect, send, config, createPager }: HostDeps): Host {
   let circumstances: HostCircumstances | undefined;
@@ -85,7 +107,7 @@ export function simulateHost({ clock, connect, send, config, createPager }: Host
     });
     const saved = JSON.parse(JSON.stringify(journal)) as SavedParts;
     const options = { isStale };
-    exporter = { pid, store, pager, client: connect() };
+    exporter = { pid, store, pager, client: connect(), now };
     store.subscribe((changes, state) => {
       if (changes.length > 0) write();
       pager.update(changes, state);

@@ -7,7 +7,7 @@ import type { ReceiversConfig } from "../../src/config/receivers/receivers-file.
 import { simulateClient } from "./client.ts";
 import type { Clock } from "./clock.ts";
 import { type FaultKind, isFailure, type Outage, outages } from "./history.ts";
-import { type Exporter, simulateHost } from "./host.ts";
+import { type Exporter, simulateHost, statusOf } from "./host.ts";
 import { exchange, type SimulatedReceiver } from "./receivers.ts";
 import type { Holdup, ModelFacts, Moment, NodeFacts, Recording } from "./recording.ts";
 import { conditionOf, type Corosync, isRunning, simulateRing } from "./ring.ts";
@@ -85,12 +85,15 @@ export function createWorld(layout: Layout, clock: Clock, setup: Setup): World {
   }
 
   function askStatus(from: number, to: number): Promise<PeerStatus> {
-    const pager = exporterOf(to)?.pager;
-    if (pager === undefined || isUnplugged(from) || isUnplugged(to))
+    const exporter = exporterOf(to);
+    if (exporter === undefined || isUnplugged(from) || isUnplugged(to))
       return Promise.reject(new Error("connection refused"));
+    const { pager } = exporter;
+    const { quorum, findings } = statusOf(exporter);
     return Promise.resolve({
+      quorum,
       up: isRunning(ring.nodes[to - 1] ?? assert.fail()) && !faultsOf(to).includes("blind exporter"),
-      findings: pager.findings(),
+      findings,
       receivers: pager.receivers(),
       watchesPeers: pager.watchesPeers(),
     });

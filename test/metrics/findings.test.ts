@@ -18,7 +18,7 @@ async function findingsAfter(events: readonly CorosyncEvent[], sources?: Partial
 
 const alone = [cmap(1100), ...membership(1200, [1])];
 const forcedVotes = { flags: flagBits.quorate, expectedVotes: 1, highestExpected: 1, quorum: 1 };
-const forced = [...alone, poll(1300, [1], forcedVotes), cmap(1400)];
+const forced = [...alone, poll(1300, [1], forcedVotes), cmap(2400)];
 
 test("a healthy cluster has no series of votequorum_finding", async () => {
   assert.deepEqual(await findingsAfter([cmap(1100)]), []);
@@ -31,7 +31,7 @@ test("votequorum_finding shows a quorum loss, then forced quorum, and nothing on
     "quorum-at-risk warning 1",
     "node-missing warning 1",
   ]);
-  assert.deepEqual(await findingsAfter([...forced, ...membership(1500, [1, 2, 3])]), []);
+  assert.deepEqual(await findingsAfter([...forced, ...membership(2500, [1, 2, 3])]), []);
 });
 
 test("expected_votes in corosync.conf is a warning only if it allows a split brain", async () => {
@@ -45,6 +45,6 @@ test("expected_votes in corosync.conf is a warning only if it allows a split bra
 
 test("without corosync only the exporter's findings remain, and a code that holds twice is one series of 1", async () => {
   const exporterFindings = () => configFindings(["One file is invalid.", "So is another."]);
-  const series = await findingsAfter([...forced, disconnected(1500)], { exporterFindings });
+  const series = await findingsAfter([...forced, disconnected(2500)], { exporterFindings });
   assert.deepEqual(series, ["config-invalid warning 1"]);
 });

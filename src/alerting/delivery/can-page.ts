@@ -2,7 +2,7 @@
 import type { ReceiverStatus, StatusDocument } from "../../api/status.ts";
 import { hasCode } from "../../state/health/table.ts";
 
-export type PeerStatus = Pick<StatusDocument, "up" | "findings" | "receivers" | "watchesPeers">;
+export type PeerStatus = Pick<StatusDocument, "up" | "quorum" | "findings" | "receivers" | "watchesPeers">;
 export type NamedReceiver = Pick<ReceiverStatus, "kind" | "name">;
 
 /** Rejects with the reason if the exporter of that node cannot be queried. */

@@ -6,10 +6,10 @@ import {
   mergeRestoredLog,
   emptyMessageLog,
   exportMessageLog,
+  importMessageLog,
   mergeMessageLog,
   recordDelivered,
   recordUnconfirmed,
-  shiftLogTimes,
   updateMessageLog,
 } from "../messages/log.ts";
 import { updateFailureStartTimes, noFailureStartTimes } from "../messages/onsets.ts";
@@ -135,7 +135,7 @@ export function startNotifyReceiver(config: NotifierConfig, deps: NotifyDeps): N
     const askedAtMs = nowMs();
     const reports = await askPeer?.(nodeId);
     const report = reports?.find(({ receiver }) => receiver === endpoint.id());
-    const theirs = shiftLogTimes(report ?? emptyMessageLog, askedAtMs);
+    const theirs = importMessageLog(report ?? emptyMessageLog, askedAtMs);
     const sending = report?.sending ?? [];
     answers.set(nodeId, { askedAtMs, problems: theirs.problems, sending });
     log = mergeMessageLog(log, theirs, nowMs());

@@ -16,6 +16,8 @@ import type { Change } from "../../state/quorum/change.ts";
 import { currentQuorumState } from "../../state/quorum/current.ts";
 import { receiverFindings } from "../../state/health/exporter-findings.ts";
 import type { Finding, Severity } from "../../state/health/finding.ts";
+import { sidesText, splitBrainFindings } from "../../state/health/split-brain.ts";
+import { displayName } from "../../state/quorum/names.ts";
 import type { State } from "../../state/quorum/state.ts";
 import { errorText } from "../../text.ts";
 import type { PeerStatusFetcher } from "./can-page.ts";
@@ -26,6 +28,7 @@ import { collectRecords, configureReceivers, handOutRecords, noReceivers, receiv
 import type { Receiver, ReceiverDeps, ReceiverKind } from "./receiver.ts";
 import { queueResolvedMessages, saveRecords } from "./records.ts";
 import { type RestoreOptions, restorePager, type SavedPager } from "./saved.ts";
+import { createSplitBrainWatch } from "./split-brain-watch.ts";
 import { createWebhookStandIn } from "./stand-in.ts";
 
 export interface PagerDeps extends ReceiverDeps, Pick<NotifyDeps, "askPeer">, Pick<HeartbeatDeps, "keepsFailing"> {
@@ -68,7 +71,10 @@ export interface Pager {
   readonly receivers: () => readonly ReceiverStatus[];
   /** The settings of all receivers, with the secrets and certificates that were read last. */
   readonly targets: () => readonly ReceiverTarget[];
-  /** Findings about anything that may keep this node, or a member whose exporter it monitors, from delivering pages. */
+  /**
+   * Findings about a split brain, and about anything that may keep this node, or a member whose exporter it monitors, from
+   * delivering pages.
+   */
   readonly findings: () => readonly Finding[];
   /**
    * Whether this node monitors the exporter of the next member by ID, and has a working `--notify.url` to report its
@@ -112,6 +118,7 @@ export function createPager(firstConfig: ReceiversConfig, deps: PagerDeps): Page
     onError,
     onNeeded: evaluateAgain,
   });
+  const splitBrainWatch = createSplitBrainWatch({ askStatus, nowMs, onError, onAnswered: evaluateAgain });
 
   function statusOf(receiver: Receiver): ReceiverStatus {
     const status = receiver.status();
@@ -146,6 +153,7 @@ export function createPager(firstConfig: ReceiversConfig, deps: PagerDeps): Page
     if (hasChanged) updateAlertmanagers();
     for (const each of ofKind("webhook")) each.update(alerts, routes, updated.resolved);
     running = { ...running, unlisted: queueResolvedMessages(running.unlisted, updated.resolved, evaluation) };
+    splitBrainWatch.update(quorum());
     if (ofKind("notify").length > 0) updateMessages(changes, state);
     // Peers need no monitoring if all alerts go to Alertmanagers, because then Prometheus notices a dead exporter.
     if (receivers().some(({ kind }) => kind === "webhook" || kind === "notify")) watchPeers(state);
@@ -158,7 +166,8 @@ export function createPager(firstConfig: ReceiversConfig, deps: PagerDeps): Page
   }
 
   function updateMessages(changes: readonly Change[], state: State): void {
-    const view = buildClusterView({ ...evaluation, changes, state, quorum: quorum(), now: now(), externalLabels });
+    const observed = { changes, state, quorum: quorum(), now: now(), splitBrain: splitBrainWatch.current() };
+    const view = buildClusterView({ ...evaluation, ...observed, externalLabels });
     if (view === undefined) return;
     warnings = updateWarnings(warnings, state, view.quorum, now(), concerns);
     for (const each of ofKind("notify")) each.update(view, warnings.present);
@@ -168,6 +177,11 @@ export function createPager(firstConfig: ReceiversConfig, deps: PagerDeps): Page
     const ownId = infos[0]?.nodeId;
     peerWatch.update(ownId, quorum());
     if (ofKind("webhook").length > 0) standIn.update(evaluation, ownId, known.members ?? []);
+  }
+
+  function findingsOfSplitBrain(): readonly Finding[] {
+    const sides = splitBrainWatch.current()?.sides;
+    return sides ? splitBrainFindings(sidesText(sides, (nodeId) => displayName(latestState?.config, nodeId))) : [];
   }
 
   function concerns(): readonly WarningCandidate[] {
@@ -235,7 +249,10 @@ export function createPager(firstConfig: ReceiversConfig, deps: PagerDeps): Page
     alertmanagers: () => ofKind("alertmanager").map((each) => each.details()),
     receivers: statuses,
     targets: () => receivers().map((each) => each.target()),
-    findings: () => concerns().flatMap(({ finding, peerName }) => (peerName === undefined ? finding : [])),
+    findings: () => [
+      ...findingsOfSplitBrain(),
+      ...concerns().flatMap(({ finding, peerName }) => (peerName === undefined ? finding : [])),
+    ],
     watchesPeers: () =>
       peerWatch.answeringIds().length > 0 && ofKind("notify").some((each) => statusOf(each).error === null),
     missed: () => evaluation.missed,

@@ -4,7 +4,7 @@ import { hasFlag } from "../../state/quorum/flags.ts";
 import type { MessagePriority } from "./message.ts";
 import { FLAP_WINDOW_MS, isFlapping } from "../rules/flapping.ts";
 import { nextResendTimeMs } from "../rules/repeats.ts";
-import { findLogEntry, isOutageOrFaultTopic, wasAllClearSent, hasFiringProblem } from "./log.ts";
+import { findLogEntry, isAboutUnsafeQuorum, isOutageOrFaultTopic, wasAllClearSent, hasFiringProblem } from "./log.ts";
 import { allClearText, flappingText, problemText, type MessageText, warningText } from "./text.ts";
 import { isHealthy, type ClusterView } from "./view.ts";
 import { WARN_AFTER_MS, type Warning } from "./warnings.ts";
@@ -37,11 +37,13 @@ export interface DueMessage {
  */
 const GROUP_INTERVAL_MS = 10_000;
 
-/** An outage stops the services of a node. A fault leaves the cluster working. */
+/** An outage stops the services of a node, or runs them twice. A fault leaves the cluster working. */
 const topicByProblemKind: Readonly<Record<ProblemKind, MessageTopic>> = {
   "no-quorum": "outage",
   "not-answering": "outage",
   stuck: "outage",
+  "split-brain": "outage",
+  forced: "fault",
   vanished: "fault",
   absent: "fault",
   reset: "fault",
@@ -73,7 +75,7 @@ function outageMessage(input: MessageInput): DueMessage | undefined {
   // A node sends an outage message only if its own outage is unannounced, so that nodes without quorum send nothing when
   // they find each other again.
   const own = unannouncedProblems("outage", log).find(
-    ({ kind, subject }) => kind === "stuck" || subject === view.self.subject,
+    ({ kind, subject }) => kind === "stuck" || kind === "split-brain" || subject === view.self.subject,
   );
   if (own === undefined) return undefined;
   const alike = [...log.problems, ...peerProblems].filter(({ kind, phase }) => kind === own.kind && phase === "firing");
@@ -92,6 +94,8 @@ function outageMessage(input: MessageInput): DueMessage | undefined {
 
 function faultMessage(input: MessageInput): DueMessage | undefined {
   const { view, log, nowMs } = input;
+  // The message about a split brain says all there is to say about the nodes on its other side.
+  if (view.symptoms.some(({ kind }) => kind === "split-brain")) return undefined;
   // A node that has reported its own outage may be fenced next, which needs no second message at once. Only if it stays
   // away do the others report that it is down and that they have quorum.
   const news = unannouncedProblems("fault", log).filter(
@@ -103,7 +107,7 @@ function faultMessage(input: MessageInput): DueMessage | undefined {
   const alike = news.filter(({ kind }) => kind === first.kind);
   return {
     text: problemText(first, alike, view),
-    priority: first.kind === "vanished" ? "high" : "normal",
+    priority: first.kind === "vanished" || first.kind === "forced" ? "high" : "normal",
     notBeforeMs: earliestResendTimeMs("fault", alike, log),
     entries: sentLogEntries("fault", alike, input),
   };
@@ -129,7 +133,8 @@ function flappingMessage(input: MessageInput): DueMessage | undefined {
 
 function allClearMessage(input: MessageInput): DueMessage | undefined {
   const { view, log, peerProblems, sending } = input;
-  if (!view.isSteady || !log.problems.some(({ phase }) => phase === "over")) return undefined;
+  if (!view.isSteady || view.splitBrainSides !== undefined) return undefined;
+  if (!log.problems.some(({ phase }) => phase === "over")) return undefined;
   // With two_node, send no all-clear while the other node is missing. Both sides of a split have quorum, so each would
   // clear the other's message about it.
   const isTwoNode = hasFlag(view.quorum?.flags ?? 0, "two_node");
@@ -138,9 +143,10 @@ function allClearMessage(input: MessageInput): DueMessage | undefined {
   const known = [...log.problems, ...ofPeers];
   // Delay the all-clear while a node is recovering, or that node would suppress its next failure as a duplicate.
   if (known.some(({ phase }) => phase === "recovering")) return undefined;
+  if (known.some((problem) => isAboutUnsafeQuorum(problem) && problem.phase === "firing")) return undefined;
   // An announcement that is still on its way to a slow receiver must not arrive after its all-clear.
   if (sending.some(isOutageOrFaultTopic)) return undefined;
-  const lasting = known.filter(({ subject, phase }) => phase === "firing" || !isHealthy(subject, view));
+  const lasting = known.filter((problem) => problem.phase === "firing" || !isHealthy(problem, view));
   const isOver = ({ subject, phase }: TrackedProblem) =>
     phase === "over" && !lasting.some((each) => each.subject === subject);
   const own = log.problems.filter(isOver);
@@ -156,7 +162,7 @@ function allClearMessage(input: MessageInput): DueMessage | undefined {
 
 function warningMessage(input: MessageInput): DueMessage | undefined {
   const { view, warnings, log, nowMs } = input;
-  if (warnings.length === 0 || !view.isWorking) return undefined;
+  if (warnings.length === 0 || !view.isWorking || view.splitBrainSides !== undefined) return undefined;
   if ((faultMessage(input) ?? allClearMessage(input)) !== undefined) return undefined;
   // Most incidents also cause late tokens, dead links and failed requests. To avoid warnings about those, the warning
   // delay restarts whenever a problem changes phase or a message about one is sent.

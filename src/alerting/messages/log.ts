@@ -2,11 +2,13 @@
 // message of each topic about each subject: a node, the membership, the quorum device or a kind of warning. An
 // announcement is a message of the topic "outage" or "fault".
 import {
+  type ExportedMessageLog,
   MAX_MESSAGE_LOG_ENTRIES,
   type MessageLog,
   type TrackedProblem,
   type SentMessage,
   type MessageTopic,
+  unsafeQuorumKinds,
 } from "../../api/messages.ts";
 import { FLAP_WINDOW_MS } from "../rules/flapping.ts";
 import { addUnconfirmedAttempt } from "../rules/repeats.ts";
@@ -94,16 +96,32 @@ export function wasAllClearSent(problem: TrackedProblem, { sent }: MessageLog): 
 }
 
 /** The log for peers and the journal, with times relative to now. */
-export function exportMessageLog(log: MessageLog, nowMs: number): MessageLog {
-  return shiftLogTimes(pruneExpiredEntries(log, nowMs), -nowMs);
+export function exportMessageLog(log: MessageLog, nowMs: number): ExportedMessageLog {
+  const { problems, ...entries } = shiftLogTimes(pruneExpiredEntries(log, nowMs), -nowMs);
+  const unsafeQuorumProblems = problems.filter(isAboutUnsafeQuorum);
+  return {
+    problems: problems.filter((problem) => !isAboutUnsafeQuorum(problem)),
+    ...(unsafeQuorumProblems.length > 0 && { unsafeQuorumProblems }),
+    ...entries,
+  };
+}
+
+/** Reads a log that a peer or a previous process has exported at this time. */
+export function importMessageLog(exported: ExportedMessageLog, exportedAtMs: number): MessageLog {
+  const { problems, unsafeQuorumProblems = [] } = exported;
+  return shiftLogTimes({ ...exported, problems: [...problems, ...unsafeQuorumProblems] }, exportedAtMs);
+}
+
+export function isAboutUnsafeQuorum({ kind }: TrackedProblem): boolean {
+  return unsafeQuorumKinds.some((each) => each === kind);
 }
 
 /**
  * Continues from what a previous process exported.
  * @param gapMs how long ago that was, by a clock that may have been set since
  */
-export function resumeMessageLog(saved: MessageLog, gapMs: number, nowMs: number): MessageLog {
-  const log = shiftLogTimes(saved, nowMs - Math.max(0, gapMs));
+export function resumeMessageLog(saved: ExportedMessageLog, gapMs: number, nowMs: number): MessageLog {
+  const log = importMessageLog(saved, nowMs - Math.max(0, gapMs));
   const isKept = ({ topic }: LogEntry) => {
     if (topic === "warning") return true;
     // Drop the entry if the clock was set back: an old one would look recent, and suppress messages on all nodes.
@@ -131,7 +149,7 @@ export function mergeRestoredLog(log: MessageLog, restored: MessageLog): Message
 }
 
 /** Moves all times to another clock. */
-export function shiftLogTimes(log: MessageLog, byMs: number): MessageLog {
+function shiftLogTimes(log: MessageLog, byMs: number): MessageLog {
   return {
     problems: log.problems.map((problem) => ({
       ...problem,

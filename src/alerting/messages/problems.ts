@@ -6,7 +6,7 @@
 import { type TrackedProblem, problemKinds } from "../../api/messages.ts";
 import { FLAP_WINDOW_MS } from "../rules/flapping.ts";
 import { type FailureStartTimes, observedHealthOf } from "./onsets.ts";
-import { isAbsent, isHealthy, type Symptom, type ClusterView } from "./view.ts";
+import { isAbsent, isHealthy, isInvolvedNodeAbsent, type Symptom, type ClusterView } from "./view.ts";
 
 export function updateProblems(
   before: readonly TrackedProblem[],
@@ -47,7 +47,7 @@ function newProblem({ subject, name, kind }: Symptom, nowMs: number): TrackedPro
 
 function applySymptom(
   known: TrackedProblem,
-  { subject, name, kind, firingSinceMs }: Symptom,
+  { subject, name, kind, involved, firingSinceMs }: Symptom,
   onsets: FailureStartTimes,
   nowMs: number,
 ): TrackedProblem {
@@ -67,6 +67,7 @@ function applySymptom(
     count: known.beganMs === null ? known.count + 1 : known.count,
     lastedMs: isPast || onset === undefined ? null : known.lastedMs,
     wasReset: known.wasReset || kind === "reset",
+    ...(involved && { involved }),
   };
 }
 
@@ -94,16 +95,13 @@ function updateRecovery(problem: TrackedProblem, view: ClusterView, nowMs: numbe
   if (kind === "qdevice" && beganMs === null && isAbsent(subject, view))
     return { ...next, beganMs: nowMs, count: problem.count + 1 };
   // The duration of a problem ends with its own cause, even if the cluster does not work yet for another reason.
-  if (health === "out of order") return next;
+  if (health === "out of order" || isInvolvedNodeAbsent(problem, view)) return next;
   return { ...next, beganMs: null, lastedMs: lastedMs === null ? null : lastedMs + (nowMs - (beganMs ?? nowMs)) };
 }
 
-function phaseWithoutSymptom(
-  { subject, phase, phaseSinceMs }: TrackedProblem,
-  view: ClusterView,
-  nowMs: number,
-): TrackedProblem["phase"] {
-  if (!isHealthy(subject, view)) return "unclear";
+function phaseWithoutSymptom(problem: TrackedProblem, view: ClusterView, nowMs: number): TrackedProblem["phase"] {
+  const { phase, phaseSinceMs } = problem;
+  if (!isHealthy(problem, view)) return "unclear";
   const isCalm = phase === "over" || (phase === "recovering" && nowMs - phaseSinceMs >= FLAP_WINDOW_MS);
   return isCalm ? "over" : "recovering";
 }

@@ -1,10 +1,10 @@
 // Saves each receiver's log of sent messages to the journal, and restores it.
 import * as v from "valibot";
-import { type MessageLog, messageLogSchema } from "../../api/messages.ts";
+import { type ExportedMessageLog, type MessageLog, messageLogSchema } from "../../api/messages.ts";
 import type { Instant } from "../../instant.ts";
 import { exportMessageLog, resumeMessageLog } from "./log.ts";
 
-export interface SavedMessageLog extends MessageLog {
+export interface SavedMessageLog extends ExportedMessageLog {
   /** When the log was saved, by CLOCK_REALTIME. The other times are relative to that. */
   readonly savedAtMs: number;
 }

@@ -2,6 +2,8 @@
 import { type TrackedProblem, type ProblemKind, problemKinds } from "../../api/messages.ts";
 import { type Group, groupBy } from "../../groups.ts";
 import { findingText } from "../../state/health/finding.ts";
+import { FORCED_QUORUM_STEPS } from "../../state/health/quorum-findings.ts";
+import { SPLIT_BRAIN_STEPS, splitBrainSentence } from "../../state/health/split-brain.ts";
 import { findingDefinitionOf } from "../../state/health/table.ts";
 import { hasFlag } from "../../state/quorum/flags.ts";
 import { durationText, listNames, listText, printable } from "../../text.ts";
@@ -60,21 +62,33 @@ const phrasesByProblemKind: Readonly<Record<ProblemKind, ProblemPhrases>> = {
   reset: { now: WAS_RESET_PHRASE, past: WAS_RESET_PHRASE, again: IS_BACK_PHRASE },
   stuck: { now: { one: "is stuck" }, past: { one: "was stuck" }, again: { one: "works again" } },
   qdevice: { now: { one: "is not voting" }, past: { one: "did not vote" }, again: { one: "votes again" } },
+  "split-brain": {
+    now: { one: "has a split brain" },
+    past: { one: "had a split brain" },
+    again: { one: "is whole again" },
+  },
+  forced: { now: { one: "is forced" }, past: { one: "was forced" }, again: { one: "is regular again" } },
 };
 
 /** @param alike all problems of the kind of `first`, as any node has seen them */
 export function problemText(first: TrackedProblem, alike: readonly TrackedProblem[], view: ClusterView): MessageText {
   const { kind } = first;
   const problems = mergeProblemsBySubject(alike);
-  const title =
-    kind === "no-quorum" && isEveryNode(problems, view)
-      ? "no node has quorum"
-      : headline(problems, phrasesByProblemKind[kind].now, view);
-  return buildMessageText(view, title, [
+  return buildMessageText(view, problemTitle(kind, problems, view), [
     ...affectedNodesLine(problems, view),
-    problemDetailSentences(first, problems, view).join(" "),
+    // In a split brain every message has its advice, and none says that the cluster has quorum.
+    ...(view.splitBrainSides === undefined
+      ? [problemDetailSentences(first, problems, view).join(" ")]
+      : [splitBrainSentence(view.splitBrainSides), SPLIT_BRAIN_STEPS.join(" ")]),
     kind === "qdevice" ? RUN_DOCTOR_ADVICE : RUN_WHY_ADVICE,
   ]);
+}
+
+function problemTitle(kind: ProblemKind, problems: readonly TrackedProblem[], view: ClusterView): string {
+  if (kind === "no-quorum" && isEveryNode(problems, view)) return "no node has quorum";
+  const title = headline(problems, phrasesByProblemKind[kind].now, view);
+  const members = view.nodes.filter(({ isMember }) => isMember);
+  return kind === "forced" ? `${title} on ${namesInTitle(members, view)}` : title;
 }
 
 export function flappingText(flapping: readonly TrackedProblem[], view: ClusterView): MessageText {
@@ -95,7 +109,8 @@ export function allClearText(
   const problems = mergeProblemsBySubject(over.map(withOverallKind));
   const missing = missingNodeNames(view);
   const remaining = mergeProblemsBySubject(lasting)
-    .filter(({ name }) => !missing.includes(name))
+    // Nothing is known about the other side of a split brain, except that its nodes are still missing.
+    .filter(({ name, kind }) => !missing.includes(name) && kind !== "split-brain")
     .map(({ name, kind }) => `${name} ${phrasesByProblemKind[kind].now.one}`);
   const isWhole = missing.length === 0 && remaining.length === 0;
   const isLate = !problems.some(({ wasAnnounced }) => wasAnnounced);
@@ -111,7 +126,7 @@ export function allClearText(
 export function warningText(first: Warning, warnings: readonly Warning[], view: ClusterView): MessageText {
   return buildMessageText(view, findingDefinitionOf(first.finding).headline, [
     ...warnings.map(({ finding, peerName = view.self.name }) => `On ${peerName}: ${findingText(finding)}`),
-    `The cluster has quorum. ${RUN_DOCTOR_ADVICE}`,
+    `The cluster has ${quorumText(view)}. ${RUN_DOCTOR_ADVICE}`,
   ]);
 }
 
@@ -163,7 +178,7 @@ function problemDetailSentences(
   const absent = missingNodeNames(view);
   const missing = absent.length > 0 ? [`Missing: ${absent.join(", ")}.`] : [];
   const status = [
-    `The cluster has quorum with ${votes}.`,
+    `The cluster has ${quorumText(view)} with ${votes}.`,
     ...(quorum.nodeFailuresTolerated === 0 ? ["The next failure stops it."] : []),
     ...missing,
   ];
@@ -188,7 +203,15 @@ function problemDetailSentences(
     case "absent":
     case "qdevice":
       return [`This has lasted for at least ${durationText(Math.min(...problems.map(problemAgeMs)))}.`, ...status];
+    case "forced":
+      return [view.forcedVotes ?? [], missing, FORCED_QUORUM_STEPS].flat();
+    case "split-brain":
+      return SPLIT_BRAIN_STEPS;
   }
+}
+
+function quorumText({ forcedVotes }: ClusterView): string {
+  return forcedVotes === undefined ? "quorum" : "forced quorum";
 }
 
 function problemAgeMs({ beganMs, lastSeenMs, lastedMs }: TrackedProblem): number {
@@ -301,8 +324,8 @@ function isEveryNode(subjects: readonly NamedSubject[], { nodes }: ClusterView):
   return nodes.length > 1 && nodes.every((node) => subjects.some(({ subject }) => subject === node.subject));
 }
 
-function isNodeProblem({ kind }: TrackedProblem): boolean {
-  return kind !== "stuck" && kind !== "qdevice";
+function isNodeProblem({ subject }: TrackedProblem): boolean {
+  return subject.startsWith("node/");
 }
 
 function isRemovedFromConfig(problem: TrackedProblem, { nodes, quorum }: ClusterView): boolean {

@@ -11,6 +11,8 @@ import { isHostReset, revealsClonedHost } from "../rules/rules.ts";
 import { nodeLabels } from "../rules/text.ts";
 import type { TrackedProblem, ProblemKind } from "../../api/messages.ts";
 import type { Instant } from "../../instant.ts";
+import { forcedVotesText } from "../../state/health/quorum-findings.ts";
+import { type PartitionIds, sidesText } from "../../state/health/split-brain.ts";
 import type { Change } from "../../state/quorum/change.ts";
 import { type CurrentQuorum, isMember } from "../../state/quorum/current.ts";
 import { hasFlag } from "../../state/quorum/flags.ts";
@@ -27,6 +29,14 @@ interface ClusterViewSources {
   readonly quorum: CurrentQuorum | undefined;
   readonly now: Instant;
   readonly externalLabels: Labels;
+  readonly splitBrain: ObservedSplitBrain | undefined;
+}
+
+/** A split brain that the exporters of the other side have just confirmed. */
+export interface ObservedSplitBrain {
+  readonly sides: readonly PartitionIds[];
+  /** The time from the first answer that showed it to the latest. */
+  readonly lastedMs: number;
 }
 
 export interface ClusterView {
@@ -61,6 +71,10 @@ export interface ClusterView {
   readonly corosyncFailures?: number;
   /** Whether it has just turned out that the journal, and so the log of messages, is that of another node. */
   readonly isClone?: boolean;
+  /** How the votes are forced, in whole sentences. undefined unless this node has quorum with such votes. */
+  readonly forcedVotes?: string | undefined;
+  /** The sides of a split brain, such as "node1, node2 / node3". It becomes a symptom only if it lasts. */
+  readonly splitBrainSides?: string | undefined;
   readonly symptoms: readonly Symptom[];
 }
 
@@ -69,7 +83,7 @@ export interface ClusterViewNode extends Pick<TrackedProblem, "subject" | "name"
   readonly isMember: boolean;
 }
 
-export interface Symptom extends Pick<TrackedProblem, "subject" | "name" | "kind"> {
+export interface Symptom extends Pick<TrackedProblem, "subject" | "name" | "kind" | "involved"> {
   /** When the symptom began, on the monotonic clock. It is undefined for one that was over by the time it was noticed. */
   readonly firingSinceMs: number | undefined;
 }
@@ -79,19 +93,24 @@ type ViewWithoutSymptoms = Omit<ClusterView, "symptoms">;
 /** corosync is reported as not answering only after this time, because network trouble can make it late for a poll. */
 const NOT_ANSWERING_AFTER_MS = 30_000;
 
+/** With two_node both sides have quorum until one is fenced, which needs no person. Prometheus' rule waits as long. */
+const SPLIT_BRAIN_AFTER_MS = 60_000;
+
+const VOTES_SUBJECT = { subject: "votes", name: "quorum" };
+const PARTITIONS_SUBJECT = { subject: "partitions", name: "the cluster" };
 const MEMBERSHIP_SUBJECT = { subject: "membership", name: "cluster membership" };
 const QDEVICE_SUBJECT = { subject: "qdevice", name: "the quorum device" };
 
 /** Returns undefined until it is known which node of which cluster this is. */
 export function buildClusterView(sources: ClusterViewSources): ClusterView | undefined {
-  const { alerts, availability, departures, state, quorum, now } = sources;
+  const { alerts, availability, departures, state, quorum, now, splitBrain } = sources;
   const clusterName = nodeLabels(state, sources.externalLabels)?.["cluster_name"];
   const ownId = state.infos[0]?.nodeId ?? state.config?.ownNodeId;
   if (ownId === undefined || clusterName === undefined) return undefined;
   const memberIds = confirmedMemberIds(sources);
   const nodeOf = (nodeId: number): ClusterViewNode => ({
     nodeId,
-    subject: `node/${nodeId}`,
+    subject: subjectOfNode(nodeId),
     name: displayName(state.config, nodeId),
     isMember: nodeId === ownId || memberIds.includes(nodeId),
   });
@@ -111,16 +130,24 @@ export function buildClusterView(sources: ClusterViewSources): ClusterView | und
     absent: [...missing, ...(anyMemberLacksQdevice(state) ? [QDEVICE_SUBJECT] : [])].map(({ subject }) => subject),
     stopped: cleanlyStoppedNodeIds(ownId, sources).map((id) => nodeOf(id).subject),
     isClone: sources.changes.some(revealsClonedHost),
+    forcedVotes: quorum?.quorate === true ? forcedVotesText(state) : undefined,
+    splitBrainSides: splitBrain && sidesText(splitBrain.sides, (nodeId) => nodeOf(nodeId).name),
   };
   const symptoms = alerts.filter(isOpen).flatMap((alert) => symptomsOf(alert, view, sources));
-  return { ...view, symptoms };
+  return { ...view, symptoms: [...symptoms, ...unsafeQuorumSymptoms(view, sources)] };
 }
 
 /**
- * Whether this node can see that a subject is healthy. A node that was removed from the configuration counts as healthy.
+ * Whether this node can see that the subject of a problem is healthy. A node that was removed from the configuration
+ * counts as healthy.
  */
-export function isHealthy(subject: string, view: ClusterView): boolean {
-  return view.isWorking && !isAbsent(subject, view);
+export function isHealthy(problem: TrackedProblem, view: ClusterView): boolean {
+  return view.isWorking && !isAbsent(problem.subject, view) && !isInvolvedNodeAbsent(problem, view);
+}
+
+/** The other side of a split brain may still run when its exporters stop answering. */
+export function isInvolvedNodeAbsent({ involved = [] }: TrackedProblem, view: ClusterView): boolean {
+  return involved.some((subject) => isAbsent(subject, view));
 }
 
 export function isAbsent(subject: string, view: ClusterView): boolean {
@@ -149,6 +176,22 @@ function confirmedMemberIds({ state, quorum }: ClusterViewSources): readonly num
     .filter(isMember)
     .map(({ nodeId }) => nodeId)
     .filter((nodeId) => state.known.members?.includes(nodeId));
+}
+
+/** No alert of a node covers these. For Alertmanager, Prometheus' rules report them. */
+function unsafeQuorumSymptoms(view: ViewWithoutSymptoms, { splitBrain, now }: ClusterViewSources): readonly Symptom[] {
+  const symptoms: Symptom[] = [];
+  const firingSinceMs = now.monotonicMs;
+  if (view.forcedVotes !== undefined) symptoms.push({ ...VOTES_SUBJECT, kind: "forced", firingSinceMs });
+  if (splitBrain !== undefined && splitBrain.lastedMs >= SPLIT_BRAIN_AFTER_MS) {
+    const involved = splitBrain.sides.flat().map(subjectOfNode);
+    symptoms.push({ ...PARTITIONS_SUBJECT, kind: "split-brain", involved, firingSinceMs });
+  }
+  return symptoms;
+}
+
+function subjectOfNode(nodeId: number): string {
+  return `node/${nodeId}`;
 }
 
 function symptomsOf(alert: Alert, view: ViewWithoutSymptoms, sources: ClusterViewSources): readonly Symptom[] {

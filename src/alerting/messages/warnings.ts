@@ -62,17 +62,10 @@ export function updateWarnings(
   return { present, checkedAtMs: nowMs };
 }
 
-/** Other risks, such as a missing node, belong to an incident that has messages of its own. */
+/** Other risks, such as a missing node or forced quorum, belong to an incident that has messages of its own. */
 function isAboutUnsafeVotes(finding: Finding): boolean {
   return (
     needsAttention(finding) &&
-    hasCode(
-      finding,
-      "expected-votes-lowered",
-      "expected-votes-raised",
-      "expected-votes-overridden",
-      "quorum-raised",
-      "two-node-misused",
-    )
+    hasCode(finding, "expected-votes-raised", "expected-votes-overridden", "quorum-raised", "two-node-misused")
   );
 }

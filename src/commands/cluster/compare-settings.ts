@@ -11,6 +11,7 @@ import {
   availableNodeViews,
 } from "./compare.ts";
 import { detectBrokenPaths } from "./paths.ts";
+import { detectSplitBrain } from "./split-brain.ts";
 import { transportAdvice } from "../../state/health/transport.ts";
 import { listNames } from "../../text.ts";
 
@@ -103,6 +104,8 @@ export function compareSettings(nodes: readonly NodeStatus[]): readonly Conclusi
     ...nodes.map(ringAddressSetting),
     ...linkNumbers(views).map(linkMtuSetting),
   ].flatMap((setting) => compareSetting(setting, views));
+  // All advice here would bring the partitions together, which has to wait in a split brain.
+  if (detectSplitBrain(nodes) !== undefined) return differences.map((difference) => ({ ...difference, advice: "" }));
   const hasLikelierCause =
     differences.some(({ code }) => code === "ring-addresses-differ" || code === "transports-differ") ||
     views.some(({ status }) => hasFinding(status, "bound-to-loopback")) ||

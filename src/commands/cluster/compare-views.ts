@@ -1,5 +1,5 @@
 // The state of the whole cluster, from what each of its nodes sees.
-import { hasWorkingQuorum, type NagiosHealth, healthOfSeverity, subjectsOf } from "../../api/health.ts";
+import { type NagiosHealth, healthOfSeverity, subjectsOf } from "../../api/health.ts";
 import type { StatusDocument } from "../../api/status.ts";
 import { severities } from "../../state/health/finding.ts";
 import { needsAttention, findingDefinitionOf, severityOf } from "../../state/health/table.ts";
@@ -15,6 +15,7 @@ import {
   type NodeView,
   availableNodeViews,
 } from "./compare.ts";
+import { detectSplitBrain } from "./split-brain.ts";
 import { hasNode } from "./stop-votes.ts";
 import { memberIds } from "../../api/members.ts";
 import { listNames } from "../../text.ts";
@@ -49,7 +50,7 @@ export function compareViews(nodes: readonly NodeStatus[], first: StatusDocument
     return { health: "UNKNOWN", headline: headlineWithoutViews(nodes, first), conclusions: [], findings: [] };
   }
   const findings = collectNodeFindings(views, nodes);
-  const split = detectSplitBrain(views);
+  const split = detectSplitBrain(nodes);
   const silent = nodes.filter(({ status }) => !status?.quorum);
   const missing = silent.filter((node) => isMissingFromCluster(node, views));
   const unknown = silent.filter((node) => !missing.includes(node));
@@ -102,14 +103,6 @@ function worstFindingHeadline(findings: readonly NodeFinding[]): Conclusion | un
   const subjects = subjectsOf(effective, worst.code);
   const text = `${headline}${where} ${[...names].join(", ")}${subjects && `: ${subjects}`}`;
   return { code: worst.code, severity: severityOf(worst), text };
-}
-
-/** A split brain needs two sides that work. A blocked side runs no services, whatever its flag says. */
-export function detectSplitBrain(views: readonly NodeView[]): OptionalConclusion {
-  const quorate = views.filter((view) => hasWorkingQuorum(view.status));
-  const isSplit = quorate.some((a) => quorate.some((b) => haveNoCommonMember(a, b)));
-  if (!isSplit) return undefined;
-  return { code: "split-brain", severity: "critical", text: "split brain: several partitions have quorum" };
 }
 
 /**

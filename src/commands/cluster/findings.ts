@@ -2,22 +2,35 @@
 import { cleanlyStoppedNodeIds } from "../../api/members.ts";
 import type { StatusDocument } from "../../api/status.ts";
 import type { Finding } from "../../state/health/finding.ts";
+import { withoutNextSteps } from "../../state/health/split-brain.ts";
 import { hasCode, sortFindingsWorstFirst } from "../../state/health/table.ts";
 import { groupByValue, joinNodeNames, type NodeStatus, type NodeView } from "./compare.ts";
+import { detectSplitBrain } from "./split-brain.ts";
 
 export interface NodeFinding extends Finding {
   /** The name of the node that reports the finding. */
   readonly name: string;
 }
 
-/**
- * Returns a node's findings without its guesses about why other nodes are missing, if better information exists. Once the
- * exporter of a missing node answers, comparing the two nodes is more reliable.
- */
-export function withoutSupersededFindings(
-  { findings, quorum }: StatusDocument,
+/** Returns a node's findings without what the comparison of all nodes says better. */
+export function withoutSupersededFindings(status: StatusDocument, nodes: readonly NodeStatus[]): readonly Finding[] {
+  return yieldToSplitBrain(withoutGuesses(status, nodes), nodes);
+}
+
+/** A split brain is reported once for all nodes, and its advice is the only one. */
+function yieldToSplitBrain<Item extends Finding>(
+  findings: readonly Item[],
   nodes: readonly NodeStatus[],
-): readonly Finding[] {
+): readonly Item[] {
+  if (detectSplitBrain(nodes) === undefined) return findings;
+  return withoutNextSteps(findings.filter((each) => !hasCode(each, "split-brain")));
+}
+
+/**
+ * Drops a node's guesses about why other nodes are missing, if better information exists. Once the exporter of a missing
+ * node answers, comparing the two nodes is more reliable.
+ */
+function withoutGuesses({ findings, quorum }: StatusDocument, nodes: readonly NodeStatus[]): readonly Finding[] {
   const answering = new Set(nodes.filter(({ status }) => status !== null).map(({ nodeId }) => nodeId));
   const isKnownBetter = (quorum?.nodes ?? []).some(({ nodeId, state }) => state !== "member" && answering.has(nodeId));
   if (isKnownBetter) return findings.filter((each) => !hasCode(each, "node-missing", "never-joined"));
@@ -31,11 +44,10 @@ export function withoutSupersededFindings(
 
 /** The findings of all nodes, the worst first. */
 export function collectNodeFindings(views: readonly NodeView[], nodes: readonly NodeStatus[]): readonly NodeFinding[] {
-  return sortFindingsWorstFirst(
-    views.flatMap(({ name, status }) =>
-      withoutSupersededFindings(status, nodes).map((finding) => ({ ...finding, name })),
-    ),
+  const findings = views.flatMap(({ name, status }) =>
+    withoutGuesses(status, nodes).map((finding) => ({ ...finding, name })),
   );
+  return sortFindingsWorstFirst(yieldToSplitBrain(findings, nodes));
 }
 
 /**

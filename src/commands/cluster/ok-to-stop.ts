@@ -1,5 +1,6 @@
 // Decides whether nodes may be stopped. YES needs proof: whatever no exporter can confirm counts against it.
 import { hasWorkingQuorum } from "../../api/health.ts";
+import { SPLIT_BRAIN_ADVICE } from "./split-brain.ts";
 import { findNodesByName, type NamedNode } from "../../api/node-names.ts";
 import type { StatusDocument } from "../../api/status.ts";
 import { listNames } from "../../text.ts";
@@ -152,7 +153,11 @@ function requireStableMembership(all: readonly VoterView[], partition: Partition
     advice: ASK_AGAIN_ADVICE,
   };
   const split: StopVerdict = views.every(({ status }) => hasWorkingQuorum(status))
-    ? { code: "split-brain", reason: "the cluster is split, and two partitions have quorum." }
+    ? {
+        code: "split-brain",
+        reason: "the cluster is split, and two partitions have quorum.",
+        advice: SPLIT_BRAIN_ADVICE,
+      }
     : changing;
   // If any node has quorum, ignore the others: an isolated node can stay blocked without affecting the quorate ones.
   const relevant = views.length > 0 ? views : all;

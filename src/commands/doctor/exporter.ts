@@ -3,8 +3,9 @@
 import { type ConfigReport, invalidConfigProblem } from "../../api/config.ts";
 import { isClusterWorking } from "../../api/health.ts";
 import type { AlertmanagerStatus, ReceiverStatus, StatusDocument } from "../../api/status.ts";
-import type { NodeStatus } from "../cluster/compare.ts";
+import { conclusionText, type NodeStatus } from "../cluster/compare.ts";
 import { withoutSupersededFindings } from "../cluster/findings.ts";
+import { detectSplitBrain } from "../cluster/split-brain.ts";
 import { capitalized, type Finding, findingText } from "../../state/health/finding.ts";
 import { type FindingEffect, hasCode, isAboutExporter, findingDefinitionOf } from "../../state/health/table.ts";
 import { isDueForRenewal } from "../../state/health/exporter-findings.ts";
@@ -12,6 +13,7 @@ import { durationText } from "../../text.ts";
 import { type CheckResult, failed, type CheckOutcome, passed, warning } from "./check.ts";
 
 const outcomeByEffect: Readonly<Record<FindingEffect, CheckOutcome>> = {
+  conflict: "failed",
   outage: "failed",
   fault: "failed",
   risk: "warning",
@@ -24,7 +26,9 @@ export function checkQuorum(status: StatusDocument, nodes: readonly NodeStatus[]
   const { quorum, summary } = status;
   if (quorum === null) return [failed("quorum", `${capitalized(summary)}.`)];
   const works = isClusterWorking(status);
+  const split = detectSplitBrain(nodes);
   return [
+    ...(split ? [failed(split.code, conclusionText(split))] : []),
     works
       ? passed("quorum", `corosync answers: ${summary}`)
       : failed(

@@ -2,7 +2,7 @@
 import { isClusterWorking } from "../../api/health.ts";
 import type { StatusDocument } from "../../api/status.ts";
 import { compareSettings } from "../cluster/compare-settings.ts";
-import { detectMembershipMismatch, detectSplitBrain } from "../cluster/compare-views.ts";
+import { detectMembershipMismatch } from "../cluster/compare-views.ts";
 import { conclusionText, explainUnreadableCorosync, availableNodeViews } from "../cluster/compare.ts";
 import { explainFailures, type FailureCode } from "../../peers/failure.ts";
 import { formatFindingNotes } from "../cluster/findings.ts";
@@ -29,7 +29,6 @@ export function checkPeers(status: StatusDocument, nodes: readonly NodeStatusRes
   const peers = nodes.filter((node) => node.status !== status);
   const report = isClusterWorking(status) ? warning : failed;
   const views = availableNodeViews(nodes);
-  const split = detectSplitBrain(views);
   const differences = [
     detectBrokenPaths(views) ?? [],
     detectMembershipMismatch(views) ?? [],
@@ -42,7 +41,6 @@ export function checkPeers(status: StatusDocument, nodes: readonly NodeStatusRes
     ...checkConnections(peers),
     ...formatFindingNotes(aboutExporters).map((text) => warning("peer-exporter", text)),
     ...explainUnreadableCorosync(peers).map((text) => warning("peer-corosync", text)),
-    ...(split ? [failed(split.code, conclusionText(split))] : []),
     ...differences.map((difference) => report(difference.code, conclusionText(difference))),
   ];
 }

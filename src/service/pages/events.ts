@@ -88,6 +88,7 @@ function eventDetailsText(change: KnownEvent, nodes: Nodes): string {
   switch (change.kind) {
     case "quorum-lost":
     case "quorum-gained":
+    case "votes-restored":
     case "qdevice-vote-gained":
     case "qdevice-vote-lost":
       return since ? `some time after ${since}` : "";
@@ -133,6 +134,7 @@ function eventDetailsText(change: KnownEvent, nodes: Nodes): string {
       return [...change.signs, ...change.links.map((each) => `link ${each.link} to ${peerName(each, nodes)}`)].join(
         ", ",
       );
+    case "votes-forced":
     case "token-lost":
     case "corosync-back":
     case "exporter-started":

@@ -1,7 +1,7 @@
 // The status page's list of findings, worst first, each with a link to its runbook.
 import { problemsNotInFindings } from "../../api/health.ts";
 import type { StatusDocument } from "../../api/status.ts";
-import { findingDefinitionOf } from "../../state/health/table.ts";
+import { findingDefinitionOf, severityOf } from "../../state/health/table.ts";
 import type { Finding, Severity } from "../../state/health/finding.ts";
 import { type Html, html } from "./html.ts";
 import { withToneSymbol } from "./tone.ts";
@@ -24,10 +24,10 @@ export function renderFindings(status: StatusDocument, shown: readonly string[] 
 }
 
 function renderFinding(finding: Finding): Html {
-  const { severity, message, nextSteps } = finding;
+  const { message, nextSteps } = finding;
   const { runbook } = findingDefinitionOf(finding);
   return html`<li>
-    ${severityLabels[severity]}
+    ${severityLabels[severityOf(finding)]}
     <p>
       ${message}
       <span class="quiet">${nextSteps.join(" ")}</span>

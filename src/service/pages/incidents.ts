@@ -1,4 +1,5 @@
 // This node's incidents, as `why` would explain them if no other node answered.
+import { hasFinding } from "../../api/health.ts";
 import type { StatusDocument } from "../../api/status.ts";
 import { evictExcessEvents } from "../../state/history/eviction.ts";
 import { eventsOfCurrentIdentity } from "../../state/history/identity.ts";
@@ -37,7 +38,8 @@ export async function findPageIncidents(
 }
 
 /** @param incidents oldest first */
-export function renderIncidents(incidents: readonly ExplainedIncident[], { time, counters }: StatusDocument): Html {
+export function renderIncidents(incidents: readonly ExplainedIncident[], status: StatusDocument): Html {
+  const { time, counters } = status;
   const nowMs = Date.parse(time);
   // Always show the incident of the last quorum loss, which a rolling reboot would otherwise push off the page.
   const lossMs = Date.parse(counters?.lastQuorumLoss ?? "");
@@ -51,6 +53,7 @@ export function renderIncidents(incidents: readonly ExplainedIncident[], { time,
   const items = incidents
     .filter((incident) => shown.includes(incident) || incident === lastLoss)
     .reverse()
+    .map((incident) => (hasFinding(status, "split-brain") ? withoutNextSteps(incident) : incident))
     .map((incident, index) => renderIncident(incident, nowMs, index === 0));
   return html`<h2>Incidents</h2>
     <div class="rows">${items}</div>
@@ -63,6 +66,11 @@ export function renderIncidents(incidents: readonly ExplainedIncident[], { time,
 /** What the newest incident says, which is open when the page loads. */
 export function openFaultMessages(incidents: readonly ExplainedIncident[]): readonly string[] {
   return (incidents.at(-1)?.faults ?? []).slice(0, MAX_FAULTS_PER_INCIDENT).map(({ message }) => message);
+}
+
+/** The steps are about repairing the network, which has to wait in a split brain. */
+function withoutNextSteps(incident: ExplainedIncident): ExplainedIncident {
+  return { ...incident, faults: incident.faults.map((fault) => ({ ...fault, nextSteps: [] })) };
 }
 
 function isMinorIncident({ affectsQuorum, faults }: ExplainedIncident): boolean {

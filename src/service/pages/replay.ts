@@ -1,12 +1,15 @@
 // Replays the journal into periods: when quorum, the token, each node and each link were up or down. Nothing is assumed
 // about the time in which corosync was not observed.
+import { hasFinding } from "../../api/health.ts";
 import type { StatusDocument } from "../../api/status.ts";
 import { createEventUpgrader } from "../../api/upgrade-journal.ts";
 import { eventsOfCurrentIdentity } from "../../state/history/identity.ts";
 import { isKnownEvent, type KnownEvent, type RecordedEvent } from "../../state/quorum/change.ts";
 import { inYieldingBatches } from "./steps.ts";
 
-export type TimelineSeriesKey = "quorum" | "token" | "qdevice" | `node ${number}` | `link ${number} to ${number}`;
+/** "votes" is down while they are forced. */
+export type TimelineSeriesKey =
+  "quorum" | "votes" | "token" | "qdevice" | `node ${number}` | `link ${number} to ${number}`;
 
 export interface TimeSpan {
   readonly startMs: number;
@@ -93,6 +96,10 @@ function replayEvent(replay: ReplayState, change: KnownEvent): void {
     case "quorum-gained":
       applyStateChange(replay, "quorum", change.kind === "quorum-gained", when);
       break;
+    case "votes-forced":
+    case "votes-restored":
+      setState(replay, "votes", change.kind === "votes-restored", sinceMs);
+      break;
     case "node-left":
       applyStateChange(replay, `node ${change.nodeId}`, false, when);
       if (change.isTokenLost === true) discardLastNearMiss(replay, atMs);
@@ -137,6 +144,7 @@ function replayEvent(replay: ReplayState, change: KnownEvent): void {
     case "observation-started":
       markUnobserved(replay, sinceMs, atMs);
       setState(replay, "quorum", change.quorate, atMs);
+      setState(replay, "votes", change.areVotesForced !== true, atMs);
       for (const nodeId of replay.nodeIds) {
         setState(replay, `node ${nodeId}`, change.members.includes(nodeId), atMs);
       }
@@ -204,9 +212,11 @@ function applyStateChange(replay: ReplayState, subject: TimelineSeriesKey, isUp:
   setState(replay, subject, isUp, when.endMs);
 }
 
-function inferStatesFromStatus(replay: ReplayState, { quorum, links }: StatusDocument): void {
+function inferStatesFromStatus(replay: ReplayState, status: StatusDocument): void {
+  const { quorum, links } = status;
   if (quorum === null) return;
   inferState(replay, "quorum", quorum.quorate);
+  inferState(replay, "votes", !hasFinding(status, "expected-votes-lowered"));
   if (quorum.qdevice) inferState(replay, "qdevice", quorum.qdevice.voting);
   for (const { nodeId, state } of quorum.nodes) inferState(replay, `node ${nodeId}`, state === "member");
   for (const { nodeId, link, connected } of links) inferState(replay, `link ${link} to ${nodeId}`, connected);

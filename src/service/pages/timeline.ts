@@ -74,7 +74,7 @@ export async function renderTimeline(
     <ul class="legend">
       <li class="good">Quorate, member</li>
       <li class="bad">No quorum, missing</li>
-      <li class="warning">Blocked, token late, link down</li>
+      <li class="warning">Forced, blocked, token late, link down</li>
       <li class="unknown">Not observed, out of reach</li>
     </ul>
     ${renderJournalFullNote(events, window)}`;
@@ -100,6 +100,7 @@ function quorumRow(past: ReplayedJournal, window: TimeSpan, { quorum }: StatusDo
     layers: [
       { fill: "good", periods: up },
       { fill: "unknown", periods: past.unobserved, title: "Not observed" },
+      { fill: "warning", periods: past.periodsOf("votes").down, title: "Forced" },
       { fill: "warning", periods: [...past.periodsOf("token").down, ...stuck], title: "Blocked" },
       { fill: "bad", periods: down, title: "No quorum" },
     ],

@@ -3,7 +3,7 @@ import { worstFinding } from "../../api/health.ts";
 import type { StatusDocument, StatusQuorum } from "../../api/status.ts";
 import { downHeadlines } from "../../state/health/down-text.ts";
 import { type FindingEffect, findingDefinitionOf } from "../../state/health/table.ts";
-import { capitalized } from "../../state/health/finding.ts";
+import { capitalized, findingText } from "../../state/health/finding.ts";
 import type { StatusTone } from "./tone.ts";
 
 export interface PageVerdict {
@@ -15,6 +15,7 @@ export interface PageVerdict {
 }
 
 const toneByEffect: Readonly<Record<FindingEffect, StatusTone>> = {
+  conflict: "bad",
   outage: "bad",
   fault: "warning",
   risk: "warning",
@@ -39,10 +40,11 @@ export function statusPageVerdict(status: StatusDocument): PageVerdict {
   const { effect, headline, runbook, isInSummary } = findingDefinitionOf(worst);
   // If the summary covers this finding, show the summary: it omits the tolerated failures while a member may be failing.
   const state = isInSummary ? `${capitalized(summary)}.` : toleratedFailuresText(quorum);
+  const detail = effect === "conflict" ? findingText(worst) : state;
   return {
     tone: toneByEffect[effect],
     headline: capitalized(headline),
-    detail: effect === "outage" ? outageText(quorum) : state,
+    detail: effect === "outage" ? outageText(quorum) : detail,
     help: runbook === null ? "docs/troubleshooting#headlines" : `runbooks/${runbook}`,
   };
 }

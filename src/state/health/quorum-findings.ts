@@ -8,8 +8,9 @@ import type { Finding } from "./finding.ts";
 import { type MissingNodesReason, wasNodeStoppedCleanly } from "./redundancy-findings.ts";
 import { transportAdvice } from "./transport.ts";
 import { type DetectedFinding, type FindingCode, toFindings } from "./table.ts";
-import { adaptsExpectedVotes, hasFlag, isQdeviceVoting } from "../quorum/flags.ts";
-import { configuredExpectedVotes, configuredVotes, nodeListVotes } from "../quorum/margin.ts";
+import { hasFlag, isQdeviceVoting } from "../quorum/flags.ts";
+import { currentForcedVotes, typedExpectedVotes } from "../quorum/forced.ts";
+import { configuredExpectedVotes, configuredVotes, nodeListVotes, trackedExpectedVotes } from "../quorum/margin.ts";
 import { displayName } from "../quorum/names.ts";
 import type { State } from "../quorum/state.ts";
 
@@ -28,6 +29,12 @@ type OptionalFinding = DetectedFinding | undefined;
 export const RELOAD_REFUSED_MESSAGE =
   'corosync refused the last reload of corosync.conf, and may not start with it: see "corosync -t" and its log.';
 
+/** A reload takes back both ways of forcing, but costs a minority its quorum. */
+export const FORCED_QUORUM_STEPS: readonly string[] = [
+  "Keep the missing nodes off until their network works.",
+  'When all nodes are members again, run "corosync-cfgtool -R".',
+];
+
 /** A scheduling pause of corosync within this time of a quorum loss is reported as the reason for the loss. */
 const PAUSE_NEAR_QUORUM_LOSS_MS = 60_000;
 const QNETD_PORT = 5403;
@@ -39,9 +46,9 @@ export function quorumFindings(facts: QuorumFacts): readonly Finding<FindingCode
     detectReloadRefused(facts),
     detectBoundToLoopback(facts),
     detectNeverJoinedNodes(facts),
-    detectExpectedVotesRaised(facts),
+    // Raised votes of a member raise the expected votes too, and corosync refuses to lower those first.
+    detectForcedVotes(facts) ?? detectExpectedVotesRaised(facts),
     detectExpectedVotesOverride(facts),
-    detectExpectedVotesLowered(facts),
     detectTwoNodeMisuse(facts),
     detectQuorumAboveMajority(facts),
     detectCorosyncPaused(facts),
@@ -116,13 +123,14 @@ function detectNeverJoinedNodes({ state: { config }, quorum, absences }: QuorumF
  * Reports an `expected_votes` in corosync.conf that differs from the votes of the node list, which it overrides. If it is
  * too low, two partitions that start without a connection both get quorum.
  */
-function detectExpectedVotesOverride({ config, quorum: { flags } }: QuorumFacts): OptionalFinding {
-  if (config === undefined || config.hasQdevice) return undefined;
+function detectExpectedVotesOverride({ config, quorum }: QuorumFacts): OptionalFinding {
+  if (config === undefined) return undefined;
   const listed = nodeListVotes(config);
   const expected = configuredExpectedVotes(config);
-  if (listed === 0 || expected === listed) return undefined;
-  const needed = hasFlag(flags, "wait_for_all") ? expected : majorityOf(expected);
-  const canSplit = 2 * needed <= listed && !hasFlag(flags, "two_node");
+  if (listed === 0 || expected === listed || expected === listed + quorum.qdevice.votes) return undefined;
+  // Without wait_for_all, two_node gives each node quorum whatever the expected votes are.
+  const isSplitByDesign = hasFlag(quorum.flags, "two_node") && !hasFlag(quorum.flags, "wait_for_all");
+  const canSplit = 2 * votesNeededAfterStart(config, quorum) <= listed && !isSplitByDesign;
   const fact = `corosync.conf lists ${listed} votes, but sets expected_votes: ${expected}.`;
   return {
     code: "expected-votes-overridden",
@@ -130,27 +138,44 @@ function detectExpectedVotesOverride({ config, quorum: { flags } }: QuorumFacts)
     message: canSplit
       ? `${fact} If two halves of the cluster start without a connection, both can run the services.`
       : fact,
-    nextSteps: canSplit ? ["While all nodes are members, remove expected_votes on all nodes."] : [],
+    nextSteps: canSplit ? [removeOptionAdvice("expected_votes")] : [],
   };
 }
 
-/**
- * Reports expected votes that are lower than corosync.conf specifies. The comparison leaves out the votes of a quorum
- * device, because corosync may not expect them until they have been cast.
- */
-function detectExpectedVotesLowered({ state, config, quorum }: QuorumFacts): OptionalFinding {
-  const { expectedVotes, flags } = quorum;
-  if (config === undefined || adaptsExpectedVotes(flags)) return undefined;
-  const configured = configuredExpectedVotes(config);
-  // When a node is removed, expected votes drop before the exporter reads the shorter node list. To avoid a false
-  // finding, require that they were already too low at the last read of the configuration.
-  const { expectedVotesAtConfig = configured } = state;
-  if (Math.max(expectedVotes, expectedVotesAtConfig) >= configured) return undefined;
+/** The fewest votes with which nodes that have just started get quorum without the quorum device. */
+function votesNeededAfterStart(config: ClusterConfig, { flags, qdevice }: CurrentQuorum): number {
+  const expected = trackedExpectedVotes(config) ?? configuredExpectedVotes(config);
+  // corosync expects the votes of a quorum device on top of those of the members, whatever the file says.
+  if (hasFlag(flags, "wait_for_all")) return qdevice.votes > 0 ? Infinity : expected;
+  return Math.max(majorityOf(expected), qdevice.votes + 1);
+}
+
+/** The code also stands for raised votes of a member, so that the rules of earlier releases raise their ticket. */
+function detectForcedVotes({ state }: QuorumFacts): OptionalFinding {
+  const description = forcedVotesText(state);
+  if (description === undefined) return undefined;
   return {
     code: "expected-votes-lowered",
-    message: `Expected votes are ${expectedVotes} instead of the ${configured} in corosync.conf, as after "corosync-quorumtool -e" or "pvecm expected". If the missing nodes run without a connection to this one, both sides can run the services.`,
-    nextSteps: ["Keep them off until the network works: expected votes rise again as they join."],
+    message: `${description} If other nodes run without a connection to this one, both sides can run the services.`,
+    nextSteps: FORCED_QUORUM_STEPS,
   };
+}
+
+/** Says in whole sentences how the votes are forced, or returns undefined if they are not. */
+export function forcedVotesText(state: State): string | undefined {
+  const forced = currentForcedVotes(state);
+  if (forced === undefined) return undefined;
+  const sentences = forced.raisedMembers.map(
+    ({ nodeId, votes, configured }) =>
+      `The votes of ${displayName(state.config, nodeId)} are ${votes} instead of the ${configured} in corosync.conf, as after "corosync-quorumtool -v".`,
+  );
+  if (forced.loweredExpected !== undefined) {
+    const { votes, configured } = forced.loweredExpected;
+    sentences.unshift(
+      `Expected votes are ${votes} instead of the ${configured} in corosync.conf, as after "corosync-quorumtool -e" or "pvecm expected".`,
+    );
+  }
+  return sentences.join(" ");
 }
 
 /** Reports expected votes that no node and no quorum device can cast. corosync never lowers them by itself. */
@@ -165,12 +190,21 @@ function detectExpectedVotesRaised({ state, config, quorum }: QuorumFacts): Opti
   return {
     code: "expected-votes-raised",
     message: `Expected votes are ${expectedVotes}, but the voters in corosync.conf have only ${configured}, so quorum can be lost sooner than it should.`,
-    nextSteps: [
-      configuredExpectedVotes(config) > configured
-        ? "While all nodes are members, remove expected_votes from corosync.conf on all nodes."
-        : `If corosync.conf is the same on all nodes, run "corosync-quorumtool -e ${configured}".`,
-    ],
+    nextSteps: [lowerExpectedVotesAdvice(config, configured)],
   };
+}
+
+function lowerExpectedVotesAdvice(config: ClusterConfig, configured: number): string {
+  if (configuredExpectedVotes(config) > configured) return removeOptionAdvice("expected_votes");
+  // A node that restarts alone adopts the old number from the others, and tracks it again.
+  if ((trackedExpectedVotes(config) ?? 0) > configured) {
+    return 'corosync tracks them in a file, so lowering them takes a downtime: stop corosync on all nodes, run "rm /var/lib/corosync/ev_tracking" on each, and start them again.';
+  }
+  return `If corosync.conf is the same on all nodes, run "corosync-quorumtool -e ${configured}".`;
+}
+
+function removeOptionAdvice(option: string): string {
+  return `While all nodes are members, remove ${option} from corosync.conf on all nodes, then run "corosync-cfgtool -R".`;
 }
 
 function detectTwoNodeMisuse({ config, quorum }: QuorumFacts): OptionalFinding {
@@ -180,9 +214,7 @@ function detectTwoNodeMisuse({ config, quorum }: QuorumFacts): OptionalFinding {
     code: "two-node-misused",
     message:
       "two_node is only for two nodes. In this cluster, any one or two nodes keep quorum without the others, so two partitions can both run the services.",
-    nextSteps: [
-      'While all nodes are members, remove it from corosync.conf on all nodes, then run "corosync-cfgtool -R".',
-    ],
+    nextSteps: [removeOptionAdvice("two_node")],
   };
 }
 
@@ -190,9 +222,11 @@ function detectTwoNodeMisuse({ config, quorum }: QuorumFacts): OptionalFinding {
  * Reports that quorum needs more than a majority of the expected votes. A node that started with a longer node list
  * causes this at the next membership change.
  */
-function detectQuorumAboveMajority({ quorum }: QuorumFacts): OptionalFinding {
-  const { quorumVotes, expectedVotes, highestExpectedVotes } = quorum;
-  const usualVotes = majorityOf(expectedVotes);
+function detectQuorumAboveMajority({ state: { config }, quorum }: QuorumFacts): OptionalFinding {
+  const { quorumVotes, expectedVotes, highestExpectedVotes, flags } = quorum;
+  // With allow_downscale, a clean stop lowers the expected votes, but quorum no further than corosync.conf allows.
+  const floorVotes = config && hasFlag(flags, "allow_downscale") ? typedExpectedVotes(config) : undefined;
+  const usualVotes = majorityOf(Math.max(expectedVotes, floorVotes ?? 0));
   if (quorumVotes <= usualVotes) return undefined;
   const higher = highestExpectedVotes > expectedVotes ? highestExpectedVotes : "more";
   return {

@@ -2,6 +2,8 @@
 import { type Finding, severities, type Severity } from "./finding.ts";
 
 export type FindingEffect =
+  /** The services work on this node and in another partition too, which destroys data. */
+  | "conflict"
   /** The services that need corosync do not work on this node. */
   | "outage"
   /** The services work, but a part of the cluster is broken. */
@@ -30,6 +32,7 @@ interface FindingDefinition {
 
 /** All findings, the most urgent first. The codes are part of the API. */
 export const healthTable = {
+  "split-brain": { effect: "conflict", headline: "there is a split brain", runbook: "CorosyncSplitBrain" },
   "no-quorum": { effect: "outage", headline: "no quorum", runbook: "CorosyncQuorumLost", isInSummary: true },
   "membership-stuck": {
     effect: "outage",
@@ -66,11 +69,7 @@ export const healthTable = {
     headline: "messages are not getting through",
     runbook: "CorosyncRetransmitting",
   },
-  "expected-votes-lowered": {
-    effect: "risk",
-    headline: "expected votes were lowered",
-    runbook: "CorosyncQuorumForced",
-  },
+  "expected-votes-lowered": { effect: "risk", headline: "quorum is forced", runbook: "CorosyncQuorumForced" },
   "quorum-at-risk": {
     effect: "risk",
     headline: "quorum is at risk",
@@ -188,12 +187,22 @@ export interface DetectedFinding extends Omit<Finding<FindingCode>, "severity"> 
 }
 
 const severityOfEffect: Readonly<Record<FindingEffect, Severity>> = {
+  conflict: "critical",
   outage: "critical",
   fault: "warning",
   risk: "warning",
   degraded: "warning",
   unmonitored: "warning",
   none: "info",
+};
+
+/**
+ * Commands up to version 0.6.0 take a node with an unknown critical finding for blocked, and so would no longer see the
+ * split brain.
+ */
+const reportedSeverityOfEffect: Readonly<Record<FindingEffect, Severity>> = {
+  ...severityOfEffect,
+  conflict: "warning",
 };
 
 /** A finding from a newer version is not in the table, so its effect is derived from its severity. */
@@ -211,7 +220,7 @@ export function toFindings(detected: readonly (DetectedFinding | undefined)[]): 
     .filter((each) => each !== undefined)
     .map(({ code, subject, message, nextSteps, isHarmless = false }) => ({
       code,
-      severity: isHarmless ? "info" : severityOfEffect[healthTable[code].effect],
+      severity: isHarmless ? "info" : reportedSeverityOfEffect[healthTable[code].effect],
       ...(subject !== undefined && { subject }),
       message,
       nextSteps,

@@ -45,6 +45,8 @@ const rankByKind: Readonly<Record<ChangeKind, EvictionRank>> = {
   "quorum-gained": "incident",
   "expected-votes-changed": "incident",
   "total-votes-changed": "incident",
+  "votes-forced": "incident",
+  "votes-restored": "incident",
   "node-joined": "incident",
   "node-left": "incident",
   "node-added": "incident",

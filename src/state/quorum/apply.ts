@@ -8,6 +8,7 @@ import type { Instant } from "../../instant.ts";
 import { CMAP_INTERVAL_MS } from "../cmap/cmap-stats.ts";
 import type { CorosyncEvent } from "./corosync-event.ts";
 import { classifyCorosyncExit } from "./exit.ts";
+import { confirmForcedVotes, suspectForcedVotes } from "./forced.ts";
 import { applyStats, statsChanges } from "./links.ts";
 import { trackMembershipChange, isMembershipChanging } from "./member-change.ts";
 import { nodeName } from "./names.ts";
@@ -74,7 +75,11 @@ function stateAfterEvent(state: State, event: CorosyncEvent): State {
         isGathering: false,
       };
     case "poll":
-      return { ...applyPoll(state, event.nodes, event.askedAt), exit: undefined, closedAt: undefined };
+      return {
+        ...suspectForcedVotes(applyPoll(state, event.nodes, event.askedAt), at),
+        exit: undefined,
+        closedAt: undefined,
+      };
     case "timeout":
       return { ...state, isLost, connection: { kind: "timeout" } };
     case "disconnected": {
@@ -117,7 +122,7 @@ function stateAfterEvent(state: State, event: CorosyncEvent): State {
 
 function applyCmap(state: State, { config, stats, at }: Extract<CorosyncEvent, { kind: "cmap" }>): State {
   const counted = stats === undefined ? state : applyStats(state, stats, at);
-  return { ...applyConfig(counted, config, at), isCmapSilent: false };
+  return { ...confirmForcedVotes(applyConfig(counted, config, at), at), isCmapSilent: false };
 }
 
 /** Whether corosync answers, but runs without votequorum. Its libraries report that like a corosync that is not running. */
@@ -152,6 +157,11 @@ function findChanges(before: State, after: State, event: CorosyncEvent): readonl
     ...changeIfDifferent(from.isQdeviceVoting, to.isQdeviceVoting, (_, isVoting) => {
       const kind = isVoting ? "qdevice-vote-gained" : "qdevice-vote-lost";
       return { kind, ...seen };
+    }),
+    ...changeIfDifferent(from.areVotesForced ?? false, to.areVotesForced ?? false, (_, areForced) => {
+      return areForced
+        ? { kind: "votes-forced", at, since: after.votesDifferSince ?? at }
+        : { kind: "votes-restored", ...seen };
     }),
     ...memberChanges(before, after, event),
     ...statsChanges(before, after, at),
@@ -258,6 +268,7 @@ function observationStartedChanges(before: State, after: State, { kind, at }: Co
       since: before.countedUntil,
       quorate,
       members,
+      ...(known.areVotesForced && { areVotesForced: true }),
       ...(members.length > 1 && ringIdIfJustStarted(after, at)),
     },
   ];

@@ -19,6 +19,8 @@ export type ChangePayload =
     }
   | { readonly kind: "quorum-gained" }
   | { readonly kind: "expected-votes-changed" | "total-votes-changed"; readonly from: number; readonly to: number }
+  /** The votes let fewer nodes have quorum than corosync.conf requires, or no longer do. */
+  | { readonly kind: "votes-forced" | "votes-restored" }
   | ({ readonly kind: "node-joined" } & MemberEventFields)
   | ({
       readonly kind: "node-left";
@@ -69,6 +71,8 @@ export type ChangePayload =
       readonly kind: "observation-started";
       readonly quorate: boolean;
       readonly members: readonly number[];
+      /** Set if the votes are still forced, as an earlier `votes-forced` has reported. */
+      readonly areVotesForced?: boolean;
       /** The ring ID is set only if corosync has just started, and has joined others already. */
       readonly ringId?: string;
     }
@@ -136,6 +140,8 @@ export const logFormatByKind: Readonly<Record<ChangeKind, ChangeLogFormat>> = {
   "quorum-gained": { level: "info", message: "Quorum gained" },
   "expected-votes-changed": { level: "warn", message: "Expected votes changed" },
   "total-votes-changed": { level: "info", message: "Total votes changed" },
+  "votes-forced": { level: "warn", message: "Votes forced" },
+  "votes-restored": { level: "info", message: "Votes no longer forced" },
   "node-joined": { level: "info", message: "Node joined" },
   "node-left": { level: "warn", message: "Node left" },
   "node-added": { level: "info", message: "Node added to corosync.conf" },

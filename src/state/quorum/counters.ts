@@ -109,6 +109,8 @@ function counterUpdatesFor(before: Counters, change: Change): Partial<Counters> 
       return zeroCounters;
     case "events-evicted":
     case "ring-renewed":
+    case "votes-forced":
+    case "votes-restored":
     case "qdevice-vote-gained":
     case "qdevice-vote-lost":
     case "link-up":

@@ -33,6 +33,14 @@ export function isQdeviceVoting(flags: number): boolean {
   return hasFlag(flags, "qdevice_registered") && hasFlag(flags, "qdevice_cast_vote");
 }
 
+/** corosync does not start with a quorum device and one of these options. */
+export const flagsExcludingQdevice: readonly VotequorumFlag[] = [
+  "two_node",
+  "last_man_standing",
+  "auto_tie_breaker",
+  "allow_downscale",
+];
+
 /** Whether corosync itself lowers the expected votes to the nodes that are left. */
 export function adaptsExpectedVotes(flags: number): boolean {
   return hasFlag(flags, "last_man_standing") || hasFlag(flags, "allow_downscale");

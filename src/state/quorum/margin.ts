@@ -1,5 +1,5 @@
 // How many nodes may fail before quorum is lost.
-import type { ClusterConfig } from "../cmap/cluster-config.ts";
+import { type ClusterConfig, cmapNumber } from "../cmap/cluster-config.ts";
 import { mayVoteWithoutQnetd, qdeviceAlgorithm } from "../cmap/qdevice.ts";
 import { MEMBER, type NodeInfo } from "./corosync-event.ts";
 import { hasFlag, isQdeviceVoting } from "./flags.ts";
@@ -62,6 +62,15 @@ export function nodeListVotes({ nodes }: ClusterConfig): number {
 export function configuredExpectedVotes(config: ClusterConfig): number {
   const expected = Number(config.quorum["quorum.expected_votes"] ?? 0);
   return expected || nodeListVotes(config);
+}
+
+/**
+ * The most votes that corosync has ever expected, if it tracks them, as expected_votes_tracking and allow_downscale make
+ * it do. It keeps them in a file, and they replace those of corosync.conf at each start and reload.
+ */
+export function trackedExpectedVotes({ quorum }: ClusterConfig): number | undefined {
+  const votes = cmapNumber(quorum, "runtime.votequorum.ev_tracking_barrier");
+  return votes === 0 ? undefined : votes;
 }
 
 /** The votes of the node list and of a configured quorum device, or undefined without a node list. */

@@ -28,6 +28,8 @@ interface LastKnownValues {
   readonly totalVotes?: number;
   readonly isQdeviceVoting?: boolean;
   readonly members?: readonly number[];
+  /** Whether the votes are forced, as `forced.ts` defines it. */
+  readonly areVotesForced?: boolean;
 }
 
 export interface MemberChange {
@@ -45,6 +47,8 @@ interface CorosyncProcessState {
   readonly infos: readonly NodeInfo[];
   /** Whether `infos` was polled during a membership change, when votes are not final. */
   readonly areInfosProvisional: boolean;
+  /** Since when polls show votes that are forced, unless corosync.conf has changed since it was last read. */
+  readonly votesDifferSince: Instant | undefined;
   /** Whether the quorum state is still unknown, because the exporter connected during a sync that has not ended. */
   readonly isUndeclared: boolean;
   readonly ringNodeId: number | undefined;
@@ -135,6 +139,7 @@ export const emptyCorosyncProcessState: CorosyncProcessState = {
   infos: [],
   isUndeclared: false,
   areInfosProvisional: false,
+  votesDifferSince: undefined,
   ringNodeId: undefined,
   ringId: undefined,
   ringSequence: undefined,

@@ -99,6 +99,21 @@ const examples: Readonly<Record<string, Example>> = {
     history: { ...historyOf(2, ["reset", [1, 2], 60, 90], ["cut", [1], 130, 600]), mode: "two_node" },
     says: /both nodes are back/,
   },
+  "with two_node, a split that lasts is urgent, names the sides, and is in the all-clear": {
+    history: { ...historyOf(2, ["cut", [1], 60, 1_500]), mode: "two_node" },
+    route: "management network",
+    says: /has a split brain\n.*: node1 \/ node2\.\nDo not reconnect[^]*both nodes are back\n[^]*had a split brain/,
+  },
+  "with two_node, a split that fencing ends is not urgent": {
+    history: { ...historyOf(2, ["cut", [1], 60, 400], ["reset", [1], 100, 400]), mode: "two_node" },
+    route: "management network",
+    says: /^(?![^]*a split brain)[^]*both nodes are back/,
+  },
+  "a split brain is not over when the exporter of the other side stops answering": {
+    history: { ...historyOf(2, ["cut", [1], 60, 1_500], ["stop exporter", [1], 300, 1_400]), mode: "two_node" },
+    route: "management network",
+    says: /^The cluster had a split brain\.$/m,
+  },
 };
 
 for (const [title, { history, route = "ring", says }] of Object.entries(examples)) {

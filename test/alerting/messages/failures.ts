@@ -12,7 +12,7 @@ const DECISION_MS = 8_000;
 /** Membership counts as stuck until the members have stayed together for a while. */
 export const SETTLES_MS = 20_000;
 /** The simulation leaves out most polls, and only a poll shows that the members have settled. */
-const POLL_MS = 20_000;
+export const POLL_MS = 20_000;
 
 /** "node3 was away 2 times (4 min in all)" */
 export interface Claim {
@@ -43,6 +43,14 @@ export function hasOccurred(recording: Recording, claim: Claim, window: Period):
     const totalMs = possible.reduce((sum, each) => sum + each.untilMs - each.fromMs + 2 * SETTLES_MS, 0);
     return ambiguous.length > 0 && count <= when(fails).length + ambiguous.length && span.minMs <= totalMs;
   });
+}
+
+/** Whether the cluster works on both nodes, and neither has the other as a member. */
+export function areSplit(moment: Moment, a: number, b: number): boolean {
+  const [one, other] = [factsOf(moment, a), factsOf(moment, b)];
+  return (
+    one.corosync === "works" && other.corosync === "works" && !one.members.some((id) => other.members.includes(id))
+  );
 }
 
 /** Stuck membership with a pause this short may count as one failure, because the members had not settled yet. */

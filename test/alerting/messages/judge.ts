@@ -3,8 +3,8 @@ import { isMistakenForReset, isPageRepeatedSlowly } from "../../histories/except
 import { judge, TOLD_WITHIN_MS } from "../../histories/judge.ts";
 import { during, factsOf, nodeIdsOf, periods } from "../../histories/periods.ts";
 import type { Moment, Recording, Told, Word } from "../../histories/recording.ts";
-import { absenceOf, lossOf, missingMessages, QDEVICE } from "./owed.ts";
-import { isAllClear, QUIET, URGENT } from "./reading.ts";
+import { absenceOf, lossOf, missingMessages, QDEVICE, SPLIT_BRAIN } from "./owed.ts";
+import { isAllClear, nodesIn, QUIET, SPLIT_BRAIN_TITLE, URGENT } from "./reading.ts";
 import { PHONE, type Played, type Received } from "./simulation.ts";
 import { falseStatements } from "./statements.ts";
 
@@ -102,6 +102,12 @@ function isSupplement(recording: Recording, first: Received, second: Received): 
 function wordsOf(message: Received, nodeIds: readonly number[]): readonly Word[] {
   const { ms, sender, title, body, priority } = message;
   if (priority === QUIET) return [];
+  // A split brain is urgent although each node works, and says of each that the others miss it.
+  if (title.endsWith(SPLIT_BRAIN_TITLE)) {
+    const word = { ms, sender, isOpen: true, isCritical: false, text: title };
+    const absences = nodesIn(body).map((nodeId) => ({ ...word, id: absenceOf(nodeId), peers: [nodeId] }));
+    return [{ ...word, id: SPLIT_BRAIN, peers: [] }, ...absences];
+  }
   const isOpen = !isAllClear(message);
   const isCritical = priority === URGENT;
   const word = { ms, sender, isOpen, isCritical, text: title, peers: [] };
@@ -123,6 +129,7 @@ function wordsOf(message: Received, nodeIds: readonly number[]): readonly Word[]
   return [
     ...ofNodes,
     ...(isAllOver || text.includes("membership") ? [{ ...word, id: STUCK }] : []),
+    ...(!isOpen && text.includes("split brain") ? [{ ...word, id: SPLIT_BRAIN }] : []),
     ...(text.includes("quorum device") ? [{ ...word, id: QDEVICE }] : []),
   ];
 }

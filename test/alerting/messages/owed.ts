@@ -15,10 +15,12 @@ import {
   periods,
 } from "../../histories/periods.ts";
 import type { Moment, Told } from "../../histories/recording.ts";
+import { areSplit } from "./failures.ts";
 import { countIn, historyOf, isAllClear, nodesIn, QUIET, URGENT } from "./reading.ts";
 import type { Played } from "./simulation.ts";
 
 export const QDEVICE = "CorosyncQdeviceNotVoting";
+export const SPLIT_BRAIN = "CorosyncSplitBrain";
 export const lossOf = (nodeId: number) => `node${nodeId} CorosyncQuorumLost`;
 export const absenceOf = (nodeId: number) => `node${nodeId} CorosyncNodeLost`;
 
@@ -41,6 +43,7 @@ const rows: Readonly<Record<string, Row>> = {
   "a node is away for 10 minutes": (played, phone, nodeId) =>
     unreported(played, phone, absences(played, phone, nodeId), ABSENT_MS, [absenceOf(nodeId), lossOf(nodeId)]),
   "the quorum device is away for 10 minutes": deadQdevice,
+  "two partitions have quorum": untoldSplitBrains,
   "the all-clear names and counts the losses": uncountedLosses,
   "the all-clear says that the node was reset": untoldResets,
   "a page says that the node was stopped": untoldStops,
@@ -123,6 +126,17 @@ function deadQdevice(played: Played, phone: Told, witness: number): readonly num
   const hasDevice = played.recording.moments.some((moment) => modelOf(moment, witness).hasQdeviceVote);
   const seen = sightings(played, phone, witness, ({ isQnetdDown }) => hasDevice && isQnetdDown);
   return unreported(played, phone, seen, ABSENT_MS, [QDEVICE]);
+}
+
+function untoldSplitBrains(played: Played, phone: Told, witness: number): readonly number[] {
+  if (played.route !== "management network") return [];
+  const seen = nodeIdsOf(played.recording).flatMap((other) =>
+    sightings(played, phone, witness, (moment) => {
+      const { exporter, isUnplugged } = factsOf(moment, other);
+      return areSplit(moment, witness, other) && exporter !== undefined && !isUnplugged;
+    }),
+  );
+  return unreported(played, phone, seen, 2 * MINUTE, [SPLIT_BRAIN]);
 }
 
 /** From a first fault until all has been well for long enough. */

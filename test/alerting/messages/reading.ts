@@ -19,6 +19,8 @@ export interface Span {
 
 const UNIT_MS: Readonly<Record<string, number>> = { ms: 1, s: 1_000, min: 60_000, h: 3_600_000, days: 86_400_000 };
 
+export const SPLIT_BRAIN_TITLE = "the cluster has a split brain";
+
 export function isAllClear({ title }: Received): boolean {
   return / back$| again$/.test(title) && !title.includes("not come back");
 }
@@ -40,7 +42,7 @@ export function subjectsIn(text: string): readonly Subject[] {
 /** The sentences that say what has failed and is over. */
 export function historyOf(message: Received): readonly string[] {
   return sentencesOf(message).filter((sentence) =>
-    / (?:(?:was|were) (?:away|reset|stuck)|had no|did not vote)/.test(sentence),
+    / (?:(?:was|were) (?:away|reset|stuck)|had no|had a split brain|did not vote)/.test(sentence),
   );
 }
 

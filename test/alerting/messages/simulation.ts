@@ -81,9 +81,10 @@ export async function playMessages(history: History, route: Route): Promise<Play
     return {
       receivers: [phone],
       config,
-      depsOf: (nodeId) => ({
+      depsOf: (nodeId, { askStatus = assert.fail() }) => ({
         askPeer: (peerId) => ask(world, route, nodeId, peerId),
-        ...(route === "nowhere" && { askStatus: () => Promise.reject(new Error("no answer")) }),
+        askStatus: (peerId) =>
+          hasRoute(world, route, nodeId, peerId) ? askStatus(peerId) : Promise.reject(new Error("no answer")),
       }),
     };
   };
@@ -91,17 +92,14 @@ export async function playMessages(history: History, route: Route): Promise<Play
   return { route, recording, messages, lost };
 }
 
-async function ask(
-  { canReach, isUnplugged, exporterOf }: Surroundings,
-  route: Route,
-  from: number,
-  to: number,
-): Promise<readonly ReceiverReport[]> {
+function hasRoute({ canReach, isUnplugged }: Surroundings, route: Route, from: number, to: number): boolean {
+  return route === "ring" ? canReach(from, to) : route !== "nowhere" && !isUnplugged(from) && !isUnplugged(to);
+}
+
+async function ask(world: Surroundings, route: Route, from: number, to: number): Promise<readonly ReceiverReport[]> {
   const travel = () => new Promise((resolve) => setTimeout(resolve, ONE_WAY_MS));
   await travel();
-  const isReached =
-    route === "ring" ? canReach(from, to) : route !== "nowhere" && !isUnplugged(from) && !isUnplugged(to);
-  const reports = isReached ? exporterOf(to)?.pager.reports() : undefined;
+  const reports = hasRoute(world, route, from, to) ? world.exporterOf(to)?.pager.reports() : undefined;
   if (reports === undefined) return new Promise(() => undefined);
   await travel();
   return v.parse(receiverReportsSchema, reports);

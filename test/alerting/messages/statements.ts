@@ -5,7 +5,7 @@ import { isDeepStrictEqual } from "node:util";
 import { isMistakenForReset, isMistakenForShutdown } from "../../histories/exceptions.ts";
 import { during, factsOf, isHealthy, modelOf, momentAt, nodeIdsOf, periods } from "../../histories/periods.ts";
 import type { ModelFacts, Moment, Recording } from "../../histories/recording.ts";
-import { type Failure, hasOccurred, SETTLES_MS } from "./failures.ts";
+import { areSplit, type Failure, hasOccurred, POLL_MS, SETTLES_MS } from "./failures.ts";
 import {
   countIn,
   durationsIn,
@@ -17,6 +17,7 @@ import {
   QUIET,
   sentencesOf,
   type Span,
+  SPLIT_BRAIN_TITLE,
   type Subject,
   subjectsIn,
   URGENT,
@@ -49,6 +50,7 @@ const HEARSAY_MS = 10_000;
 /** An exporter is reported after so long without an answer, and the last question can be this old. */
 const SILENT_FOR_MS = 15 * 60_000;
 const PEER_WATCH_MS = 5 * 60_000;
+const SPLIT_BRAIN_AFTER_MS = 60_000;
 
 const NODES = String.raw`node\d+(?:(?:, | and )node\d+)*`;
 const SUBJECT = String.raw`(?:node\d+|[Cc]luster membership|[Tt]he quorum device|\d+ more nodes|all \d+ nodes|both nodes)`;
@@ -70,6 +72,16 @@ const titles: readonly Title[] = [
     isTrue: (scene) => scene.titled.every((id) => lacksCorosync(scene, id)),
   },
   { form: "cluster membership is stuck", priority: URGENT, isTrue: isStuck },
+  {
+    form: SPLIT_BRAIN_TITLE,
+    priority: URGENT,
+    isTrue: (scene) => lately(scene, isSplit, POLL_MS) && wasSplitAt(scene, scene.message.ms - SPLIT_BRAIN_AFTER_MS),
+  },
+  {
+    form: "the cluster (?:had a split brain and )?is whole again",
+    priority: NORMAL,
+    isTrue: ({ message }) => message.body.includes("had a split brain"),
+  },
   { form: `${WHO} (?:is|are) down or cut off`, priority: HIGH, isTrue: (scene) => areMissing(scene, scene.titled) },
   { form: `${WHO} (?:has|have) not come back`, priority: NORMAL, isTrue: (scene) => areMissing(scene, scene.titled) },
   { form: "the quorum device is not voting", priority: NORMAL, isTrue: (scene) => !own(scene).hasQdeviceVote },
@@ -105,6 +117,9 @@ const advice = [
   'After the repair, run "votequorum-exporter test-alert" on that node',
   "Look for backups or migrations on the cluster network, and for overloaded or paused nodes",
   "If that node loses quorum, it may page nobody",
+  "Do not reconnect the partitions yet",
+  "Decide which partition has the better data, stop the services in the other one, and power its nodes off",
+  "Only then repair the network",
 ];
 
 const sentences: readonly Statement[] = [
@@ -165,6 +180,14 @@ const sentences: readonly Statement[] = [
     form: String.raw`On node(\d+): The token was late (once|\d+ times) in the last hour(?::|, at worst) beyond its timeout of 3\.0 s, but the cluster recovered`,
     isTrue: (scene, id, times) =>
       countPeriods(scene, (moment) => modelOf(moment, Number(id)).isTokenLost) >= countIn(times),
+  },
+  {
+    form: `Several partitions have quorum, and can write to the same data: (${NODES}(?: / ${NODES})+)`,
+    isTrue: (scene, text) => lately(scene, (moment) => areSides(moment, text.split("/").map(nodesIn)), POLL_MS),
+  },
+  {
+    form: String.raw`The cluster had a split brain(?: (\d+) times)?`,
+    isTrue: (scene, count = "1") => countPeriods(scene, isSplit) >= Number(count) && !lately(scene, isSplit, 0),
   },
   { form: "The cluster has quorum", isTrue: (scene) => own(scene).isQuorate },
   {
@@ -255,6 +278,21 @@ function missing(scene: Scene): readonly number[] {
 
 function areMissing(scene: Scene, nodeIds: readonly number[]): boolean {
   return nodeIds.every((id) => missing(scene).includes(id));
+}
+
+function isSplit(moment: Moment): boolean {
+  return moment.nodes.some((_, a) => moment.nodes.some((_, b) => areSplit(moment, a + 1, b + 1)));
+}
+
+/** Fencing ends a split with two_node within seconds, which must wake nobody. */
+function wasSplitAt({ recording }: Scene, ms: number): boolean {
+  return during(recording, 0, ms).some(isSplit);
+}
+
+function areSides(moment: Moment, sides: readonly (readonly number[])[]): boolean {
+  return sides.every((side) =>
+    side.some((id) => factsOf(moment, id).corosync === "works" && isSame(factsOf(moment, id).members, side)),
+  );
 }
 
 /** During a sync, corosync's callback and its votes can disagree. A message may follow either. */

@@ -18,9 +18,7 @@ function withExpectedVotes(votes: number): CorosyncEvent {
   return { ...cmap(1400), config: { ...config([1, 2, 3]), quorum: { "quorum.expected_votes": String(votes) } } };
 }
 
-test("forced quorum, and votes that do not fit the configuration, are tracked for a quiet message", () => {
-  const forced = poll(1300, [1], { flags: flagBits.quorate, expectedVotes: 1, quorum: 1 });
-  assert.deepEqual(warningsAfter(...membership(1200, [1]), forced, cmap(1400)), ["expected-votes-lowered"]);
+test("votes that do not fit the configuration, are tracked for a quiet message", () => {
   const raised = poll(1300, [1, 2, 3], { expectedVotes: 5, quorum: 3 });
   assert.deepEqual(warningsAfter(raised, cmap(1400)), ["expected-votes-raised"]);
   assert.deepEqual(warningsAfter(poll(1300, [1, 2, 3], { quorum: 3 }), cmap(1400)), ["quorum-raised"]);

@@ -25,6 +25,7 @@ function startNode({ hasQdevice }: { readonly hasQdevice: boolean }) {
       const view = buildClusterView({
         ...node.evaluation(),
         externalLabels: {},
+        splitBrain: undefined,
         changes: [],
         state: node.state(),
         now: node.now(),

@@ -1,6 +1,7 @@
 // The health of one node, and of the cluster from the views of all.
 import assert from "node:assert/strict";
 import { test } from "node:test";
+import { splitBrainFindings } from "../../../src/state/health/split-brain.ts";
 import { healthOf, healthSummary } from "../../../src/api/health.ts";
 import type { StatusDocument, StatusNode, StatusQuorum } from "../../../src/api/status.ts";
 import { conclusionText, explainUnreadableCorosync } from "../../../src/commands/cluster/compare.ts";
@@ -63,9 +64,28 @@ test("split brain is reported if quorate nodes have no member in common, but not
   const split = compared((id) => withQuorum(seenBy(id, id < 3 ? [1, 2] : [3, 4, 5]), { quorate: true }));
   assert.deepEqual(split.slice(0, 3), [
     "CRITICAL",
-    "split brain: several partitions have quorum",
+    "split brain: several partitions have quorum: pve1, pve2 / pve3, pve4, pve5",
     "2 partitions: pve1, pve2 / pve3, pve4, pve5",
   ]);
+});
+
+test("in a split brain, nothing but its own advice is given", () => {
+  const forced = { ...findingOf("expected-votes-lowered"), nextSteps: ["Reload."] };
+  const { conclusions, findings } = stateOf((id) =>
+    id < 5
+      ? withLastCutOff(id)
+      : { ...withQuorum(seenBy(5, [5]), { quorate: true, expectedVotes: 1 }), findings: [forced] },
+  );
+  const advice = [...conclusions.map((each) => each.advice), ...findings.flatMap(({ nextSteps }) => nextSteps)];
+  assert.match(advice.filter(Boolean).join("\n"), /^Do not reconnect the partitions yet\.[^\n]*$/);
+});
+
+test("a split brain that an exporter reports counts if the command cannot reach the other side", () => {
+  const findings = splitBrainFindings("pve1, pve2, pve3, pve4 / pve5");
+  const { health, headline } = stateOf((id) => (id < 5 ? { ...withLastCutOff(id), findings } : null));
+  assert.match(`${health} ${headline}`, /^CRITICAL split brain: .* pve4 \/ pve5$/);
+  // Version 0.6.0 takes a node with an unknown critical finding for blocked, and would report no split brain.
+  assert.notEqual(findings[0]?.severity, "critical");
 });
 
 test("a node that does not answer is reported as missing if the others have quorum without it, and as unknown if it is still a member", () => {

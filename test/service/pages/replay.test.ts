@@ -32,6 +32,19 @@ test("outages of nodes and links keep their start and end, even if they began be
   assert.equal(up("quorum"), "5000-0");
 });
 
+test("forced votes are a period of their own, which goes on after a restart of the exporter", async () => {
+  const resumed = { kind: "observation-started", quorate: true, members: [1], areVotesForced: true } as const;
+  const { down } = await replay({
+    events: [
+      observing(5000),
+      event(895, { kind: "votes-forced" }, 900),
+      event(500, resumed, 510),
+      event(100, { kind: "votes-restored" }),
+    ],
+  });
+  assert.equal(down("votes"), "900-510 500-100");
+});
+
 test("an added node is not shown as missing before it was added, while a node that left keeps its downtime", async () => {
   const { up, down } = await replay({
     missing: [3],

@@ -7,7 +7,6 @@ import { configEditText } from "../../../src/state/cmap/config-edits.ts";
 import { detectAllFindings } from "../../../src/state/health/explain.ts";
 import type { CorosyncEvent } from "../../../src/state/quorum/corosync-event.ts";
 import { currentQuorumState } from "../../../src/state/quorum/current.ts";
-import { flagBits } from "../../../src/state/quorum/flags.ts";
 import type { State } from "../../../src/state/quorum/state.ts";
 import { metricsOf } from "../../metrics/metrics-of.ts";
 import {
@@ -134,23 +133,6 @@ test("without a node list, a node that corosync has not seen counts as missing",
   assert.doesNotMatch(findingsOf(state), /Nothing has failed/);
   const scrape = parseSamples(await metricsOf(() => state, 1001).render());
   assert.equal(scrape.value("votequorum_missing_voters"), 1);
-});
-
-test("lowered expected votes are reported while they last, unless corosync or a reload has lowered them", () => {
-  const lowered = { expectedVotes: 2 };
-  const after = (...events: CorosyncEvent[]) => findingsOf(run(events, withoutTwo).state);
-  const reread = read(2200, [one, two, three]);
-  const forced = [poll(2100, [1, 3], lowered), reread];
-  assert.match(after(...forced), /^expected-votes-lowered: .* 2 .* 3 /);
-  for (const events of [
-    [...forced, ...membership(2300, [1, 2, 3])],
-    // A reload has removed a node: before and after the list is read.
-    [poll(2100, [1, 3], lowered)],
-    [poll(2100, [1, 3], lowered), read(2200, [one, three])],
-    [poll(2100, [1, 3], { ...lowered, flags: flagBits.quorate | flagBits.last_man_standing }), reread],
-  ]) {
-    assert.doesNotMatch(after(...events), /lowered/);
-  }
 });
 
 test("after a restart of corosync, a node that was stopped earlier is not reported as never having joined", () => {

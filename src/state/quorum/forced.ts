@@ -1,0 +1,78 @@
+// Whether somebody has changed the votes at runtime so that fewer nodes have quorum than corosync.conf requires. This is
+// the one definition of forced quorum, for every mode of votequorum.
+import type { Instant } from "../../instant.ts";
+import { type ClusterConfig, cmapNumber } from "../cmap/cluster-config.ts";
+import { MEMBER, type NodeInfo } from "./corosync-event.ts";
+import { adaptsExpectedVotes } from "./flags.ts";
+import { configuredExpectedVotes, nodeListVotes, trackedExpectedVotes } from "./margin.ts";
+import type { State } from "./state.ts";
+
+/** A number of votes that is in force, and the one that corosync.conf gives. */
+interface VotesDifference {
+  readonly votes: number;
+  readonly configured: number;
+}
+
+export interface ForcedVotes {
+  /** As after `corosync-quorumtool -e`. */
+  readonly loweredExpected: VotesDifference | undefined;
+  /** As after `corosync-quorumtool -v`. */
+  readonly raisedMembers: readonly (VotesDifference & { readonly nodeId: number })[];
+}
+
+/** The statistics are read after the configuration, which can therefore be this much older than its event. */
+const CONFIG_READ_MS = 1_000;
+
+/** The votes that are forced now, if any. */
+export function currentForcedVotes(state: State): ForcedVotes | undefined {
+  return state.known.areVotesForced === true ? compareVotesWithConfig(state) : undefined;
+}
+
+/** Call after a poll. That alone does not prove forced votes, because a reload changes them seconds before it is read. */
+export function suspectForcedVotes(state: State, at: Instant): State {
+  const { known, votesDifferSince = at } = state;
+  if (compareVotesWithConfig(state) !== undefined) return { ...state, votesDifferSince };
+  if (state.areInfosProvisional || (state.votesDifferSince === undefined && !known.areVotesForced)) return state;
+  return { ...state, votesDifferSince: undefined, known: { ...known, areVotesForced: false } };
+}
+
+/** Call after a read of the configuration. The votes are forced if they differed before it, and still do. */
+export function confirmForcedVotes(state: State, at: Instant): State {
+  const { known, votesDifferSince = at } = state;
+  const isConfirmed = at.monotonicMs - votesDifferSince.monotonicMs >= CONFIG_READ_MS;
+  if (!isConfirmed || compareVotesWithConfig(state) === undefined) return state;
+  return { ...state, known: { ...known, areVotesForced: true } };
+}
+
+function compareVotesWithConfig({ infos, config, isUnlisted }: State): ForcedVotes | undefined {
+  const [own] = infos;
+  if (own === undefined || config === undefined || isUnlisted) return undefined;
+  const loweredExpected = findLoweredExpectedVotes(own, config);
+  const raisedMembers = infos.flatMap(({ nodeId, state, votes }) => {
+    if (state !== MEMBER) return [];
+    const configured = config.nodes.find((node) => node.nodeId === nodeId)?.votes ?? votes;
+    return votes > configured ? [{ nodeId, votes, configured }] : [];
+  });
+  return loweredExpected === undefined && raisedMembers.length === 0 ? undefined : { loweredExpected, raisedMembers };
+}
+
+function findLoweredExpectedVotes(own: NodeInfo, config: ClusterConfig): VotesDifference | undefined {
+  const { expectedVotes, qdeviceVotes, flags } = own;
+  // With expected_votes_tracking, corosync does not expect a new node until that has joined.
+  const leastRegular = Math.min(configuredExpectedVotes(config), trackedExpectedVotes(config) ?? Infinity);
+  // corosync raises what was typed to the votes of the members and of the quorum device, even if those are not cast. The
+  // key keeps the number after the other nodes have joined again, when it no longer has an effect.
+  const typed = typedExpectedVotes(config) ?? Infinity;
+  const isTypedInForce = typed < leastRegular && expectedVotes <= typed + qdeviceVotes;
+  // A node that joins such a partition adopts its expected votes, although nothing was typed there.
+  const isAdopted = expectedVotes < leastRegular && !adaptsExpectedVotes(flags);
+  if (!isTypedInForce && !isAdopted) return undefined;
+  const isOverridden = "quorum.expected_votes" in config.quorum;
+  const configured = isOverridden ? configuredExpectedVotes(config) : nodeListVotes(config) + qdeviceVotes;
+  return expectedVotes < configured ? { votes: expectedVotes, configured } : undefined;
+}
+
+/** What `corosync-quorumtool -e` or a reload has last set. corosync leaves it alone when it adapts the expected votes. */
+export function typedExpectedVotes({ quorum }: ClusterConfig): number | undefined {
+  return cmapNumber(quorum, "runtime.votequorum.ev_barrier");
+}
