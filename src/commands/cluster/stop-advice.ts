@@ -1,5 +1,6 @@
 // The advice that `ok-to-stop` gives when too few votes would remain. Each remedy, such as bringing a node back, is
 // simulated first, and is not suggested if the answer would still be NO.
+import { flagsExcludingQdevice } from "../../state/quorum/flags.ts";
 import { listNames, listText } from "../../text.ts";
 import { countRemainingVotes, hasNode, type Partition, sumVotes, type Voter } from "./stop-votes.ts";
 
@@ -26,7 +27,7 @@ export function adviceForTooFewVotes(partition: Partition, stopping: readonly Vo
   if (helps({ ...allBack, repairsDevice: true }))
     return `${bringBack}, and the vote of the quorum device on ${withoutDevice}.`;
   if (leaving.some((node) => leavesEnoughVotes(partition, [node], {}))) return "Ask about fewer nodes at once.";
-  return quorum.qdevice === null
+  return quorum.qdevice === null && !flagsExcludingQdevice.some((flag) => quorum.flags.includes(flag))
     ? "Plan a downtime, or add nodes or a quorum device."
     : "Plan a downtime, or add nodes.";
 }

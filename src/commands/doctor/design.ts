@@ -1,5 +1,6 @@
 // Choices in corosync.conf that work now, but can stop the cluster or mislead somebody later.
 import type { StatusConfig, StatusDocument, StatusQuorum } from "../../api/status.ts";
+import { flagsExcludingQdevice } from "../../state/quorum/flags.ts";
 import { type CheckResult, warning } from "./check.ts";
 
 /** The default cluster names of Debian's package and of crmsh. */
@@ -53,9 +54,12 @@ function checkEvenSplit({
   const votes = nodes.reduce((sum, node) => sum + (node.votes ?? 1), unknownVotes);
   const hasTieBreaker = qdevice !== null || flags.includes("two_node") || flags.includes("auto_tie_breaker");
   if (hasTieBreaker || votes % 2 === 1 || quorumVotes <= votes / 2) return undefined;
+  const remedy = flagsExcludingQdevice.some((flag) => flags.includes(flag))
+    ? "Set auto_tie_breaker."
+    : "Add a quorum device, or set auto_tie_breaker, but never both: corosync does not start with both.";
   return warning(
     "even-split",
-    `If the ${votes} votes split evenly, neither side has quorum. Add a quorum device, or set auto_tie_breaker, but never both: corosync does not start with both. A reload does not activate auto_tie_breaker: it takes a restart of the whole cluster.`,
+    `If the ${votes} votes split evenly, neither side has quorum. ${remedy} A reload does not activate auto_tie_breaker: it takes a restart of the whole cluster.`,
   );
 }
 
