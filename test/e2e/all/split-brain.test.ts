@@ -1,0 +1,54 @@
+// From a cut through forced quorum to the repair by the runbook: what the phone gets, and what each command says.
+import assert from "node:assert/strict";
+import { test } from "node:test";
+import { startCluster } from "../../../lab/cluster.ts";
+import { perform } from "../../../lab/commands.ts";
+import { startExporters, untilConfigured } from "../../../lab/exporter.ts";
+import { until } from "../../../lab/until.ts";
+import { startRecorder } from "../../alerting/delivery/recorder.ts";
+import { says } from "../../commands/doctor/says.ts";
+import { sectionOf } from "../../modes/texts.ts";
+
+const [, FIRST_ADVICE = assert.fail()] =
+  /\*\*Do now:\*\* (.*)/.exec(sectionOf("runbooks/CorosyncSplitBrain.md", "CorosyncSplitBrain")) ?? [];
+const SIDES = "node1, node2 / node3";
+/** The all-clear waits for 2 calm minutes. */
+const ALL_CLEAR_TIMEOUT_MS = 300_000;
+
+test("a split brain is urgent on the phone, and has the advice of its runbook everywhere", async () => {
+  await using cluster = await startCluster({ nodes: 3, timers: "default", resolveNames: true });
+  using phone = await startRecorder(cluster.hostAddress);
+  const exporters = await startExporters(cluster, [`--notify.url=ntfy+${phone.url}/topic`]);
+  for (const exporter of exporters) await untilConfigured(exporter);
+  const type = (line: string) => perform({ cluster, exporters, monitoring: undefined }, line);
+  const titles = () => phone.requests.map(({ headers }) => [headers["priority"], headers["title"]].join(" "));
+  const untilSent = (title: string, timeoutMs?: number) =>
+    until(title, () => phone.requests[titles().indexOf(title)], timeoutMs);
+
+  await type("cut node3");
+  await untilSent("5 lab: node3 has lost quorum");
+  await type("expected 1 node3");
+  await untilSent("4 lab: quorum is forced on node3");
+  const { body } = await untilSent("5 lab: the cluster has a split brain");
+  assert.ok(body.includes(`${SIDES}.\n${FIRST_ADVICE}`), body);
+
+  for (const number of [1, 3]) {
+    const page = await (await exporters[number - 1]?.get("/"))?.text();
+    const texts = [page ?? ""];
+    for (const command of ["status", "status --cluster", "doctor", "why"]) {
+      texts.push(await says(cluster.node(number), command, /split brain/i));
+    }
+    for (const text of texts.map((each) => each.replace(/\s+/g, " "))) {
+      assert.ok(text.includes(SIDES) && text.includes(FIRST_ADVICE), text);
+      assert.doesNotMatch(text, /ring network, and|network card|Check the network|cfgtool -R/);
+    }
+  }
+  await says(cluster.node(1), "status", /^VOTEQUORUM CRITICAL: .* 2$/);
+
+  await type("off node3");
+  await type("boot node3");
+  const allClear = await untilSent("3 lab: all 3 nodes are back", ALL_CLEAR_TIMEOUT_MS);
+  assert.match(allClear.body, /^The cluster had a split brain\.$/m);
+  const sent = titles().join("\n");
+  assert.equal(sent.match(/ back$/gm)?.length, 1, sent);
+});

@@ -1,0 +1,375 @@
+// Advice that changes a cluster, followed as it is written. It must have its effect, and cost nothing that it does not
+// announce.
+import assert from "node:assert/strict";
+import type { ClusterNode } from "../../lab/cluster.ts";
+import { runCommand } from "../../lab/launcher.ts";
+import { until } from "../../lab/until.ts";
+import { findingText } from "../../src/state/health/finding.ts";
+import { says } from "../commands/doctor/says.ts";
+import { addNode, canExpectTooFew, raiseExpectedVotes, withLowExpectedVotes } from "./actions.ts";
+import { assertNormal, canSplit, FORCED, haveQuorum, keepingQuorum, observe, type Row, votesText } from "./judge.ts";
+import { type Mode, qdeviceVotesOf, wordsFor } from "./modes.ts";
+import { type Settings, type Stage, untilComplete, untilCorosync, untilMembers } from "./stage.ts";
+import { commandIn, sectionOf } from "./texts.ts";
+
+const CLUSTER_DOWN = "runbooks/CorosyncClusterDown.md";
+const TOO_HIGH = sectionOf("runbooks/CorosyncExpectedVotesTooHigh.md", "Set them right");
+
+const hasNoTieBreaker = (mode: Mode) => !wordsFor(mode).some((word) => /two_node|tie_breaker|device/.test(word));
+
+export const adviceRows: readonly Row[] = [
+  {
+    name: "force-quorum",
+    async play(stage) {
+      const { first, listed, start } = stage;
+      const others = listed().slice(1);
+      await leaveWithoutQuorum(stage);
+      const announced = await forceQuorum(stage);
+      const forced = await observe(stage);
+      assert.deepEqual([forced.corosync.quorate, forced.codes], [true, [FORCED]], votesText(forced));
+      const steps = forced.findings.map(findingText).join(" ");
+      const reload = commandIn(steps, "corosync-cfgtool");
+      assert.equal(commandIn(sectionOf("runbooks/CorosyncQuorumForced.md", "End it"), "corosync-cfgtool"), reload);
+      await keepingQuorum([first], async () => {
+        await stage.cluster.qnetd.start();
+        for (const [index, node] of others.entries()) await start([node], index + 2);
+        await untilComplete(stage);
+        await stage.reload(reload);
+        await observe(stage);
+      });
+      const end = isAnnouncedFor(stage.mode, announced, "stay too high") ? followFindings : assertNormal;
+      return `${votesText(forced)}; then ${await end(stage)}`;
+    },
+  },
+  {
+    name: "cancel-wait-for-all",
+    appliesTo: ({ name }) => ["two_node", "wait_for_all"].includes(name),
+    async play(stage) {
+      const { first, listed, stop, start } = stage;
+      const majority = listed().slice(0, -1);
+      await stop(listed());
+      await start(majority, majority.length);
+      assert.equal(await haveQuorum([first]), false);
+      const section = sectionOf(CLUSTER_DOWN, "A majority is connected, but there is no quorum");
+      await first.run(commandIn(section, "corosync-cmapctl"));
+      assert.equal(await haveQuorum(majority), true);
+      await keepingQuorum(majority, () => start(listed().slice(-1), listed().length));
+      return assertNormal(stage);
+    },
+  },
+  {
+    name: "end-split-brain",
+    // Two nodes without two_node cannot both have quorum, unless it is forced on both.
+    appliesTo: ({ name }) => name !== "pair",
+    async play(stage) {
+      const { first, listed, cluster, start, stop } = stage;
+      const others = listed().slice(1);
+      await stage.exporterOf(cluster.node(2));
+      // Without its quorum device the node cannot win the vote of qnetd.
+      await stage.stopQdevices([first]);
+      await first.cut();
+      await untilMembers(first, 1);
+      if (!(await haveQuorum([first]))) await forceQuorum(stage);
+      assert.equal(await haveQuorum([first, cluster.node(2)]), true);
+      await says(first, "status --cluster", /split brain.* node1 \/ node2.* - Do not reconnect the partitions yet\./);
+      await keepingQuorum(others, async () => {
+        await stop([first]);
+        await first.heal();
+        await start([first], listed().length);
+      });
+      return assertNormal(stage);
+    },
+  },
+  {
+    name: "lower-raised-votes",
+    async play(stage) {
+      await raiseExpectedVotes(stage);
+      return followFindings(stage);
+    },
+  },
+  {
+    name: "remove-high-expected-votes",
+    settings: (mode) => ({ quorum: { ...mode.quorum, expected_votes: mode.nodes + qdeviceVotesOf(mode) + 1 } }),
+    // With wait_for_all such a cluster never gets quorum.
+    appliesTo: ({ name }) => !["two_node", "wait_for_all"].includes(name),
+    play: followFindings,
+  },
+  {
+    name: "remove-low-expected-votes",
+    appliesTo: canExpectTooFew,
+    settings: withLowExpectedVotes,
+    async play(stage) {
+      const followed = await followFindings(stage);
+      assert.equal(await canSplit(stage), false);
+      return followed;
+    },
+  },
+  {
+    name: "remove-two-node",
+    appliesTo: ({ name }) => name === "two_node",
+    async play(stage) {
+      await addNode(stage);
+      return followFindings(stage);
+    },
+  },
+  {
+    name: "remove-dead-node",
+    async play(stage) {
+      const { mode, listed, first } = stage;
+      const section = sectionOf("runbooks/CorosyncNodeLost.md", "If the node does not come back");
+      await listed().at(-1)?.powerOff();
+      await untilMembers(first, mode.nodes - 1);
+      await observe(stage);
+      await keepingQuorum([first], async () => {
+        await stage.change({ nodes: mode.nodes - 1 });
+        await observe(stage);
+      });
+      return isAnnouncedFor(mode, section, "still expected") ? followFindings(stage) : assertNormal(stage);
+    },
+  },
+  {
+    name: "spare-without-vote",
+    appliesTo: (mode) => wordsFor(mode).length === 0,
+    async play(stage) {
+      const { listed, first } = stage;
+      const section = sectionOf("operate/maintenance.md", "A node in maintenance for longer than 10 minutes");
+      assert.match(section, /Without a quorum device and without options in `quorum`, .* `quorum_votes: 0`/);
+      await keepingQuorum([first], async () => {
+        await stage.change({ votes: listed().map((node) => Number(node !== listed().at(-1))) });
+        await assertNormal(stage);
+        await stage.stop(listed().slice(-1));
+      });
+      const seen = await observe(stage);
+      assert.deepEqual([seen.corosync.totalVotes, seen.codes], [seen.corosync.expectedVotes, []]);
+      return votesText(seen);
+    },
+  },
+  {
+    name: "set-tie-breaker",
+    appliesTo: hasNoTieBreaker,
+    async play(stage) {
+      await says(stage.first, "doctor", /split evenly.* [Ss]et auto_tie_breaker.* restart of the whole cluster/);
+      await restartWholeCluster(stage, { quorum: { ...stage.mode.quorum, auto_tie_breaker: 1 } });
+      return assertSurvivesEvenSplit(stage);
+    },
+  },
+  {
+    name: "add-quorum-device",
+    appliesTo: hasNoTieBreaker,
+    async play(stage) {
+      const { first, listed } = stage;
+      const said = await says(first, "doctor", /split evenly/);
+      if (!/Add\s+a\s+quorum\s+device/.test(said)) {
+        await stage.write({ qdevice: "ffsplit" });
+        await stage.stop([first]);
+        await assert.rejects(first.corosync.start());
+        return "not advised, and corosync does not start with it";
+      }
+      await keepingQuorum(listed(), async () => {
+        await stage.change({ qdevice: "ffsplit" });
+        await stage.startQdevices(listed());
+      });
+      return assertSurvivesEvenSplit(stage);
+    },
+  },
+  {
+    name: "set-up-quorum-device-again",
+    appliesTo: ({ qdevice }) => qdevice !== undefined,
+    async play(stage) {
+      const { listed, mode, change } = stage;
+      assert.match(sectionOf("runbooks/CorosyncQdeviceNotVoting.md", "If some nodes lack the vote"), /all nodes are/);
+      await keepingQuorum(listed(), async () => {
+        await stage.stopQdevices(listed());
+        await change({ qdevice: false });
+        await observe(stage);
+        await change({ qdevice: mode.qdevice ?? false });
+        await stage.startQdevices(listed());
+      });
+      return assertNormal(stage);
+    },
+  },
+  {
+    name: "raise-token",
+    async play(stage) {
+      assert.match(sectionOf("runbooks/CorosyncTokenLate.md", "Raise the token timeout"), /set `token`/);
+      await keepingQuorum(stage.listed(), async () => {
+        await stage.change({ totem: { token: 5_000 } });
+        for (const { run } of stage.listed()) {
+          await until("the token is raised", async () =>
+            (await run("corosync-cmapctl -g runtime.config.totem.token")).includes("5000"),
+          );
+        }
+      });
+      return assertNormal(stage);
+    },
+  },
+  {
+    name: "change-link-address",
+    async play(stage) {
+      const { listed, change, first } = stage;
+      assert.match(sectionOf("runbooks/CorosyncReloadFailed.md", "Change the address of a link"), /add a second one/);
+      const old = first.ringAddresses[1] ?? assert.fail();
+      const moved = old.replace(/\d+$/, "101");
+      const untilConnected = (address: string) =>
+        until(`${address} is connected`, async () =>
+          new RegExp(`->${address}\\) enabled connected`).test(await stage.cluster.node(2).run("corosync-cfgtool -n")),
+        );
+      await keepingQuorum(listed(), async () => {
+        await change({ links: 2 });
+        await untilConnected(old);
+        await change({ links: 1 });
+        await first.run(`ip address add ${moved}/24 dev $(ip -o address show to ${old} | cut -d' ' -f2)`);
+        await change({ links: 2, replace: [`${old}\n`, `${moved}\n`] });
+        await untilConnected(moved);
+      });
+      return assertNormal(stage);
+    },
+  },
+  {
+    name: "restart-in-turn",
+    async play(stage) {
+      const { listed, stop, start } = stage;
+      for (const node of listed()) await stage.exporterOf(node);
+      const restarted: string[] = [];
+      for (const node of listed()) {
+        if (!(await isOkToStop(node))) continue;
+        await keepingQuorum(
+          listed().filter((other) => other !== node),
+          async () => {
+            await stop([node]);
+            await start([node], listed().length);
+            await untilComplete(stage);
+          },
+        );
+        restarted.push(node.name);
+      }
+      return `YES for ${restarted.length} of ${listed().length}; ${await assertNormal(stage)}`;
+    },
+  },
+  {
+    name: "restart-with-new-node-id",
+    appliesTo: ({ nodes }) => nodes > 2,
+    async play(stage) {
+      const { listed, first, cluster } = stage;
+      const last = listed().at(-1) ?? assert.fail();
+      await stage.exporterOf(last);
+      await keepingQuorum([first, cluster.node(2)], async () => {
+        await stage.change({ replace: [`nodeid: ${listed().length}\n`, "nodeid: 9\n"] });
+        await says(last, "status", /If the ID was changed, move this node's services away and restart corosync/);
+        await stage.stop([last]);
+        await stage.start([last], listed().length);
+      });
+      return assertNormal(stage);
+    },
+  },
+  {
+    name: "encrypt-and-rename",
+    async play(stage) {
+      const { first } = stage;
+      await says(first, "doctor", /set crypto_hash and crypto_cipher .* restart the whole cluster/);
+      const totem = { crypto_hash: "sha256", crypto_cipher: "aes256" };
+      await restartWholeCluster(stage, { totem, clusterName: "renamed" });
+      await says(first, "doctor", /^(?!.*neither authenticated).*corosync answers: quorate/);
+      await says(first, "status", /Cluster renamed /);
+      return assertNormal(stage);
+    },
+  },
+];
+
+/** Stops all other nodes and qnetd. A restart takes the quorum that two_node and last_man_standing would keep. */
+async function leaveWithoutQuorum({ first, listed, cluster, stop, start }: Stage): Promise<void> {
+  await cluster.qnetd.stop();
+  const [, ...others] = listed();
+  for (const node of others) await node.corosync.kill();
+  await untilMembers(first, 1);
+  if (await haveQuorum([first])) {
+    await stop([first]);
+    await start([first], 1);
+  }
+}
+
+/** Follows the item of the runbook that names the mode, or else the first. Resolves with that item. */
+async function forceQuorum({ mode, first, status }: Stage): Promise<string> {
+  const items = sectionOf(CLUSTER_DOWN, "Force quorum").match(/^- .*/gm) ?? [];
+  const item = items.find((each) => wordsFor(mode).some((word) => each.includes(word))) ?? items[0] ?? assert.fail();
+  const quorum = await until("status shows no quorum", async () => {
+    const { quorum } = await status(first);
+    return quorum?.quorate === false && !quorum.syncInProgress && quorum;
+  });
+  const { totalVotes, quorumVotes } = quorum;
+  const VOTES = item.includes("lacking") ? 1 + (quorumVotes - totalVotes) : totalVotes;
+  await first.run(commandIn(item, "corosync-quorumtool", { VOTES, NODEID: 1 }));
+  return item;
+}
+
+/** Whether a text has this warning, in a line that names an option of the mode. */
+function isAnnouncedFor({ quorum = {} }: Mode, text: string, warning: string): boolean {
+  const lines = text.split("\n").filter((line) => line.includes(warning));
+  return Object.keys(quorum).some((option) => lines.some((line) => line.includes(option)));
+}
+
+/** Does what the findings about votes say, one after the other. The runbooks have to give the same commands. */
+async function followFindings(stage: Stage): Promise<string> {
+  const followed: string[] = [];
+  for (;;) {
+    const [finding] = (await observe(stage)).findings;
+    if (finding === undefined) return `${followed.join(", then ") || "no advice"}; ${await assertNormal(stage)}`;
+    const steps = finding.nextSteps.join(" ");
+    const command = commandIn(steps, "(?:corosync-\\w+|rm)");
+    assert.ok(!followed.includes(command), `"${command}" did not help`);
+    assert.ok(TOO_HIGH.includes(command.replace(/\d+$/, "VOTES")), command);
+    await follow(stage, steps, command);
+    followed.push(command);
+  }
+}
+
+async function follow(stage: Stage, steps: string, command: string): Promise<void> {
+  const { first, listed, settings } = stage;
+  if (steps.includes("downtime: stop corosync on all nodes")) {
+    await stage.stop(listed());
+    for (const node of listed()) await node.run(command);
+    await stage.start(listed(), listed().length);
+    return untilComplete(stage);
+  }
+  const [, removed] = /remove (\w+) from corosync\.conf on all nodes/.exec(steps) ?? [];
+  await keepingQuorum(listed(), async () => {
+    if (removed === undefined) {
+      await first.run(command);
+    } else {
+      const options = Object.entries(settings().quorum ?? {}).filter(([option]) => option !== removed);
+      await stage.write({ quorum: Object.fromEntries(options) });
+      await stage.reload(command);
+    }
+    await observe(stage);
+  });
+}
+
+async function restartWholeCluster(stage: Stage, changes: Partial<Settings>): Promise<void> {
+  const { listed, stop, write, start } = stage;
+  await stop(listed());
+  await write(changes);
+  await start(listed(), listed().length);
+  await untilComplete(stage);
+}
+
+async function assertSurvivesEvenSplit(stage: Stage): Promise<string> {
+  const { listed, first } = stage;
+  const normal = await assertNormal(stage);
+  await says(first, "doctor", /^(?!.*split evenly).*corosync answers: quorate/);
+  const half = listed().slice(listed().length / 2);
+  for (const node of half) await node.separate();
+  await untilMembers(first, half.length);
+  await untilCorosync(first, "quorum", ({ quorate }) => quorate);
+  assert.equal(await haveQuorum(half), false);
+  return `${normal}; one half keeps quorum`;
+}
+
+/** Asks until the answer is not UNKNOWN, which it is while the exporters learn of a restart. */
+async function isOkToStop(node: ClusterNode): Promise<boolean> {
+  const { exitCode } = await until(`ok-to-stop on ${node.name} knows`, async () => {
+    const outcome = await runCommand(node, ["ok-to-stop"]);
+    assert.notEqual(outcome.exitCode, 3, outcome.stdout);
+    return outcome;
+  });
+  return exitCode === 0;
+}

@@ -1,0 +1,24 @@
+// Every row in every mode to which it applies.
+import { actionRows } from "./actions.ts";
+import { adviceRows } from "./advice.ts";
+import { modes } from "./modes.ts";
+import { startStage } from "./stage.ts";
+
+export interface Cell {
+  /** For example "force-quorum/lms". */
+  readonly name: string;
+  /** Plays it on a new cluster. Resolves with what was seen. */
+  readonly play: () => Promise<string>;
+}
+
+export const cells: readonly Cell[] = [...actionRows, ...adviceRows].flatMap(({ name, appliesTo, settings, play }) =>
+  modes
+    .filter((mode) => appliesTo?.(mode) ?? true)
+    .map((mode) => ({
+      name: `${name}/${mode.name}`,
+      async play() {
+        await using stage = await startStage(mode, settings?.(mode));
+        return await play(stage);
+      },
+    })),
+);
