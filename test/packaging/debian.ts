@@ -9,6 +9,8 @@ import { until } from "../../lab/until.ts";
 const folder = fileURLToPath(new URL(".", import.meta.url));
 
 export interface Debian {
+  /** The words before a command that is to run in it as root. */
+  readonly enter: () => readonly string[];
   /** Runs a shell script as root. Resolves with its output, and rejects if a command fails. */
   run(script: string): Promise<string>;
 }
@@ -21,17 +23,18 @@ export async function bootDebian(node: ClusterNode, release: string | undefined)
   const root = release === undefined ? "/" : execFileSync("sh", [`${folder}root.sh`, release], { encoding: "utf8" });
   const boot = node.spawn(["sh", `${folder}boot.sh`, root.trim()], { stdio: ["ignore", "inherit", "inherit"] });
 
-  async function run(script: string): Promise<string> {
+  function enter(): readonly string[] {
     const pid = String(boot.pid);
     const children = `/proc/${pid}/task/${pid}/children`;
     const init = readFileSync(children, "utf8").trim();
-    return runShell(script, [
+    return [
       ...["nsenter", "--target", init, "--mount", "--pid", "--net", "--uts"],
       ...["--cgroup", "--root", "--wd"],
       ...["env", "-i", "PATH=/usr/sbin:/usr/bin", "HOME=/root", "LC_ALL=C"],
       "DEBIAN_FRONTEND=noninteractive",
-    ]);
+    ];
   }
+  const run = async (script: string) => runShell(script, enter());
   await until("systemd has booted", async () => {
     const state = await run("systemctl is-system-running || true");
     return /running|degraded/.test(state);
@@ -39,5 +42,5 @@ export async function bootDebian(node: ClusterNode, release: string | undefined)
   const config = await node.run("cat /etc/corosync/corosync.conf");
   await run(`cat >/etc/corosync/corosync.conf <<'END'\n${config}END
     systemctl start corosync`);
-  return { run };
+  return { enter, run };
 }

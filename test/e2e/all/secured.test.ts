@@ -87,7 +87,7 @@ test("commands and molly-guard work on a secured cluster", async (t) => {
     await guardSays(/The host reboots/);
   }
 
-  const web = block(`# ${FOLDER}/web.yml`).replace("$2y$10$...", () => hashSync(PASSWORD, 4));
+  const web = block(`# ${FOLDER}/web.yml`).replace("HASH", () => hashSync(PASSWORD, 4));
   const client = block(`# ${FOLDER}/client.yml`);
   const peers = block("peers:");
   const certified = addTo(client, "tls_config", block("cert_file:"));
