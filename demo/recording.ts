@@ -6,6 +6,7 @@ import { readExporterConfig } from "../src/config/config.ts";
 import type { CorosyncDeps } from "../src/corosync/cmap.ts";
 import type * as Exporter from "../src/service/exporter.ts";
 import type * as Parts from "../src/service/parts/all.ts";
+import type { PeerClient } from "../src/peers/reports.ts";
 import { subtractMs, type Instant } from "../src/instant.ts";
 import { openJournal } from "../src/journal/journal.ts";
 import { createLog } from "../src/runtime/log.ts";
@@ -27,6 +28,14 @@ const STORY =
   "This is a recording, not a live cluster: node1 is cut off 15 seconds after the start, and is back 20 seconds later.";
 const HELP = 'Metrics are at /metrics. A recording takes no commands; "exit" or Ctrl-C stops it.';
 
+/** The other nodes exist only in the recording. */
+const noPeers: PeerClient = {
+  ask: () => Promise.resolve([]),
+  askStatus: () => Promise.reject(new Error("no peers")),
+  clientFile: () => undefined,
+  prepare: () => undefined,
+};
+
 export async function playRecording({ flags, page, scheme }: Options): Promise<void> {
   const server = await listen(page);
   const address = await freeAddress({ host: "127.0.0.1", port: 0 });
@@ -39,9 +48,7 @@ export async function playRecording({ flags, page, scheme }: Options): Promise<v
   // Only the compiled program has the manual and the runbooks.
   const compiled = (path: string): Promise<unknown> => import(new URL(`../dist/${path}`, import.meta.url).href);
   const { startExporter } = (await compiled("service/exporter.js")) as typeof Exporter;
-  const { loadParts } = (await compiled("service/parts/all.js")) as typeof Parts;
-  // Its peers exist only in the recording.
-  const createParts = await loadParts(config, { askPeer: () => Promise.resolve([]) });
+  const { createParts } = (await compiled("service/parts/all.js")) as typeof Parts;
   await startExporter(config, {
     build: { version, revision: "recording" },
     addonDirectory: "",
@@ -51,7 +58,7 @@ export async function playRecording({ flags, page, scheme }: Options): Promise<v
     journal: openJournal({ path: config.journalPath }, { log, now, lock: () => true }),
     log,
     now,
-    createParts,
+    createParts: (exporter) => createParts(exporter, noPeers),
     watchCorosync(_options, { apply }) {
       void play(apply);
       return { pump: () => undefined, close: () => Promise.resolve() };

@@ -108,8 +108,12 @@ const lastSignOfLifeSchema = v.object({
   isStopping: v.boolean(),
 });
 
-/** @param isStale whether the exporter kept running after it saved this state, so that it is unknown how it stopped */
-export function parseSavedState(input: unknown, { isStale }: { readonly isStale: boolean }): SavedState {
+export interface RestoreOptions {
+  /** Whether the exporter kept running after its last successful write, as on a full disk, so its end is unknown. */
+  readonly isStale: boolean;
+}
+
+export function parseSavedState(input: unknown, { isStale }: RestoreOptions): SavedState {
   function part(schema: v.GenericSchema<unknown, SavedState>): SavedState {
     const result = v.safeParse(schema, input);
     return result.success ? result.output : {};

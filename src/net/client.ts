@@ -1,10 +1,10 @@
 // The HTTP client of receivers and commands: TLS, login, redirects, and limits on time and size.
 import type { IncomingMessage } from "node:http";
 import { type HttpClient, authHeaderFromUrl } from "../config/client/http-client.ts";
-import type { ConnectionListener } from "./connection.ts";
+import { type Connect, openConnection } from "./connection.ts";
 import { withDeadline } from "./deadline.ts";
 import { type PreparedRequest, sendPreparedRequest, type ConnectionRoute } from "./exchange.ts";
-import { lowPriorityLookup, uncachedNames } from "./lookup.ts";
+import { lowPriorityLookup } from "./lookup.ts";
 import { createNetwork, type Network } from "./network.ts";
 import { RequestError, toRequestError } from "./request-error.ts";
 
@@ -34,8 +34,8 @@ export interface HttpRequest {
    */
   readonly isLowPriority?: boolean | undefined;
   readonly signal?: AbortSignal | undefined;
-  /** Called for each TCP connection, of which a redirect opens another. */
-  readonly onConnected?: ConnectionListener | undefined;
+  /** Opens each TCP connection, of which a redirect needs another. Default: to the present addresses of the name. */
+  readonly connect?: Connect | undefined;
   /** Called when the request has left this host: it may arrive from then on, even if no response does. */
   readonly onSent?: (() => void) | undefined;
 }
@@ -79,17 +79,18 @@ async function sendRequest(request: HttpRequest, client: HttpClient, network: Ne
   const url = new URL(request.url);
   const login = request.authorization ?? authHeaderFromUrl(url);
   const headers = { ...client.headers, ...(login !== undefined && { Authorization: [login] }) };
+  const lookup = request.isLowPriority ? lowPriorityLookup : network.names.lookup;
   return withDeadline(timeoutMs, request.signal, async (signal) => {
     const response = await followRedirects({
       client: { ...client, headers },
-      network: request.isLowPriority ? { ...network, names: uncachedNames(lowPriorityLookup) } : network,
+      network,
       method,
       url: withoutLogin(url),
       route,
       headers: request.headers,
       body,
       signal,
-      onConnected: request.onConnected,
+      connect: request.connect ?? ((server, stop) => openConnection(server, lookup, stop)),
       onSent: request.onSent,
     });
     return readResponse(response, request);

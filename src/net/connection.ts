@@ -4,7 +4,7 @@
 import { connect, isIP, type Socket } from "node:net";
 import { errorCodeOf } from "../text.ts";
 import { unlessAborted } from "./deadline.ts";
-import type { ConnectedHost, HostLookup } from "./lookup.ts";
+import type { HostLookup } from "./lookup.ts";
 import { RequestError } from "./request-error.ts";
 
 interface HostAndPort {
@@ -13,7 +13,7 @@ interface HostAndPort {
   readonly port: number;
 }
 
-export type ConnectionListener = (connection: ConnectedHost) => void;
+export type Connect = (server: HostAndPort, signal: AbortSignal) => Promise<Socket>;
 
 /** How long to wait before also trying the next address, as RFC 8305 recommends. */
 const ATTEMPT_DELAY_MS = 250;
@@ -22,13 +22,10 @@ export async function openConnection(
   { host, port }: HostAndPort,
   lookup: HostLookup,
   signal: AbortSignal,
-  onConnected?: ConnectionListener,
 ): Promise<Socket> {
   const addresses = isIP(host) ? [host] : await resolveHostname(host, lookup, signal);
   signal.throwIfAborted();
-  const socket = await connectToFastestAddress(interleaveIpFamilies(addresses), port, signal);
-  if (socket.remoteAddress !== undefined) onConnected?.({ host, address: socket.remoteAddress });
-  return socket;
+  return connectToFastestAddress(interleaveIpFamilies(addresses), port, signal);
 }
 
 export function hostOf({ hostname }: URL): string {

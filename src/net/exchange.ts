@@ -2,12 +2,12 @@
 // days can pass between alerts and firewalls drop idle connections.
 import { once } from "node:events";
 import http, { type IncomingMessage } from "node:http";
-import type { RequestOptions } from "node:https";
-import { connect } from "node:net";
+import https, { type RequestOptions } from "node:https";
+import net from "node:net";
 import type { Duplex } from "node:stream";
 import type { ConnectionOptions } from "node:tls";
 import type { HttpClient, HttpProxy } from "../config/client/http-client.ts";
-import { type ConnectionListener, hostOf, openConnection } from "./connection.ts";
+import { type Connect, hostOf } from "./connection.ts";
 import { type Network, loadTlsOptions } from "./network.ts";
 import { RequestError } from "./request-error.ts";
 
@@ -27,7 +27,7 @@ export interface PreparedRequest {
   readonly headers: Readonly<Record<string, string>> | undefined;
   readonly body: string | undefined;
   readonly signal: AbortSignal;
-  readonly onConnected: ConnectionListener | undefined;
+  readonly connect: Connect;
   readonly onSent: (() => void) | undefined;
 }
 
@@ -57,14 +57,14 @@ export async function sendPreparedRequest(what: PreparedRequest): Promise<Incomi
   return requestOverSocket(url, { ...options, path, headers }, socket, what);
 }
 
-async function openSocket(url: URL, { route, network, signal, onConnected }: PreparedRequest): Promise<Duplex> {
+async function openSocket(url: URL, { route, signal, connect }: PreparedRequest): Promise<Duplex> {
   if (route !== undefined && "socketPath" in route) {
-    const socket = connect({ path: route.socketPath, signal });
+    const socket = net.connect({ path: route.socketPath, signal });
     await once(socket, "connect");
     return socket;
   }
   const host = route?.hostname ?? hostOf(url);
-  return openConnection({ host, port: portOf(url) }, network.names.lookup, signal, onConnected);
+  return connect({ host, port: portOf(url) }, signal);
 }
 
 function portOf({ protocol, port }: URL): number {
@@ -101,8 +101,7 @@ async function requestOverSocket(
   { body, signal, onSent }: PreparedRequest,
 ): Promise<IncomingMessage> {
   const isTls = url.protocol === "https:";
-  // node:https is loaded only for TLS, because it takes memory.
-  const protocol = isTls ? await import("node:https") : http;
+  const protocol = isTls ? https : http;
   // The agent of HTTPS starts TLS on the socket, and checks the certificate against the host of the URL.
   const connection = isTls ? { agent: false, socket } : { createConnection: () => socket, defaultPort: 80 };
   return new Promise<IncomingMessage>((resolve, reject) => {

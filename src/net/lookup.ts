@@ -4,20 +4,14 @@ import dns from "node:dns";
 /** Resolves with at least one IP address, the preferred one first. */
 export type HostLookup = (hostname: string) => Promise<readonly string[]>;
 
-export interface ConnectedHost {
-  /** The name or IP address that was asked for. */
-  readonly host: string;
-  readonly address: string;
-}
-
 export interface HostNames {
-  /** The addresses to try. Always asks the name servers, so that a receiver that has moved is found at once. */
+  /** The present addresses. Always asks the name servers, so that a receiver that has moved is found at once. */
   readonly lookup: HostLookup;
   /** What the name servers answer now, however long they take. */
   readonly resolve: HostLookup;
-  readonly recordDelivery: (connection: ConnectedHost) => void;
-  /** Returns whether the next attempt goes to an earlier address, so that this failure may not be the receiver's. */
-  readonly recordFailure: (connection: ConnectedHost) => boolean;
+  /** The addresses that last delivered, as far as the name no longer has them. */
+  readonly formerAddresses: (hostname: string) => readonly string[];
+  readonly recordDelivery: (hostname: string, address: string) => void;
 }
 
 /** packaging/start.sh provides 8 threads for lookups, and half of them are kept for the receivers. */
@@ -30,7 +24,7 @@ export const lowPriorityLookup = createDeduplicatedLookup(MAX_LOW_PRIORITY_LOOKU
 
 /** For a process that is too short-lived to remember addresses. */
 export function uncachedNames(lookup: HostLookup = systemLookup): HostNames {
-  return { lookup, resolve: lookup, recordDelivery: () => undefined, recordFailure: () => false };
+  return { lookup, resolve: lookup, formerAddresses: () => [], recordDelivery: () => undefined };
 }
 
 /**

@@ -1,6 +1,6 @@
 // The known addresses of receivers and proxies. A name server is often a guest of the cluster, and so is down just when a
-// page has to be sent (RFC 8767). A second one may then deny an internal name, or give its public address. So no answer
-// removes an address: only its age does, or a delivery through a newer one.
+// page has to be sent (RFC 8767). A second one may then deny an internal name, or give its public address. So the
+// address that last delivered is kept beside the latest answer.
 import { isIP } from "node:net";
 import * as v from "valibot";
 import type { Parsed } from "../api/schema.ts";
@@ -9,7 +9,7 @@ import { waitAtMost } from "../runtime/background.ts";
 import type { Log } from "../runtime/log.ts";
 import { errorCodeOf } from "../text.ts";
 import { interleaveIpFamilies } from "./connection.ts";
-import type { ConnectedHost, HostLookup, HostNames } from "./lookup.ts";
+import type { HostLookup, HostNames } from "./lookup.ts";
 
 /**
  * If DNS takes longer than this, the last known addresses are used. The lookup goes on, and updates them for the next
@@ -18,8 +18,6 @@ import type { ConnectedHost, HostLookup, HostNames } from "./lookup.ts";
 const DNS_WAIT_MS = 200;
 /** Known addresses expire at this age, which the manual names. It covers a cluster that was off over the holidays. */
 const MAX_ADDRESS_AGE_MS = 7 * 86_400_000;
-/** After a failure at one of the latest addresses, the earlier ones come first for this long, which covers the retries. */
-const PREFER_EARLIER_MS = 5 * 60_000;
 const MAX_CACHED_HOSTS = 64;
 const MAX_ADDRESSES_PER_HOST = 8;
 
@@ -34,7 +32,7 @@ const cachedHostSchema = v.object({
   addresses: v.pipe(v.array(addressSchema), v.minLength(1), v.maxLength(MAX_ADDRESSES_PER_HOST)),
   /** The time of the answer, on the real-time clock, because it has to outlast a reboot. */
   resolvedAtMs: v.number(),
-  /** The addresses of earlier answers, in the order in which they are tried. */
+  /** The addresses that last delivered, if the latest answer lacks them, each with the time of its last answer. */
   earlier: v.optional(
     v.pipe(
       v.array(v.object({ address: addressSchema, resolvedAtMs: v.number() })),
@@ -49,13 +47,15 @@ const savedDnsCacheSchema = v.object({ addresses: v.pipe(v.array(cachedHostSchem
 type CachedHost = Parsed<typeof cachedHostSchema>;
 export type SavedDnsCache = Parsed<typeof savedDnsCacheSchema>;
 
-interface KnownHost extends CachedHost {
+type DnsAnswer = Omit<CachedHost, "earlier">;
+
+interface KnownHost extends DnsAnswer {
+  /** The address that last delivered. Most receivers get nothing for months, so until then it is the first answer. */
+  readonly trusted: CachedHost["earlier"];
   /** Whether the last lookup has failed, which is logged once. */
   readonly isStale?: boolean;
-  /** Whether the last delivery went to an earlier address, which is logged once too. */
-  readonly isEarlierInUse?: boolean;
-  /** Where the last attempt has failed, and when on the monotonic clock. */
-  readonly failure?: { readonly at: "latest" | "earlier"; readonly atMs: number } | undefined;
+  /** Whether the last delivery went to a former address, which is logged once too. */
+  readonly isFormerInUse?: boolean;
 }
 
 export interface DnsCache extends HostNames {
@@ -79,7 +79,7 @@ export function createDnsCache(deps: DnsCacheDeps): DnsCache {
   const isUnexpired = (each: Pick<CachedHost, "resolvedAtMs">) =>
     now().realtimeMs - each.resolvedAtMs <= MAX_ADDRESS_AGE_MS;
   const unexpired = () =>
-    hosts.filter(isUnexpired).map((host) => ({ ...host, earlier: host.earlier.filter(isUnexpired) }));
+    hosts.filter(isUnexpired).map((host) => ({ ...host, trusted: host.trusted.filter(isUnexpired) }));
   const known = (hostname: string) => unexpired().find((each) => each.hostname === hostname);
 
   function store(host: KnownHost): void {
@@ -92,7 +92,7 @@ export function createDnsCache(deps: DnsCacheDeps): DnsCache {
       const before = known(hostname);
       if (before?.isStale) log.info({ hostname }, "The name is resolved again");
       const addresses = interleaveIpFamilies(found).slice(0, MAX_ADDRESSES_PER_HOST);
-      store(withAnswer(before, { hostname, addresses, resolvedAtMs: now().realtimeMs, earlier: [] }));
+      store(withAnswer(before, { hostname, addresses, resolvedAtMs: now().realtimeMs }));
       return found;
     } catch (error) {
       const host = known(hostname);
@@ -107,41 +107,18 @@ export function createDnsCache(deps: DnsCacheDeps): DnsCache {
     }
   }
 
-  function prefersEarlier({ failure }: KnownHost): boolean {
-    return failure?.at === "latest" && now().monotonicMs - failure.atMs < PREFER_EARLIER_MS;
-  }
-
-  function takeCandidates(host: KnownHost): readonly string[] {
-    const { addresses, failure } = host;
-    const earlier = host.earlier.map(({ address }) => address);
-    if (failure?.at === "earlier") {
-      // Leave them out once, because a former server that connects faster would otherwise get every attempt.
-      store({ ...host, failure: undefined });
-      return addresses;
-    }
-    return prefersEarlier(host) ? [...earlier, ...addresses] : [...addresses, ...earlier];
-  }
-
-  function recordDelivery({ host: hostname, address }: ConnectedHost): void {
+  function recordDelivery(hostname: string, address: string): void {
     const host = known(hostname);
     if (host === undefined) return;
-    const used = host.earlier.filter((each) => each.address === address);
-    store({ ...host, earlier: used, isEarlierInUse: used.length > 0 });
-    if (used.length === 0 || host.isEarlierInUse) return;
+    const trusted = [...latestOf(host), ...host.trusted].find((each) => each.address === address);
+    if (trusted === undefined) return;
+    const isFormerInUse = !host.addresses.includes(address);
+    store({ ...host, trusted: [trusted], isFormerInUse });
+    if (!isFormerInUse || host.isFormerInUse) return;
     log.warn(
       { hostname, address, resolved: host.addresses },
       "Delivered to an earlier address of a name, and not to its present ones: check this node's name servers",
     );
-  }
-
-  function recordFailure({ host: hostname, address }: ConnectedHost): boolean {
-    const host = known(hostname);
-    if (host === undefined || host.earlier.length === 0) return false;
-    const used = host.earlier.filter((each) => each.address === address);
-    const at = used.length === 0 ? "latest" : "earlier";
-    const earlier = [...host.earlier.filter((each) => !used.includes(each)), ...used];
-    store({ ...host, earlier, failure: { at, atMs: now().monotonicMs } });
-    return at === "latest" && !prefersEarlier(host);
   }
 
   return {
@@ -149,33 +126,41 @@ export function createDnsCache(deps: DnsCacheDeps): DnsCache {
     async lookup(hostname) {
       const answer = resolve(hostname);
       await waitAtMost(DNS_WAIT_MS, answer);
+      return known(hostname)?.addresses ?? answer;
+    },
+    formerAddresses(hostname) {
       const host = known(hostname);
-      return host === undefined ? answer : takeCandidates(host);
+      return host === undefined ? [] : formerOf(host).map(({ address }) => address);
     },
     recordDelivery,
-    recordFailure,
     saved: () => ({
-      addresses: unexpired().map(({ hostname, addresses, resolvedAtMs, earlier }) => ({
-        hostname,
-        addresses,
-        resolvedAtMs,
-        earlier,
-      })),
+      addresses: unexpired().map((host) => {
+        const { hostname, addresses, resolvedAtMs } = host;
+        return { hostname, addresses, resolvedAtMs, earlier: formerOf(host) };
+      }),
     }),
     restore(saved) {
       const { success, output } = v.safeParse(savedDnsCacheSchema, saved);
-      for (const older of success ? output.addresses.filter(isUnexpired) : []) {
-        const newer = known(older.hostname);
-        store(newer === undefined ? older : withAnswer(older, newer));
+      for (const { earlier, ...answer } of success ? output.addresses.filter(isUnexpired) : []) {
+        const older = { ...answer, trusted: earlier.filter(isUnexpired) };
+        const { addresses, resolvedAtMs } = known(older.hostname) ?? older;
+        store(withAnswer(older, { ...answer, addresses, resolvedAtMs }));
       }
     },
   };
 }
 
-/** Keeps the oldest of the addresses that the answer lacks, because the last one that delivered is among those. */
-function withAnswer(before: KnownHost | undefined, answer: CachedHost): KnownHost {
-  if (before === undefined) return answer;
-  const replaced = before.addresses.map((address) => ({ address, resolvedAtMs: before.resolvedAtMs }));
-  const earlier = [...before.earlier, ...replaced].filter(({ address }) => !answer.addresses.includes(address));
-  return { ...before, ...answer, earlier: earlier.slice(0, MAX_ADDRESSES_PER_HOST), isStale: false };
+/** An answer renews the trusted addresses that it has, and replaces none. */
+function withAnswer(before: KnownHost | undefined, answer: DnsAnswer): KnownHost {
+  const kept = before?.trusted.length ? before.trusted : latestOf(before ?? answer);
+  const trusted = kept.map((each) => latestOf(answer).find(({ address }) => address === each.address) ?? each);
+  return { ...before, ...answer, trusted, isStale: false };
+}
+
+function latestOf({ addresses, resolvedAtMs }: DnsAnswer): KnownHost["trusted"] {
+  return addresses.map((address) => ({ address, resolvedAtMs }));
+}
+
+function formerOf({ trusted, addresses }: KnownHost): KnownHost["trusted"] {
+  return trusted.filter(({ address }) => !addresses.includes(address));
 }

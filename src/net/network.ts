@@ -1,6 +1,6 @@
 // The addresses and TLS settings that all outgoing connections share, and that can be loaded before they are needed.
 import { isIP } from "node:net";
-import type { ConnectionOptions, SecureContext, SecureContextOptions } from "node:tls";
+import { checkServerIdentity, type ConnectionOptions, type SecureContext, type SecureContextOptions } from "node:tls";
 import type { HttpClient } from "../config/client/http-client.ts";
 import { hostOf } from "./connection.ts";
 import { unlessAborted } from "./deadline.ts";
@@ -29,7 +29,7 @@ export async function prepareConnection(
   const mayUseTls = url.protocol !== "http:";
   const [addresses] = await Promise.allSettled([
     isIP(host) ? Promise.resolve([host]) : names.resolve(host),
-    ...(mayUseTls ? [secureContexts.get(tls), import("node:https")] : []),
+    mayUseTls ? secureContexts.get(tls) : undefined,
   ]);
   return { isResolved: addresses.status === "fulfilled" };
 }
@@ -44,7 +44,6 @@ export async function loadTlsOptions(
   const options = { rejectUnauthorized, secureContext: await loadSecureContext(network, tls, signal) };
   if (servername === undefined || isIP(servername) === 0) return { ...options, servername };
   // Prometheus allows an IP address as `server_name`. SNI does not, and Node.js refuses one from version 25 on.
-  const { checkServerIdentity } = await import("node:tls");
   return { ...options, checkServerIdentity: (_host, certificate) => checkServerIdentity(servername, certificate) };
 }
 

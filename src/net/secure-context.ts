@@ -1,6 +1,6 @@
 // Caches TLS contexts, so that clients with the same settings share one. A client without its own CA uses the system's CA
 // certificates, which take megabytes and block for 25 ms when parsed.
-import type { SecureContext, SecureContextOptions } from "node:tls";
+import { createSecureContext, type SecureContext, type SecureContextOptions } from "node:tls";
 import { isDeepStrictEqual } from "node:util";
 import { readSystemCaBundles } from "../config/client/system-authorities.ts";
 import { createSerialTask } from "../runtime/background.ts";
@@ -24,8 +24,6 @@ export function createSecureContextCache(readAuthorities = readSystemCaBundles):
   let authorities: Promise<Buffer[] | undefined> | undefined;
 
   async function get(tls: SecureContextOptions): Promise<SecureContext> {
-    // node:tls is loaded only for TLS, because it takes memory.
-    const { createSecureContext } = await import("node:tls");
     const ca = tls.ca ?? (await (authorities ??= readAuthorities()));
     const key = JSON.stringify(tls);
     // Prometheus accepts an intermediate CA or the server's own certificate in `ca_file`, whereas OpenSSL wants the root.

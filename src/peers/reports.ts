@@ -46,6 +46,8 @@ interface PeerClientDeps {
   readonly status: () => StatusDocument;
   readonly network: Network;
   readonly log: Log;
+  /** Takes an exception from a timer, where no caller could catch it. */
+  readonly onError: (error: unknown) => void;
   /** Default: reads the file that the commands use by default. */
   readonly readFile?: () => Promise<ClientFile>;
 }
@@ -54,6 +56,7 @@ export function createPeerClient({
   status,
   network,
   log,
+  onError,
   readFile = () => readClientFile(undefined),
 }: PeerClientDeps): PeerClient {
   /** The last failure that was logged, by node ID. */
@@ -100,9 +103,9 @@ export function createPeerClient({
    * Queries this exporter once, because loading the TLS settings and checking a password for the first time would take
    * much of the time that peers wait.
    */
-  function askItself(): void {
+  async function askItself(): Promise<void> {
     const { nodeId } = status();
-    if (nodeId !== null) void askOrLog(nodeId);
+    if (nodeId !== null) await askOrLog(nodeId);
   }
 
   return {
@@ -117,7 +120,7 @@ export function createPeerClient({
     clientFile: () => file,
     prepare() {
       void reloadFile();
-      setTimeout(askItself, WARM_UP_AFTER_MS).unref();
+      setTimeout(() => void askItself().catch(onError), WARM_UP_AFTER_MS).unref();
     },
   };
 }

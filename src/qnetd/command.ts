@@ -15,7 +15,7 @@ import { readWebConfig } from "../config/web/web-config.ts";
 import { now } from "../runtime/clock.ts";
 import { loadAddon, type ProcessAddon } from "../corosync/addon.ts";
 import { type AddRoutes, sendMetrics, sendText } from "../service/http/app.ts";
-import { addDocsAndAssetRoutes } from "../service/http/runbooks.ts";
+import { loadDocsAndAssetRoutes } from "../service/http/runbooks.ts";
 import { startServer } from "../service/http/server.ts";
 import { openJournal } from "../journal/journal.ts";
 import type { Log } from "../runtime/log.ts";
@@ -121,6 +121,7 @@ async function startQnetdExporter(
 }
 
 function createQnetdRoutes(device: QnetdMonitor, telemetryPath: string): AddRoutes {
+  const addDocsAndAssetRoutes = loadDocsAndAssetRoutes();
   return (app, { isControl }) => {
     app.get(telemetryPath, async (request, response) => {
       sendMetrics(request, response, await renderQnetdMetrics(device.clusters()));

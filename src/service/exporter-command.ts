@@ -14,7 +14,7 @@ import { createConfigSource } from "./config-source.ts";
 import { startExporter } from "./exporter.ts";
 import { openJournal } from "../journal/journal.ts";
 import { runService } from "./lifecycle.ts";
-import { loadParts } from "./parts/all.ts";
+import { createParts, loadLibraries } from "./parts/all.ts";
 
 /** Returns the exit code. */
 export async function run(argv: readonly string[], deps: CommandDeps): Promise<number> {
@@ -35,7 +35,8 @@ async function runExporter(argv: readonly string[], { env, addonDirectory, build
     log.info(loggableSettings(config), "Settings");
     // Validate the web config first. systemd retries a failed start, so it must fail before alerts or events are written.
     if (config.webConfigFile !== undefined) await readWebConfig(config.webConfigFile);
-    const createParts = await loadParts(config);
+    await loadLibraries(config);
+    loadCmapAddon(addonDirectory);
     const journal = openJournal({ path: config.journalPath }, { log, now, lock: addon.flock });
     const controlSocket = controlSocketPath(env);
     const exporter = await startExporter(config, {
@@ -45,7 +46,7 @@ async function runExporter(argv: readonly string[], { env, addonDirectory, build
       hostname: hostname(),
       // systemd creates the folder. Without it there is no control socket, and commands use the port.
       controlSocket: existsSync(dirname(controlSocket)) ? controlSocket : undefined,
-      configSource,
+      configSource: { read: () => configSource.read().then(loadLibraries), keep: configSource.keep },
       configRefusal,
       journal,
       log,
@@ -55,4 +56,13 @@ async function runExporter(argv: readonly string[], { env, addonDirectory, build
     // `ready` rejects, and so ends the service, if the file at --journal.path is not a journal.
     return { ...exporter, ready: journal.ready };
   });
+}
+
+/** corosync may first answer after an upgrade, which would then bring the addon of another version into this process. */
+function loadCmapAddon(directory: string): void {
+  try {
+    loadAddon(directory, "cmap");
+  } catch {
+    // libcmap may be installed later. The first read of cmap tries again, and reports a failure.
+  }
 }

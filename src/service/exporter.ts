@@ -44,7 +44,7 @@ interface RunningExporter {
   readonly close: () => Promise<void>;
 }
 
-/** Starts the exporter, even if corosync, the disk or a part fails. Rejects only if it cannot listen. */
+/** Starts the exporter, even if corosync, the disk or a part fails. Rejects if it cannot listen or read its own files. */
 export async function startExporter(config: Config, deps: ExporterDeps): Promise<RunningExporter> {
   const { journal, log, now, bootId } = deps;
   let isStopping = false;
@@ -58,9 +58,8 @@ export async function startExporter(config: Config, deps: ExporterDeps): Promise
       read: () => Promise.resolve(config),
       keep: () => Promise.resolve(),
       ...deps.configSource,
-      async apply(next) {
-        if (!(await parts.configure(next)))
-          throw new Error("an internal error kept it from being applied, see the log");
+      apply(next) {
+        if (!parts.configure(next)) throw new Error("an internal error kept it from being applied, see the log");
       },
       log,
     },
@@ -75,9 +74,11 @@ export async function startExporter(config: Config, deps: ExporterDeps): Promise
   });
 
   const { events, knownEvents, subscribe } = journal;
-  const feed = { state: store.state, status, events, knownEvents, subscribe };
+  const feed = { state: store.state, status, events, telemetryPath: config.telemetryPath };
   const { statusPageUrl } = web;
-  parts.attach(deps.createParts({ ...feed, log, now, statusPageUrl, ownFindings, save: persistence.save }));
+  parts.attach(
+    deps.createParts({ ...feed, knownEvents, log, now, statusPageUrl, ownFindings, save: persistence.save }),
+  );
   store.subscribe((changes, state) => {
     parts.update(changes, state);
     if (changes.length === 0) return;
@@ -86,20 +87,19 @@ export async function startExporter(config: Config, deps: ExporterDeps): Promise
       for (const change of changes) logChange(log, change);
     }, LOG_DELAY_MS);
   });
-  await parts.configure(config);
+  const isConfigured = parts.configure(config);
 
   const saveTimer = setInterval(persistence.refresh, SAVE_INTERVAL_MS);
   const corosync = (deps.watchCorosync ?? watchCorosync)({ ...config, ...deps }, { apply: store.apply, log, now });
   const routeDeps: RouteDeps = {
     ...feed,
-    telemetryPath: config.telemetryPath,
+    subscribe,
     metrics() {
       // Apply corosync's queued events first. After a stall of this process, the scrape could otherwise overtake them.
       corosync.pump();
       return metrics();
     },
     isReady: () => store.state().polledAt !== undefined,
-    prepareStatus: parts.prepareStatus,
     reports: () => parts.read("messages"),
   };
   await web.listen((app, options) => {
@@ -108,6 +108,8 @@ export async function startExporter(config: Config, deps: ExporterDeps): Promise
     parts.addRoutes(app, options);
   });
   reloader.start();
+  // A reload that fails is reported and repeated, so the node is not left without receivers unnoticed.
+  if (!isConfigured) void reloader.reload();
 
   return {
     summary,

@@ -14,8 +14,6 @@ export interface Guard {
   readonly name: string;
   /** Returns undefined if `call` throws. */
   readonly run: <Result>(call: () => Result) => Result | undefined;
-  /** Resolves with false if `call` throws or rejects. */
-  readonly runAsync: (call: () => Promise<unknown> | undefined) => Promise<boolean>;
   /** Takes an error that the part has caught itself, as in one of its timers. */
   readonly report: (error: unknown) => void;
   readonly errors: () => number;
@@ -54,15 +52,6 @@ export function createGuard(part: FailedPart, { log, now }: GuardDeps): Guard {
       } catch (error) {
         report(error);
         return undefined;
-      }
-    },
-    async runAsync(call) {
-      try {
-        await call();
-        return true;
-      } catch (error) {
-        report(error);
-        return false;
       }
     },
     report,

@@ -1,9 +1,10 @@
 // The one interface between the exporter proper and what attaches to it: alerting, `why` and the pages.
 import type { ReceiverReport } from "../api/messages.ts";
 import type { AlertmanagerStatus, ReceiverStatus, StatusDocument } from "../api/status.ts";
-import type { Config } from "../config/config.ts";
+import type { ReceiversConfig } from "../config/receivers/receivers-file.ts";
 import type { Instant } from "../instant.ts";
 import type { Journal } from "../journal/journal.ts";
+import type { RestoreOptions } from "../journal/saved-state.ts";
 import type { Log } from "../runtime/log.ts";
 import type { Finding } from "../state/health/finding.ts";
 import type { MissingNodesReason } from "../state/health/redundancy-findings.ts";
@@ -14,12 +15,14 @@ import type { Guard } from "./guard.ts";
 import type { AddRoutes } from "./http/app.ts";
 
 /** What the exporter offers to a part. Nothing here changes the state. */
-export interface ExporterView extends Pick<Journal, "events" | "knownEvents" | "subscribe"> {
+export interface ExporterView extends Pick<Journal, "events" | "knownEvents"> {
   readonly log: Log;
   readonly now: () => Instant;
   readonly state: () => State;
   readonly status: () => StatusDocument;
   readonly statusPageUrl: () => string;
+  /** The value of `--web.telemetry-path`. */
+  readonly telemetryPath: string;
   /** What is wrong with the exporter itself: its configuration, certificates, addresses and parts. */
   readonly ownFindings: () => readonly Finding[];
   /** Call when the result of the part's `saved` may have changed. */
@@ -30,23 +33,16 @@ export interface ExporterView extends Pick<Journal, "events" | "knownEvents" | "
 export interface Part {
   readonly guard: Guard;
   /** Called at the start, and at each reload. */
-  readonly configure?: (config: Config) => Promise<void>;
+  readonly configure?: (config: ReceiversConfig) => void;
   /** Called after each batch of events, in the same tick, once the journal has them. */
   readonly update?: (changes: readonly Change[], state: State) => void;
   /** The fields that the part keeps in the journal, as plain JSON. */
   readonly saved?: () => object;
   /** Called once, with all that the journal has. The content is not validated. */
   readonly restore?: (saved: unknown, options: RestoreOptions) => void;
-  /** Called before a status is served, for a part that loads its code only when it is needed. */
-  readonly prepareStatus?: () => Promise<void>;
-  readonly facts?: () => PartFactReaders;
+  readonly facts?: { readonly [Name in keyof PartFacts]?: () => PartFacts[Name] };
   readonly addRoutes?: AddRoutes;
   readonly close?: () => Promise<void>;
-}
-
-export interface RestoreOptions {
-  /** Whether the previous process kept running after its last successful write, as on a full disk. */
-  readonly isStale: boolean;
 }
 
 /** What parts add to the status and to the metrics. */
@@ -62,5 +58,3 @@ export interface PartFacts {
   /** Quorum losses that ended before any Alertmanager accepted the alert. */
   readonly missed: number | undefined;
 }
-
-export type PartFactReaders = { readonly [Name in keyof PartFacts]?: () => PartFacts[Name] };

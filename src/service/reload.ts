@@ -35,7 +35,7 @@ export interface Reloader {
 }
 
 interface ReloaderDeps extends Pick<ConfigSource, "read" | "keep"> {
-  readonly apply: (config: Config) => Promise<void>;
+  readonly apply: (config: Config) => void;
   readonly log: Log;
 }
 
@@ -68,7 +68,7 @@ export function createReloader(first: StartupConfig, { read, keep, apply, log }:
     try {
       const next = await read();
       if (!wasRequested) assertNoFileEmptied(config, next);
-      await apply(next);
+      apply(next);
       config = next;
       refusal = undefined;
       for (const warning of config.warnings) log.warn(warning);

@@ -1,20 +1,29 @@
-// A page needs no disk once its code is loaded, and a failed load does not end paging for good.
+// A library is imported once, so that a page needs no disk, and a failed import says what to do.
 import assert from "node:assert/strict";
+import { writeFileSync } from "node:fs";
+import { join } from "node:path";
 import { test } from "node:test";
 import { loadOnce } from "../../src/config/files/load-once.ts";
+import { folderOf } from "../service/http/serve.ts";
 
-test("a module is loaded once, also for callers that ask while it is loading", async (t) => {
-  const importModule = t.mock.fn(() => Promise.resolve("module"));
-  const load = loadOnce(importModule);
-  assert.deepEqual(await Promise.all([load(), load()]), ["module", "module"]);
-  assert.equal(await load(), "module");
-  assert.equal(importModule.mock.callCount(), 1);
+test("a library is imported once, also for callers that ask while it is loading", async (t) => {
+  const path = join(folderOf(t, { "library.mjs": "export const name = 'library';" }), "library.mjs");
+  const importLibrary = t.mock.fn(() => import(path) as Promise<{ readonly name: string }>);
+  const load = loadOnce("library", importLibrary);
+  const loaded = [...(await Promise.all([load(), load()])), await load()];
+  assert.deepEqual(
+    loaded.map(({ name }) => name),
+    ["library", "library", "library"],
+  );
+  assert.equal(importLibrary.mock.callCount(), 1);
 });
 
-test("a failed load is tried again", async (t) => {
-  const importModule = t.mock.fn(() => Promise.resolve("module"));
-  importModule.mock.mockImplementationOnce(() => Promise.reject(new Error("EIO")));
-  const load = loadOnce(importModule);
-  await assert.rejects(load(), /EIO/);
-  assert.equal(await load(), "module");
+test("a library that has failed to load asks for a restart, because Node.js keeps the failure", async (t) => {
+  const path = join(folderOf(t, { "library.mjs": "export const name = 'half of a fi" }), "library.mjs");
+  const load = loadOnce("broken", () => import(path));
+  await assert.rejects(load(), /Cannot load the library broken \(.+\): restart votequorum-exporter/s);
+
+  writeFileSync(path, "export const name = 'library';");
+  await assert.rejects(import(path));
+  await assert.rejects(load(), /restart votequorum-exporter/);
 });

@@ -8,7 +8,7 @@ import { at } from "../state/quorum/events.ts";
 
 const OLD = ["192.0.2.1"];
 const NEW = ["192.0.2.2"];
-const connectionTo = ([address = ""]: readonly string[]) => ({ host: "phone.test", address });
+const WRONG = ["198.51.100.1"];
 const DAY_MS = 86_400_000;
 const noSuchName = Object.assign(new Error("no such name"), { code: "ENOTFOUND" });
 
@@ -33,18 +33,19 @@ function start(t: TestContext) {
   });
   const wait = (ms: number) => clock.runUntil(clock.nowMs() + ms);
 
-  /** What a request has after this time. */
+  /** The addresses that an attempt has after this time: the present ones, and then the former. */
   async function lookUp(server: HostLookup, ms = 200, hostname = "phone.test") {
     nameServer = server;
     let result: readonly string[] | "failed" | "waiting" = "waiting";
     names.lookup(hostname).then(
-      (addresses) => (result = addresses),
+      (addresses) => (result = [...addresses, ...names.formerAddresses(hostname)]),
       () => (result = "failed"),
     );
     await wait(ms);
     return result;
   }
-  return { names, levels, lookUp, wait };
+  const deliverTo = ([address = ""]: readonly string[]) => names.recordDelivery("phone.test", address);
+  return { names, levels, lookUp, deliverTo, wait };
 }
 
 function savedAt(ms: number, addresses: unknown = OLD) {
@@ -69,7 +70,7 @@ test("a changed DNS address comes first at once if the answer is fast, and from 
   await lookUp(answers(OLD));
   assert.deepEqual(await lookUp(answers(NEW, 150)), [...NEW, ...OLD]);
   assert.deepEqual(await lookUp(answers(OLD, 5_000), 5_000), [...NEW, ...OLD]);
-  assert.deepEqual(await lookUp(hangs), [...OLD, ...NEW]);
+  assert.deepEqual(await lookUp(hangs), OLD);
 });
 
 test('"no such name" keeps the known addresses, but is reported to whoever checks the name', async (t) => {
@@ -80,59 +81,51 @@ test('"no such name" keeps the known addresses, but is reported to whoever check
   assert.deepEqual(levels, ["warn"]);
 });
 
-test("an earlier address stays a candidate until a newer one has delivered", async (t) => {
-  const { names, lookUp, levels } = start(t);
+test("a former address is kept until a newer one has delivered, and its use is logged once", async (t) => {
+  const { lookUp, deliverTo, levels } = start(t);
   await lookUp(answers(OLD));
   await lookUp(answers(NEW));
-  names.recordDelivery(connectionTo(OLD));
-  names.recordDelivery(connectionTo(OLD));
+  deliverTo(OLD);
+  deliverTo(OLD);
   assert.deepEqual(levels, ["warn"]);
   assert.deepEqual(await lookUp(answers(NEW)), [...NEW, ...OLD]);
-  names.recordDelivery(connectionTo(NEW));
+  deliverTo(NEW);
   assert.deepEqual(await lookUp(answers(NEW)), NEW);
+  assert.deepEqual(await lookUp(answers(WRONG)), [...WRONG, ...NEW]);
 });
 
-test("an earlier address survives a restart, and expires 7 days after the last answer that had it", async (t) => {
-  const { names, lookUp, wait } = start(t);
+test("a former address survives a restart, and expires 7 days after the last answer that had it", async (t) => {
+  const { names, lookUp, deliverTo, wait } = start(t);
+  await lookUp(answers(OLD));
+  await wait(DAY_MS);
   await lookUp(answers(OLD));
   await wait(7 * DAY_MS - 1_000);
   await lookUp(answers(NEW));
   const saved: unknown = JSON.parse(JSON.stringify(names.saved()));
-  names.recordDelivery(connectionTo(NEW));
+  deliverTo(NEW);
   names.restore(saved);
   assert.deepEqual(await lookUp(answers(NEW)), [...NEW, ...OLD]);
   await wait(1_000);
   assert.deepEqual(await lookUp(answers(NEW)), NEW);
+  assert.deepEqual(await lookUp(answers(WRONG)), [...WRONG, ...NEW], "the newer address has taken its place");
 });
 
-test("the address that has delivered outlasts any number of other answers", async (t) => {
+test("no sequence of answers displaces the address that has delivered", async (t) => {
+  const { lookUp, deliverTo } = start(t);
+  await lookUp(answers([...NEW, ...OLD]));
+  deliverTo(OLD);
+  for (let index = 0; index < 20; index += 1) await lookUp(answers(index === 5 ? OLD : [`203.0.113.${index}`]));
+  assert.deepEqual(await lookUp(answers(WRONG)), [...WRONG, ...OLD]);
+});
+
+test("the addresses that versions 0.5.0 and 0.6.0 have saved are read", async (t) => {
   const { names, lookUp } = start(t);
-  await lookUp(answers(OLD));
-  for (let index = 0; index < 20; index += 1) await lookUp(answers([`198.51.100.${index}`]));
-  const { addresses, earlier } = names.saved().addresses[0] ?? assert.fail();
-  assert.deepEqual([addresses, earlier.length, earlier[0]?.address], [["198.51.100.19"], 8, OLD[0]]);
-});
-
-test("after a failure at the latest address, the earlier one comes first for 5 minutes", async (t) => {
-  const { names, lookUp, wait } = start(t);
-  await lookUp(answers(OLD));
-  assert.equal(names.recordFailure(connectionTo(OLD)), false);
-  await lookUp(answers(NEW));
-  assert.equal(names.recordFailure(connectionTo(NEW)), true);
-  assert.deepEqual(await lookUp(answers(NEW)), [...OLD, ...NEW]);
-  // The earlier address has had its turn, so this failure is the receiver's.
-  assert.equal(names.recordFailure(connectionTo(NEW)), false);
-  await wait(300_000);
-  assert.deepEqual(await lookUp(answers(NEW)), [...NEW, ...OLD]);
-});
-
-test("after a failure at an earlier address, one attempt goes to the latest alone", async (t) => {
-  const { names, lookUp } = start(t);
-  await lookUp(answers(OLD));
-  await lookUp(answers(NEW));
-  assert.equal(names.recordFailure(connectionTo(OLD)), false);
-  assert.deepEqual(await lookUp(answers(NEW)), NEW);
-  assert.deepEqual(await lookUp(answers(NEW)), [...NEW, ...OLD]);
+  const resolvedAtMs = at(0).realtimeMs;
+  const earlier = [...OLD, ...NEW].map((address) => ({ address, resolvedAtMs }));
+  names.restore({ addresses: [{ hostname: "five.test", addresses: OLD, resolvedAtMs }] });
+  names.restore({ addresses: [{ hostname: "six.test", addresses: WRONG, resolvedAtMs, earlier }] });
+  assert.deepEqual(await lookUp(answers(WRONG), 200, "five.test"), [...WRONG, ...OLD]);
+  assert.deepEqual(await lookUp(fails, 200, "six.test"), [...WRONG, ...OLD, ...NEW]);
 });
 
 test("cached addresses from the journal are used until 7 days after the last DNS answer", async (t) => {

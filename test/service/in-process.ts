@@ -11,9 +11,10 @@ import type { StatusDocument } from "../../src/api/status.ts";
 import { readExporterConfig } from "../../src/config/config.ts";
 import type { Instant } from "../../src/instant.ts";
 import { type Journal, openJournal } from "../../src/journal/journal.ts";
+import type { PeerClient } from "../../src/peers/reports.ts";
 import { startExporter } from "../../src/service/exporter.ts";
 import type { ExporterView, Part } from "../../src/service/part.ts";
-import { loadParts } from "../../src/service/parts/all.ts";
+import { createParts } from "../../src/service/parts/all.ts";
 import type { CorosyncEvent } from "../../src/state/quorum/corosync-event.ts";
 import { at } from "../state/quorum/events.ts";
 
@@ -45,6 +46,13 @@ export interface InProcessService {
   readonly close: () => Promise<void>;
 }
 
+const noPeers: PeerClient = {
+  ask: () => Promise.resolve([]),
+  askStatus: () => Promise.reject(new Error("no peers")),
+  clientFile: () => undefined,
+  prepare: () => undefined,
+};
+
 export async function startInProcess(t: TestContext, options: Options = {}): Promise<InProcessService> {
   const { folder = mkdtempSync(join(tmpdir(), "votequorum-service-")) } = options;
   const { changeView = (view: ExporterView) => view, changePart = (part: Part) => part } = options;
@@ -60,7 +68,6 @@ export async function startInProcess(t: TestContext, options: Options = {}): Pro
   };
   const read = () => readExporterConfig(["--web.listen-address=127.0.0.1:0", ...flags], {});
   const config = await read();
-  const createParts = await loadParts(config, options.asksPeers ? {} : { askPeer: () => Promise.resolve([]) });
   const journal = openJournal({ path: join(folder, "journal.jsonl") }, { log, now, lock: () => true });
   const socketPath = join(folder, "control.sock");
   let applyEvents: (events: readonly CorosyncEvent[]) => void = ignore;
@@ -74,7 +81,7 @@ export async function startInProcess(t: TestContext, options: Options = {}): Pro
     journal,
     log,
     now,
-    createParts: (view) => createParts(changeView(view)).map(changePart),
+    createParts: (view) => createParts(changeView(view), options.asksPeers ? undefined : noPeers).map(changePart),
     watchCorosync(_options, { apply }) {
       applyEvents = apply;
       return { pump: ignore, close: () => Promise.resolve() };

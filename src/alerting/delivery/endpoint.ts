@@ -4,10 +4,9 @@ import { isDeepStrictEqual } from "node:util";
 import type { ReceiverStatus } from "../../api/status.ts";
 import type { EndpointConfig, ReceiverTarget } from "../../config/receivers/endpoint-config.ts";
 import { type HttpRequest, type HttpResponse, isSuccess } from "../../net/client.ts";
-import type { ConnectionListener } from "../../net/connection.ts";
-import type { ConnectedHost, HostNames } from "../../net/lookup.ts";
 import { withBoundedWait } from "../../runtime/background.ts";
 import { errorText } from "../../text.ts";
+import { tryKnownAddresses } from "./addresses.ts";
 import { assertAccepted, type RefusalExplainer, RejectedError, noResponseError, UnconfirmedError } from "./answer.ts";
 import { createReceiverLog } from "./receiver-log.ts";
 import type { ReceiverDeps, ReceiverKind } from "./receiver.ts";
@@ -135,21 +134,20 @@ export function createReceiverEndpoint<To extends ReceiverTarget>(
       use(next);
     },
     reload,
-    async request(request, objection) {
-      let wasSent = false;
-      const onSent = () => {
-        wasSent = true;
-        request.onSent?.();
-      };
-      return recordingAddresses(network.names, async (onConnected) => {
-        const response = await send({ ...request, onConnected, onSent }).catch((failure: unknown) => {
+    request: (request, objection) =>
+      tryKnownAddresses(network.names, async ({ connect, isAtFormerAddress }) => {
+        let wasSent = false;
+        const onSent = () => {
+          wasSent = true;
+          request.onSent?.();
+        };
+        const response = await send({ ...request, connect, onSent }).catch((failure: unknown) => {
           throw noResponseError(failure, wasSent);
         });
-        if (!isSuccess(response)) noteRetryAfter(response);
+        if (!isSuccess(response) && !isAtFormerAddress()) noteRetryAfter(response);
         assertAccepted(response, objection);
         return response;
-      });
-    },
+      }),
     count,
     report,
     forgetError() {
@@ -170,23 +168,6 @@ export function createReceiverEndpoint<To extends ReceiverTarget>(
     waitMs: () => Math.max(0, notBeforeMs - now().monotonicMs),
     status: () => ({ kind, name: target.name, error, sent, failed }),
   };
-}
-
-/** Makes one attempt, and records its result for the addresses that it has connected to. */
-export async function recordingAddresses<Result>(
-  names: HostNames,
-  attempt: (onConnected: ConnectionListener) => Promise<Result>,
-): Promise<Result> {
-  const connections: ConnectedHost[] = [];
-  try {
-    const result = await attempt((connection) => connections.push(connection));
-    connections.forEach(names.recordDelivery);
-    return result;
-  } catch (failure) {
-    // A refusal can come from a stranger at a wrong address, so it must not delay the attempt at the earlier one.
-    const hasOtherAddress = connections.map(names.recordFailure).includes(true);
-    throw hasOtherAddress && failure instanceof RejectedError ? new Error(failure.message) : failure;
-  }
 }
 
 function failureKind(failure: unknown): "failed" | "rejected" | "unconfirmed" {

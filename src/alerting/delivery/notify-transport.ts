@@ -2,7 +2,6 @@
 import type { Notification } from "../rules/alert.ts";
 import type { NotifierConfig, NotifyTarget } from "../../config/receivers/notify-config.ts";
 import type { WebService } from "../../config/receivers/services.ts";
-import { loadOnce } from "../../config/files/load-once.ts";
 import { discordRequest, discordErrorAdvice } from "../formats/discord.ts";
 import { gotifyRequest, gotifyErrorAdvice } from "../formats/gotify.ts";
 import { formatMail } from "../formats/mail.ts";
@@ -13,6 +12,7 @@ import { slackRequest, slackErrorAdvice } from "../formats/slack.ts";
 import { telegramRequest, telegramErrorAdvice } from "../formats/telegram.ts";
 import { type HttpResponse, isSuccess } from "../../net/client.ts";
 import { fullyQualifiedHostname } from "../../net/own-name.ts";
+import { tryKnownAddresses } from "./addresses.ts";
 import { statusText } from "./answer.ts";
 import {
   assertAcceptedWithoutWarning,
@@ -20,10 +20,9 @@ import {
   createReceiverEndpoint,
   type ReceiverEndpoint,
   type DeliveryOutcome,
-  recordingAddresses,
 } from "./endpoint.ts";
 import type { Receiver, ReceiverDeps } from "./receiver.ts";
-import type { MailOptions } from "./smtp.ts";
+import { type MailOptions, sendMail } from "./smtp.ts";
 
 interface NotifyTransport extends Pick<Receiver, "test"> {
   readonly endpoint: ReceiverEndpoint<NotifyTarget>;
@@ -60,20 +59,17 @@ const formatsByService: Readonly<Record<WebService, WebServiceFormat>> = {
 /** A mail may take minutes, but `test-alert` waits only 30 s for the result. */
 const TEST_MAIL_TIMEOUT_MS = 25_000;
 
-const loadSmtp = loadOnce(() => import("./smtp.ts"));
-
 export function createNotifyTransport(config: NotifierConfig, deps: ReceiverDeps): NotifyTransport {
   const endpoint = createReceiverEndpoint<NotifyTarget>("notify", config, deps);
-  // The disk and the name servers can fail in an incident, so use them now. A failure shows with the first mail.
-  if (config.service === "mail") void Promise.allSettled([loadSmtp(), fullyQualifiedHostname()]);
+  // The name servers can fail in an incident, so ask them now.
+  if (config.service === "mail") void fullyQualifiedHostname();
 
   async function send(message: NotifyMessage, options: MailOptions = {}): Promise<SendOutcome> {
     let deferred: readonly string[] = [];
     const outcome = await endpoint.deliver(async (target): Promise<DeliveryWarning> => {
       if (target.service === "mail") {
-        const { sendMail } = await loadSmtp();
-        const receipt = await recordingAddresses(deps.network.names, (onConnected) =>
-          sendMail(target, formatMail(message), deps.network, { ...options, onConnected }),
+        const receipt = await tryKnownAddresses(deps.network.names, ({ connect }) =>
+          sendMail(target, formatMail(message), { network: deps.network, connect }, options),
         );
         deferred = receipt.deferred;
         return receipt.caveat;

@@ -10,6 +10,7 @@ import type { AlertmanagerStatus, ReceiverStatus } from "../../api/status.ts";
 import type { TestResult } from "../../api/test-alert.ts";
 import type { ReceiversConfig } from "../../config/receivers/receivers-file.ts";
 import type { ReceiverTarget } from "../../config/receivers/endpoint-config.ts";
+import type { RestoreOptions } from "../../journal/saved-state.ts";
 import { buildClusterView } from "../messages/view.ts";
 import { type WarningCandidate, updateWarnings, noWarnings } from "../messages/warnings.ts";
 import type { Change } from "../../state/quorum/change.ts";
@@ -27,7 +28,7 @@ import { createPeerWatch } from "./peer-watch.ts";
 import { collectRecords, configureReceivers, handOutRecords, noReceivers, receiversOfKind } from "./receiver-set.ts";
 import type { Receiver, ReceiverDeps, ReceiverKind } from "./receiver.ts";
 import { queueResolvedMessages, saveRecords } from "./records.ts";
-import { type RestoreOptions, restorePager, type SavedPager } from "./saved.ts";
+import { restorePager, type SavedPager } from "./saved.ts";
 import { createSplitBrainWatch } from "./split-brain-watch.ts";
 import { createWebhookStandIn } from "./stand-in.ts";
 
@@ -55,6 +56,8 @@ export interface Pager {
    * the open alerts.
    */
   readonly reconfigure: (config: ReceiversConfig) => void;
+  /** Whether it asks other exporters. Alertmanagers need none, because Prometheus notices a dead exporter. */
+  readonly needsPeers: () => boolean;
   /** Reads the files of all receivers again. Neither rejects, nor waits for a stuck disk. */
   readonly reloadTargets: () => Promise<readonly ReceiverTarget[]>;
   /** The state for the journal, as plain JSON. */
@@ -107,6 +110,7 @@ export function createPager(firstConfig: ReceiversConfig, deps: PagerDeps): Page
   let running = noReceivers;
   const receivers = () => running.receivers;
   const ofKind = <Kind extends ReceiverKind>(kind: Kind) => receiversOfKind(running, kind);
+  const needsPeers = () => receivers().some(({ kind }) => kind === "webhook" || kind === "notify");
   const statuses = () => receivers().map(statusOf);
   /** Since when each receiver has had an error. */
   const failingSinceMs = new WeakMap<Receiver, number>();
@@ -155,8 +159,7 @@ export function createPager(firstConfig: ReceiversConfig, deps: PagerDeps): Page
     running = { ...running, unlisted: queueResolvedMessages(running.unlisted, updated.resolved, evaluation) };
     splitBrainWatch.update(quorum());
     if (ofKind("notify").length > 0) updateMessages(changes, state);
-    // Peers need no monitoring if all alerts go to Alertmanagers, because then Prometheus notices a dead exporter.
-    if (receivers().some(({ kind }) => kind === "webhook" || kind === "notify")) watchPeers(state);
+    if (needsPeers()) watchPeers(state);
     for (const each of ofKind("heartbeat")) each.update();
     if (hasChanged) onChange();
   }
@@ -233,6 +236,7 @@ export function createPager(firstConfig: ReceiversConfig, deps: PagerDeps): Page
       evaluateAgain();
       updateAlertmanagers();
     },
+    needsPeers,
     reloadTargets: () => Promise.all(receivers().map((each) => each.reload())),
     saved: () => ({
       ...saveEvaluation(evaluation),

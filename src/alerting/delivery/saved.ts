@@ -5,17 +5,13 @@ import { alertKey } from "../rules/alert.ts";
 import type { AlertEvaluation } from "../rules/evaluation.ts";
 import { restoreEvaluation, type SavedEvaluation } from "../rules/saved.ts";
 import type { Instant } from "../../instant.ts";
+import type { RestoreOptions } from "../../journal/saved-state.ts";
 import type { Outbox } from "./outbox.ts";
 import { mapOutboxes, type ReceiverRecord, restoreRecords, type SavedRecords } from "./records.ts";
 
 export interface SavedPager extends SavedEvaluation, SavedRecords {
   /** The nodes whose exporters have answered this one. */
   readonly answeringPeerIds: readonly number[];
-}
-
-export interface RestoreOptions {
-  /** Whether the previous process kept running after its last successful write, as on a full disk. */
-  readonly isStale: boolean;
 }
 
 interface RestoredPager {

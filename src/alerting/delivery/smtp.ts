@@ -1,13 +1,13 @@
-// Hands one mail to an SMTP server, on a new connection. Loaded only if mail is configured, because nodemailer takes memory.
+// Hands one mail to an SMTP server, on a new connection.
 import { isIPv6, type Socket } from "node:net";
 import { hostname } from "node:os";
 import { Readable } from "node:stream";
 import type { ConnectionOptions } from "node:tls";
-import MailComposer from "nodemailer/lib/mail-composer";
-import SMTPConnection from "nodemailer/lib/smtp-connection";
+import type SMTPConnection from "nodemailer/lib/smtp-connection";
 import { authHeaderFromUrl } from "../../config/client/http-client.ts";
+import { loadOnce } from "../../config/files/load-once.ts";
 import type { MailTarget } from "../../config/receivers/notify-config.ts";
-import { type ConnectionListener, hostOf, openConnection } from "../../net/connection.ts";
+import { type Connect, hostOf } from "../../net/connection.ts";
 import { withDeadline } from "../../net/deadline.ts";
 import { type Network, loadTlsOptions } from "../../net/network.ts";
 import { fullyQualifiedHostname } from "../../net/own-name.ts";
@@ -22,7 +22,6 @@ const QUIT_TIMEOUT_MS = 250;
 const IMPLICIT_TLS_PORT = 465;
 
 export interface MailOptions {
-  readonly onConnected?: ConnectionListener | undefined;
   /** Called once the connection is open. */
   readonly onSent?: (() => void) | undefined;
   /** By default, the mail goes to all recipients of the target. The header `To` names all of them either way. */
@@ -45,13 +44,19 @@ interface SmtpLogin {
   readonly pass: string;
 }
 
+export const loadMailLibrary = loadOnce("nodemailer", async () => ({
+  MailComposer: (await import("nodemailer/lib/mail-composer")).default,
+  SMTPConnection: (await import("nodemailer/lib/smtp-connection")).default,
+}));
+
 /** Rejects unless the server accepts the mail for at least one recipient. */
 export async function sendMail(
   target: MailTarget,
   mail: Mail,
-  network: Network,
-  { onConnected, onSent, recipients = target.to, timeoutMs = SESSION_TIMEOUT_MS }: MailOptions = {},
+  { network, connect }: { readonly network: Network; readonly connect: Connect },
+  { onSent, recipients = target.to, timeoutMs = SESSION_TIMEOUT_MS }: MailOptions = {},
 ): Promise<MailReceipt> {
+  const { MailComposer, SMTPConnection } = await loadMailLibrary();
   const { client } = target;
   const login = smtpLogin(target);
   const server = smtpServerOptions(target, login);
@@ -82,9 +87,7 @@ export async function sendMail(
   async function submit(signal: AbortSignal): Promise<MailReceipt> {
     const tls = await withDeadline(client.timeoutMs, signal, tlsOptions);
     // Open the connection here, because nodemailer asks DNS before /etc/hosts and would not use the last known addresses.
-    const connection = await withDeadline(client.timeoutMs, signal, (stop) =>
-      openConnection(server, network.names.lookup, stop, onConnected),
-    );
+    const connection = await withDeadline(client.timeoutMs, signal, (stop) => connect(server, stop));
     onSent?.();
     stage = "greeting";
     const smtp = new SMTPConnection({

@@ -16,7 +16,7 @@ import {
   readString,
   readChoice,
 } from "../files/item.ts";
-import { loadOnce } from "../files/load-once.ts";
+import { readCaCertificates, readKeyPair, tlsVersions } from "../files/pem.ts";
 
 /** The settings for HTTP requests to one server, parsed from keys like those of Prometheus' `http_config`. */
 export interface HttpClient {
@@ -179,12 +179,8 @@ function readProxy(item: YamlItem | undefined): HttpClient["proxy"] {
   return { origin: url.origin, headers };
 }
 
-/** Load the PEM parser lazily, so that setups with plain HTTP never load TLS. */
-const importPemParser = loadOnce(() => import("../files/pem.ts"));
-
 async function readTls(item: YamlItem | undefined): Promise<HttpClient["tls"]> {
   if (item === undefined) return {};
-  const { readCaCertificates, readKeyPair, tlsVersions } = await importPemParser();
   const map = readKnownKeys(item, [
     "ca",
     "ca_file",

@@ -1,12 +1,15 @@
+import { errorText } from "../../text.ts";
+
 /**
- * Loads a module on demand, but only once. Node.js can look for the file at each `import()`, even if the module is loaded
- * already, and a stuck disk then blocks the whole process. A failed load is tried again.
+ * Loads a library when a configuration first needs it, because each takes megabytes. It is imported only once: Node.js
+ * can look for the file at each `import()`, and a stuck disk then blocks the whole process. A failure is final, because
+ * Node.js keeps a module that has failed to load.
  */
-export function loadOnce<Module>(load: () => Promise<Module>): () => Promise<Module> {
-  let loading: Promise<Module> | undefined;
+export function loadOnce<Library>(name: string, load: () => Promise<Library>): () => Promise<Library> {
+  let loading: Promise<Library> | undefined;
   return () =>
     (loading ??= load().catch((error: unknown) => {
-      loading = undefined;
-      throw error;
+      const advice = "restart votequorum-exporter, and reinstall it if that does not help";
+      throw new Error(`Cannot load the library ${name} (${errorText(error)}): ${advice}`);
     }));
 }

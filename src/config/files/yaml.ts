@@ -28,7 +28,7 @@ const adviceByErrorCode: Readonly<Partial<Record<ErrorCode, string>>> = {
   BAD_DQ_ESCAPE: "'single quotes' around a value with a backslash",
 };
 
-const loadYamlModule = loadOnce(() => import("yaml"));
+const loadYamlModule = loadOnce("yaml", () => import("yaml"));
 
 function expectedSyntax(code: ErrorCode): string {
   const reason = code.toLowerCase().replaceAll("_", " ");

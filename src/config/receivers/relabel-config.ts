@@ -12,6 +12,7 @@ import {
   invalidItemError,
   readString,
 } from "../files/item.ts";
+import { loadOnce } from "../files/load-once.ts";
 import { findLostIdentifyingLabel } from "./relabel-effects.ts";
 import { type LabelSet, type RelabelAction, relabelActions, type RelabelRule } from "./relabel.ts";
 
@@ -33,12 +34,13 @@ const MAX_EXPANDED_REGEX_LENGTH = 100_000;
 /** RE2 refuses nested repetitions such as (x{50}){50} if the product of their counts exceeds this value. */
 const MAX_REGEX_REPETITIONS = 1_000;
 
+const loadRegexLibrary = loadOnce("re2js", () => import("re2js"));
+
 /** Rejects with a `UsageError`. */
 export async function readRelabelRules(item: YamlItem | undefined): Promise<readonly RelabelRule[]> {
   const entries = readList(item);
   if (item === undefined || entries.length === 0) return [];
-  // The library is loaded only if there are rules, because it takes memory.
-  const { RE2JS } = await import("re2js");
+  const { RE2JS } = await loadRegexLibrary();
   const compile: CompileRegex = (regex) => RE2JS.compile(regex, RE2JS.DOTALL);
   let instructions = 0;
   const rules = entries.map((entry) => {

@@ -10,7 +10,7 @@ import {
   readString,
   readChoice,
 } from "../files/item.ts";
-import type { TlsConfig } from "./web-tls.ts";
+import { readTls, type TlsConfig } from "./web-tls.ts";
 import { type ReadOptions, readYaml } from "../files/yaml.ts";
 
 export interface WebConfig {
@@ -42,8 +42,6 @@ export const unrestrictedWebConfig: WebConfig = {
 
 /** Rejects with a `UsageError`, also if a certificate or key cannot be used. */
 export async function readWebConfig(path: string, options: Pick<ReadOptions, "read"> = {}): Promise<WebConfig> {
-  // Loaded on demand, because node:tls takes memory.
-  const { readTls } = await import("./web-tls.ts");
   const file = await readYaml(path, options);
   const map = readKnownKeys(file, ["tls_server_config", "http_server_config", "basic_auth_users", "rate_limit"]);
   return {

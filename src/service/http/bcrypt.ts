@@ -1,5 +1,6 @@
 // Compares passwords with bcrypt hashes in a worker thread, one at a time, round-robin by client.
 import { once } from "node:events";
+import { readFileSync } from "node:fs";
 import { Worker } from "node:worker_threads";
 import { createSerialTask } from "../../runtime/background.ts";
 import { HttpError } from "./http-error.ts";
@@ -9,6 +10,9 @@ type ComparePassword = (client: string, password: string, hash: string) => Promi
 
 const MAX_CLIENTS = 64;
 const MAX_WAITING_PER_CLIENT = 8;
+
+/** It is read at the start, because an upgrade may have replaced the file by the first login. */
+const WORKER_SOURCE = readFileSync(new URL("bcrypt-worker.js", import.meta.url), "utf8");
 
 /** Starts the thread on first use. Rejects immediately if too many comparisons are queued. */
 export function createBcryptQueue(): ComparePassword {
@@ -52,8 +56,8 @@ export function createBcryptQueue(): ComparePassword {
 }
 
 function startWorker(): Worker {
-  const file = new URL("bcrypt-worker.js", import.meta.url);
-  const worker = new Worker(file, { env: {} });
+  const source = new URL(`data:text/javascript,${encodeURIComponent(WORKER_SOURCE)}`);
+  const worker = new Worker(source, { env: {}, workerData: import.meta.url });
   // Do not keep the process alive.
   worker.unref();
   return worker;

@@ -12,8 +12,6 @@ export interface RouteDeps extends EventFeed {
   readonly telemetryPath: string;
   readonly state: () => State;
   readonly status: () => StatusDocument;
-  /** Awaited before `status` is called. */
-  readonly prepareStatus?: () => Promise<void>;
   /** Renders the metrics in Prometheus' text format. */
   readonly metrics: () => Promise<string>;
   readonly isReady: () => boolean;
@@ -33,9 +31,8 @@ export function addRoutes(app: Express, { web }: AppOptions, deps: RouteDeps): v
   app.get(telemetryPath, async (request, response) => {
     sendMetrics(request, response, await deps.metrics());
   });
-  app.get("/api/v1/status", async (request, response) => {
+  app.get("/api/v1/status", (request, response) => {
     const isForPeer = queryOf(request).get("view") === "messages";
-    if (!isForPeer) await deps.prepareStatus?.();
     const status = isForPeer ? nodeIdentity(deps.state()) : deps.status();
     response.json({ ...status, messages: deps.reports?.() });
   });

@@ -1,13 +1,13 @@
 // GET /runbooks/NAME and /docs/NAME: the manual, for hosts without the internet. scripts/docs.ts renders it. Also styles
 // and script of all pages.
 import { readFileSync } from "node:fs";
-import { createRequire } from "node:module";
 import type { Express } from "express";
 
 /** The build writes this file. The path works from both src/ and dist/. */
 const DOCS_JSON_PATH = "../../../dist/docs.json";
-/** `require` caches the pages, so that all servers of this process share one copy. */
-const requireJson = createRequire(import.meta.url);
+
+/** The HTML of the manual, by route. */
+type Pages = Readonly<Record<string, string>>;
 
 /** Redirects for manual pages that older exporters link to: each maps to the page that has its content. */
 const pageRedirects: Readonly<Record<string, string>> = {
@@ -22,15 +22,28 @@ const pageRedirects: Readonly<Record<string, string>> = {
   "why-internals": "architecture",
 };
 
-export function addDocsAndAssetRoutes(app: Express): void {
-  // Keep these files in memory, because a request must not wait for a stuck disk.
-  for (const name of ["page.css", "page.js", "zone.js", "docs.css"]) {
-    const text = readFileSync(new URL(`../pages/${name}`, import.meta.url), "utf8");
-    app.get(`/${name}`, (_request, response) => {
-      response.type(name).send(text);
-    });
-  }
-  const pages = requireJson(DOCS_JSON_PATH) as Readonly<Record<string, string>>;
+/** Reads all files now, because a request must not wait for a stuck disk. Returns the function that adds the routes. */
+export function loadDocsAndAssetRoutes(): (app: Express) => void {
+  const assets = ["page.css", "page.js", "zone.js", "docs.css"].map((name) => ({
+    name,
+    text: readOwnFile(`../pages/${name}`),
+  }));
+  const pages = JSON.parse(readOwnFile(DOCS_JSON_PATH)) as Pages;
+  return (app) => {
+    for (const { name, text } of assets) {
+      app.get(`/${name}`, (_request, response) => {
+        response.type(name).send(text);
+      });
+    }
+    addDocsRoutes(app, pages);
+  };
+}
+
+function readOwnFile(path: string): string {
+  return readFileSync(new URL(path, import.meta.url), "utf8");
+}
+
+function addDocsRoutes(app: Express, pages: Pages): void {
   // Redirect to the path with a trailing slash, which the page's relative links need.
   app.get(["/docs", "/runbooks"], (request, response) => {
     response.redirect(`${request.path.slice(1)}/`);

@@ -1,5 +1,6 @@
 // Serves HTTP, or HTTPS if the web config has a certificate, on all listen addresses.
 import { createServer, type RequestListener, type Server as HttpServer } from "node:http";
+import { createServer as createHttpsServer } from "node:https";
 import type { StatusListener } from "../../api/status.ts";
 import { formatListenAddress, type ListenAddress } from "../../config/flags/listen-address.ts";
 import { unrestrictedWebConfig } from "../../config/web/web-config.ts";
@@ -24,8 +25,6 @@ export interface ServerOptions {
 }
 
 export interface Server {
-  /** The addresses that were bound at the start, for example `10.0.0.5:10064`. */
-  readonly addresses: readonly string[];
   /** The bound TCP addresses. */
   readonly listeners: () => readonly StatusListener[];
   /** Whether it serves HTTPS. May change with the web config. */
@@ -53,14 +52,14 @@ export async function startServer(
 ): Promise<Server> {
   const warn = createRateLimitedWarn(log);
   const { webConfigFile, webConfigIntervalMs = 3_000 } = options;
-  const web = await watchWebConfig(webConfigFile, webConfigIntervalMs, log, async () => {
-    const next = await createHttpServer(app, web.current().tls, warn);
+  const web = await watchWebConfig(webConfigFile, webConfigIntervalMs, log, () => {
+    const next = createHttpServer(app, web.current().tls, warn);
     // New connections use the new settings. Existing ones are closed after their next response.
     server.keepAliveTimeout = 1;
     server = next;
   });
   const app = createApp({ web: web.current, isControl: false }, warn, addRoutes);
-  let server = await createHttpServer(app, web.current().tls, warn);
+  let server = createHttpServer(app, web.current().tls, warn);
 
   const problems: string[] = [];
   const listeners = await startListeners(options.listen, {
@@ -78,7 +77,7 @@ export async function startServer(
   let controlListener: BoundListener | undefined;
   if (options.controlSocket !== undefined) {
     const controlApp = createApp({ web: () => unrestrictedWebConfig, isControl: true }, warn, addRoutes);
-    const control = await createHttpServer(controlApp, undefined, warn);
+    const control = createHttpServer(controlApp, undefined, warn);
     const address = { kind: "unix", path: options.controlSocket } as const;
     try {
       controlListener = await listen(address, 0o600, () => control, warn);
@@ -89,7 +88,6 @@ export async function startServer(
     }
   }
   return {
-    addresses,
     listeners: () =>
       listeners
         .addresses()
@@ -112,11 +110,9 @@ export async function startServer(
 }
 
 /** Creates an HTTP or HTTPS server without binding it. `listen` passes connections to it. */
-async function createHttpServer(app: RequestListener, tls: TlsConfig | undefined, warn: Warn): Promise<HttpServer> {
+function createHttpServer(app: RequestListener, tls: TlsConfig | undefined, warn: Warn): HttpServer {
   const options = { IncomingMessage: NonPipelinedRequest, keepAliveTimeout: KEEP_ALIVE_MS };
-  // Load node:https only for TLS, because it takes memory.
-  const https = tls && (await import("node:https"));
-  const server: HttpServer = https?.createServer({ ...options, ...tls?.options }, app) ?? createServer(options, app);
+  const server: HttpServer = tls ? createHttpsServer({ ...options, ...tls.options }, app) : createServer(options, app);
   server.timeout = IDLE_TIMEOUT_MS;
   server.on("upgrade", (_request, socket) => socket.destroy());
   if (tls !== undefined) enforceClientCertificates(server, tls, warn);

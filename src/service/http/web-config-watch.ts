@@ -25,7 +25,7 @@ export async function watchWebConfig(
   path: string | undefined,
   checkIntervalMs: number,
   log: Log,
-  onChange: () => Promise<void>,
+  onChange: () => void,
 ): Promise<WebConfigWatch> {
   let config = path === undefined ? unrestrictedWebConfig : await readWebConfig(path);
   let problem: string | undefined;
@@ -61,7 +61,7 @@ export async function watchWebConfig(
       watchFiles();
       problem = undefined;
       log.info({ file }, "Web config reloaded");
-      await onChange();
+      onChange();
     } catch (error) {
       const message = `Web config is invalid, keeping the last valid one: ${errorText(error)}`;
       if (message !== problem) log.error(message);

@@ -1,72 +1,91 @@
-// Attaches alerting. It begins in standby, and hands over to delivery for good once there is a receiver.
-import type { Config } from "../../config/config.ts";
-import { allReceivers } from "../../config/receivers/receivers-file.ts";
+// Attaches alerting, and connects it to the network, to the exporters of other nodes and to the journal. It also runs
+// without receivers, so that the first one hears of an outage that is under way.
+import { createPager } from "../../alerting/delivery/pager.ts";
+import type { CauseExplainer } from "../../alerting/rules/explainer.ts";
+import type { ReceiversConfig } from "../../config/receivers/receivers-file.ts";
+import { parseSavedParts } from "../../journal/saved-state.ts";
+import { createHttpClient } from "../../net/client.ts";
+import { systemLookup } from "../../net/lookup.ts";
+import { createDnsCache } from "../../net/names.ts";
+import { createNetwork } from "../../net/network.ts";
+import { createPeerClient, type PeerClient } from "../../peers/reports.ts";
 import type { Guard } from "../guard.ts";
 import { addTestAlertRoute } from "../http/test-alert.ts";
 import type { ExporterView, Part } from "../part.ts";
-import type * as DeliveryModule from "./delivery.ts";
-import type { OnDemand } from "./on-demand.ts";
-import { createStandby, hasReceiverRecords } from "./standby.ts";
+import { startDeliveryPreloader } from "./preloader.ts";
 
-interface AlertingDeps {
-  readonly delivery: OnDemand<typeof DeliveryModule>;
-  readonly deliveryDeps: DeliveryModule.DeliveryDeps;
-  readonly loadWhy: () => Promise<void>;
-}
+const unconfigured: ReceiversConfig = {
+  alertmanagers: [],
+  notifiers: [],
+  webhooks: [],
+  heartbeats: [],
+  externalLabels: {},
+};
 
-export function createAlertingPart(exporter: ExporterView, guard: Guard, deps: AlertingDeps): Part {
-  const standby = createStandby(exporter);
-  let delivery: DeliveryModule.Delivery | undefined;
-  let config: Config | undefined;
-  let isDeliveryNeeded = false;
-  let starting: Promise<void> | undefined;
-  let isClosed = false;
-  const stage = () => delivery ?? standby;
-
-  function needDelivery(): void {
-    isDeliveryNeeded = true;
-    standby.pause();
-  }
-
-  function startDelivery(): Promise<void> {
-    return (starting ??= loadAndHandOver().finally(() => (starting = undefined)));
-  }
-
-  async function loadAndHandOver(): Promise<void> {
-    // `why` is loaded now, because a page must not wait for the disk.
-    const [{ createDelivery }] = await Promise.all([deps.delivery.load(), deps.loadWhy()]);
-    if (config === undefined) return;
-    const created = await createDelivery(config, exporter, guard, deps.deliveryDeps);
-    if (isClosed) return created.close();
-    delivery = created;
-    standby.handOver(created);
-  }
+export function createAlertingPart(
+  exporter: ExporterView,
+  guard: Guard,
+  explainer: CauseExplainer,
+  peerClient?: PeerClient,
+): Part {
+  const { log, now, status } = exporter;
+  const onError = guard.report;
+  const names = createDnsCache({ lookup: systemLookup, log, now });
+  const network = createNetwork(names);
+  const peers = peerClient ?? createPeerClient({ status, network, log, onError });
+  // The receivers start in `configure`, which is guarded.
+  const pager = createPager(unconfigured, {
+    log,
+    now,
+    network,
+    explainer,
+    createClient: createHttpClient,
+    generatorUrl: exporter.statusPageUrl,
+    onChange: exporter.save,
+    onError,
+    keepsFailing: guard.keepsFailing,
+    askPeer: peers.ask,
+    askStatus: peers.askStatus,
+    whyUnreachable: (target): string | undefined => preloader.whyUnreachable(target),
+    setupFindings: exporter.ownFindings,
+  });
+  const preloader = startDeliveryPreloader({
+    network,
+    reloadTargets: pager.reloadTargets,
+    preparePeers() {
+      if (pager.needsPeers()) peers.prepare();
+    },
+    onError,
+  });
 
   return {
     guard,
-    async configure(next) {
-      if (starting !== undefined) await starting;
-      config = next;
-      if (delivery !== undefined) return delivery.configure(next);
-      if (allReceivers(next).length > 0) needDelivery();
-      if (isDeliveryNeeded) await startDelivery();
+    configure(config) {
+      pager.reconfigure(config);
+      preloader.renew();
     },
-    update(changes, state) {
-      stage().update(changes, state);
-      if (isDeliveryNeeded && delivery === undefined && starting === undefined) void guard.runAsync(startDelivery);
-    },
-    saved: () => stage().saved(),
+    update: pager.update,
+    saved: () => ({ alert: pager.saved(), ...names.saved() }),
     restore(saved, options) {
-      if (hasReceiverRecords(saved)) needDelivery();
-      stage().restore(saved, options);
+      names.restore(saved);
+      pager.restore(parseSavedParts(saved).alert, options);
     },
-    facts: () => stage().facts(),
-    addRoutes(app, options) {
-      addTestAlertRoute(app, options, async (severity) => (await delivery?.test(severity)) ?? []);
+    facts: {
+      findings: pager.findings,
+      alertmanagers: pager.alertmanagers,
+      receivers: pager.receivers,
+      messages: pager.reports,
+      watchesPeers: pager.watchesPeers,
+      missed: pager.missed,
+      clientTls: () => [
+        ...pager.targets().map(({ name, client }) => ({ name, tls: client.tls })),
+        { name: "other nodes", tls: peers.clientFile()?.client.tls ?? {} },
+      ],
     },
-    async close() {
-      isClosed = true;
-      await delivery?.close();
+    addRoutes: (app, options) => addTestAlertRoute(app, options, pager.test),
+    close() {
+      preloader.close();
+      return pager.close();
     },
   };
 }

@@ -1,41 +1,26 @@
-// The parts that attach to the exporter, and when the code of each is loaded.
+// The parts that attach to the exporter.
+import { loadMailLibrary } from "../../alerting/delivery/smtp.ts";
 import type { Config } from "../../config/config.ts";
-import { allReceivers } from "../../config/receivers/receivers-file.ts";
+import type { PeerClient } from "../../peers/reports.ts";
 import { createGuard } from "../guard.ts";
 import type { ExporterView, Part } from "../part.ts";
 import { createAlertingPart } from "./alerting.ts";
-import type { DeliveryDeps } from "./delivery.ts";
-import { onDemand } from "./on-demand.ts";
 import { createPagesPart } from "./pages.ts";
 import { createWhyPart } from "./why.ts";
 
-/** Loads what the configuration needs from the start, and returns the function that creates the parts. */
-export async function loadParts(
-  config: Config,
-  options: Pick<DeliveryDeps, "askPeer"> = {},
-): Promise<(exporter: ExporterView) => readonly Part[]> {
-  const delivery = onDemand(() => import("./delivery.ts"));
-  const explanations = onDemand(() => import("./explanations.ts"));
-  const pageRoutes = onDemand(() => import("./page-routes.ts"));
-  const peerReports = onDemand(() => import("../../peers/reports.ts"));
-  const needsPeers = ({ notifiers, webhooks }: Config) =>
-    options.askPeer === undefined && notifiers.length + webhooks.length > 0;
-  // A module that cannot be loaded is tried again by its part, whose guard then reports the error.
-  if (allReceivers(config).length > 0) await Promise.allSettled([delivery.loadAtStart(), explanations.loadAtStart()]);
-  if (needsPeers(config)) await Promise.allSettled([peerReports.loadAtStart()]);
+/** @param peerClient replaces the requests to other exporters, which do not exist in the recording of the demo */
+export function createParts(exporter: ExporterView, peerClient?: PeerClient): readonly Part[] {
+  const guardOf = (name: string, isNeededToPage: boolean) => createGuard({ name, isNeededToPage }, exporter);
+  const why = createWhyPart(exporter, guardOf("why", false));
+  return [
+    createAlertingPart(exporter, guardOf("alerting", true), why.explainer, peerClient),
+    why,
+    createPagesPart(exporter, guardOf("pages", false)),
+  ];
+}
 
-  return (exporter) => {
-    const guardOf = (name: string, isNeededToPage: boolean) => createGuard({ name, isNeededToPage }, exporter);
-    const why = createWhyPart(exporter, guardOf("why", false), explanations);
-    const deliveryDeps = { ...options, explainer: why.explainer, peerReports, needsPeers };
-    return [
-      createAlertingPart(exporter, guardOf("alerting", true), { delivery, deliveryDeps, loadWhy: why.load }),
-      why,
-      createPagesPart(exporter, guardOf("pages", false), {
-        pageRoutes,
-        telemetryPath: config.telemetryPath,
-        loadWhy: why.load,
-      }),
-    ];
-  };
+/** Loads the libraries that the parts need for this configuration, so that no page has to wait for the disk. */
+export async function loadLibraries(config: Config): Promise<Config> {
+  if (config.notifiers.some(({ service }) => service === "mail")) await loadMailLibrary();
+  return config;
 }

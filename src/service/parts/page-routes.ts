@@ -1,8 +1,6 @@
 // GET / and /events: the pages for people. They are rendered one at a time and in short steps, so that an alert or a
 // scrape never waits for a whole page, however many tabs are open.
 import type { Request, Response } from "express";
-import type { StatusDocument } from "../../api/status.ts";
-import type { State } from "../../state/quorum/state.ts";
 import { renderEventsPage } from "../pages/events.ts";
 import type { Html } from "../pages/html.ts";
 import { findPageIncidents } from "../pages/incidents.ts";
@@ -11,18 +9,14 @@ import { renderStatusPage } from "../pages/status-page.ts";
 import { yieldToEventLoop } from "../pages/steps.ts";
 import { type TimelineRange, timelineRanges, renderTimeline } from "../pages/timeline.ts";
 import type { ExplainedIncident } from "../../why/text/text.ts";
-import { type EventFeed, queryOf, readEventId } from "../http/events.ts";
+import { queryOf, readEventId } from "../http/events.ts";
 import { HttpError } from "../http/http-error.ts";
+import type { ExporterView } from "../part.ts";
 
-interface PageDeps extends EventFeed {
-  /** The value of `--web.telemetry-path`. */
-  readonly telemetryPath: string;
-  readonly status: () => StatusDocument;
-  readonly state: () => State;
-}
+type PageDeps = Pick<ExporterView, "events" | "state" | "status" | "telemetryPath">;
 
 type PageHandler = (request: Request, response: Response) => Promise<void>;
-export type PageHandlers = Readonly<Record<"/" | "/events", PageHandler>>;
+type PageHandlers = Readonly<Record<"/" | "/events", PageHandler>>;
 
 type RenderPage = (request: Request) => string | Promise<string>;
 

@@ -50,7 +50,7 @@ export function startDeliveryPreloader({
   }
 
   const renew = () => void prepare().catch(onError);
-  const timer = setInterval(renew, PRELOAD_INTERVAL_MS);
+  const timer = setInterval(renew, PRELOAD_INTERVAL_MS).unref();
   renew();
   return {
     renew,

@@ -17,70 +17,119 @@ const OLD = "127.0.0.1";
 const NEW = "127.0.0.2";
 
 interface Server {
-  readonly status: number;
+  /** The statuses of its responses, of which the last repeats. "hang up" closes the connection instead. */
+  readonly answers: readonly (number | "hang up")[];
+  readonly headers?: Readonly<Record<string, string>>;
   readonly certifiedName?: string;
 }
 
-/** The name has had the old address, and has the new one now. Returns the outcome and the requests of each attempt. */
-async function attempts(t: TestContext, count: number, old: Server, next?: Server): Promise<readonly string[]> {
+interface Servers {
+  readonly old?: Server;
+  readonly next?: Server;
+}
+
+/** The name has had the old address, and has the new one now. */
+async function startMovedReceiver(t: TestContext, { old, next }: Servers) {
   const { ca, issue } = await createAuthority();
   const requests: string[] = [];
 
-  async function listen(address: string, port: number, { status, certifiedName = "phone.test" }: Server) {
+  async function listen(address: string, port: number, { answers, headers, certifiedName = "phone.test" }: Server) {
+    const remaining = [...answers];
     const server = createServer(await issue(address, [`DNS:${certifiedName}`, `IP:${address}`]), (_, response) => {
       requests.push(address);
-      response.writeHead(status).end();
+      const answer = remaining.length > 1 ? remaining.shift() : remaining[0];
+      if (typeof answer === "number") response.writeHead(answer, headers).end();
+      else response.destroy();
     });
     await once(server.listen(port, address), "listening");
     t.after(() => server.close());
     return (server.address() as AddressInfo).port;
   }
 
-  const port = await listen(OLD, 0, old);
-  if (next !== undefined) await listen(NEW, port, next);
+  const oldPort = old === undefined ? 0 : await listen(OLD, 0, old);
+  const port = next === undefined ? oldPort : await listen(NEW, oldPort, next);
   let answer = OLD;
   const names = createDnsCache({ ...realDeps, lookup: () => Promise.resolve([answer]) });
   await names.resolve("phone.test");
   answer = NEW;
   const target = notifyUrlFormat.parse(`ntfy+https://phone.test:${port}/topic`) ?? assert.fail();
   const client = { ...defaultClient, tls: { ca } };
-  const { send } = createNotifyTransport({ ...target, client }, { ...realDeps, network: createNetwork(names) });
-  const results = [];
-  while (results.length < count) {
+  const deps = { ...realDeps, network: createNetwork(names) };
+  const { send, endpoint } = createNotifyTransport({ ...target, client }, deps);
+
+  /** Returns the outcome, and the addresses that got a request. */
+  async function attempt(): Promise<string> {
     const { kind } = await send({ title: "shop", body: "text", priority: "urgent" });
-    results.push([kind, ...requests.splice(0)].join(" "));
+    return [kind, ...requests.splice(0)].join(" ");
   }
-  return results;
+  return { attempt, endpoint };
 }
 
-const works = { status: 200 };
-const stranger = { status: 200, certifiedName: "other.test" };
+const answering = (...answers: Server["answers"]): Server => ({ answers });
+const works = answering(200);
+const stranger = { ...works, certifiedName: "other.test" };
 
-test(
-  "a receiver that has moved gets the next message, although its old server still answers",
-  needs("openssl"),
-  async (t) => {
-    assert.deepEqual(await attempts(t, 1, works, works), [`accepted ${NEW}`]);
+const cases: Readonly<Record<string, Servers & { readonly attempts: readonly string[] }>> = {
+  "a receiver that has moved gets the next message, although its old server still answers": {
+    old: works,
+    next: works,
+    attempts: [`accepted ${NEW}`],
   },
-);
-
-test("if nothing listens at the new address, the same attempt reaches the old one", needs("openssl"), async (t) => {
-  assert.deepEqual(await attempts(t, 1, works), [`accepted ${OLD}`]);
-});
-
-test(
-  "a refusal at the new address is retried like a temporary failure, at the old one",
-  needs("openssl"),
-  async (t) => {
-    assert.deepEqual(await attempts(t, 2, works, { status: 404 }), [`failed ${NEW}`, `accepted ${OLD}`]);
+  "if nothing listens at the new address, the same attempt reaches the old one": {
+    old: works,
+    attempts: [`accepted ${OLD}`],
   },
-);
+  "if a stranger at the new address refuses, the same attempt reaches the old one": {
+    old: works,
+    next: answering(404),
+    attempts: [`accepted ${NEW} ${OLD}`, `accepted ${NEW} ${OLD}`],
+  },
+  "a refusal at the old address does not make a temporary failure final": {
+    old: answering(404),
+    next: answering(503, 200),
+    attempts: [`failed ${NEW} ${OLD}`, `accepted ${NEW}`],
+  },
+  "a refusal at the old address is not final either while nothing listens at the new one": {
+    old: answering(404),
+    attempts: [`failed ${OLD}`],
+  },
+  "a refusal at the new address is final if the old one does not deliver": {
+    next: answering(401),
+    attempts: [`rejected ${NEW}`],
+  },
+  "a message that the old address may have stored counts as unconfirmed": {
+    old: answering("hang up"),
+    next: answering(404),
+    attempts: [`unconfirmed ${NEW} ${OLD}`],
+  },
+  "once the new address has delivered, the old one gets nothing more": {
+    old: works,
+    next: answering(200, 503),
+    attempts: [`accepted ${NEW}`, `failed ${NEW}`],
+  },
+  "the new address gets no message without a certificate for the name": {
+    old: works,
+    next: stranger,
+    attempts: [`accepted ${OLD}`],
+  },
+  "the old address gets no message without a certificate for the name": {
+    old: stranger,
+    next: answering(503),
+    attempts: [`failed ${NEW}`],
+  },
+};
 
-test("a login that both addresses refuse counts as refused", needs("openssl"), async (t) => {
-  assert.deepEqual(await attempts(t, 2, { status: 401 }, { status: 401 }), [`failed ${NEW}`, `rejected ${OLD}`]);
-});
+for (const [title, { attempts, ...servers }] of Object.entries(cases)) {
+  test(title, needs("openssl"), async (t) => {
+    const { attempt } = await startMovedReceiver(t, servers);
+    for (const expected of attempts) assert.equal(await attempt(), expected);
+  });
+}
 
-test("neither address gets a message without a certificate for the name", needs("openssl"), async (t) => {
-  assert.deepEqual(await attempts(t, 2, works, stranger), ["failed", `accepted ${OLD}`]);
-  assert.deepEqual(await attempts(t, 3, stranger, { status: 503 }), [`failed ${NEW}`, "failed", `failed ${NEW}`]);
+test("the old address can neither delay the retry nor word the error", needs("openssl"), async (t) => {
+  const old = { answers: [429], headers: { "Retry-After": "3600" } };
+  const { attempt, endpoint } = await startMovedReceiver(t, { old, next: answering(503) });
+  assert.equal(await attempt(), `failed ${NEW} ${OLD}`);
+  assert.equal(endpoint.waitMs(), 0);
+  assert.match(endpoint.status().error ?? "", /503/);
 });

@@ -14,6 +14,7 @@ import {
   type SendOutcome,
 } from "../../../src/alerting/delivery/notify-transport.ts";
 import { startNotifyReceiver } from "../../../src/alerting/delivery/notify.ts";
+import { tryKnownAddresses } from "../../../src/alerting/delivery/addresses.ts";
 import { sendMail } from "../../../src/alerting/delivery/smtp.ts";
 import { formatMail } from "../../../src/alerting/formats/mail.ts";
 import { notifyUrlFormat } from "../../../src/config/receivers/notify-config.ts";
@@ -228,7 +229,9 @@ test("sending to a mail server that never greets times out, and closes the conne
   const target = notifyUrlFormat.parse(`smtp://127.0.0.1:${port}?to=root`);
   assert.equal(target?.service, "mail");
   await assert.rejects(
-    sendMail(target, formatMail(message), realDeps.network, { timeoutMs: 2_000 }),
+    tryKnownAddresses(realDeps.network.names, ({ connect }) =>
+      sendMail(target, formatMail(message), { ...realDeps, connect }, { timeoutMs: 2_000 }),
+    ),
     /no answer within 2 s: port 465 needs smtps:\/\//,
   );
   await (closed ?? assert.fail());

@@ -14,7 +14,7 @@ import { until as awaitResult } from "../../../lab/until.ts";
 import { addRoutes, type RouteDeps } from "../../../src/service/http/routes.ts";
 import { type Server, type ServerOptions, startServer } from "../../../src/service/http/server.ts";
 import { addTestAlertRoute } from "../../../src/service/http/test-alert.ts";
-import { addDocsAndAssetRoutes } from "../../../src/service/http/runbooks.ts";
+import { loadDocsAndAssetRoutes } from "../../../src/service/http/runbooks.ts";
 import { createPageHandlers } from "../../../src/service/parts/page-routes.ts";
 import type { Pager } from "../../../src/alerting/delivery/pager.ts";
 import { events, quorate } from "../../api/statuses.ts";
@@ -70,13 +70,13 @@ export async function serve(
         addRoutes(app, appOptions, routeDeps);
         addTestAlertRoute(app, appOptions, testAlert);
         for (const [path, handler] of Object.entries(pages)) app.get(path, handler);
-        addDocsAndAssetRoutes(app);
+        loadDocsAndAssetRoutes()(app);
       },
       log: { debug: write, info: write, warn: write, error: write },
     },
   );
   t.after(() => server.close());
-  const port = Number(server.addresses[0]?.split(":").at(-1));
+  const port = server.listeners()[0]?.port ?? NaN;
   return { server, port, log, get: (path, more) => ask({ host: "127.0.0.1", port, path, ...more }) };
 }
 

@@ -158,8 +158,8 @@ test("a host name is served on all of its addresses", async (t) => {
   t.mock.method(dns, "lookup", lookup);
   const listen = [{ kind: "tcp", host: "localhost", port: 0 }] as const;
   const { server } = await serve(t, { listen });
-  const hosts = server.addresses.map((name) => name.replace(/:\d+$/, ""));
-  assert.deepEqual(hosts, ["127.0.0.1", "[::1]"]);
+  const hosts = server.listeners().map(({ host }) => host);
+  assert.deepEqual(hosts, ["127.0.0.1", "::1"]);
 });
 
 test("listeners() returns only TCP ports, with a null host for a wildcard address", async (t) => {

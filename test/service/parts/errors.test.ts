@@ -3,6 +3,7 @@ import assert from "node:assert/strict";
 import { readFileSync } from "node:fs";
 import { test } from "node:test";
 import { until } from "../../../lab/until.ts";
+import type { ReceiversConfig } from "../../../src/config/receivers/receivers-file.ts";
 import type { Part } from "../../../src/service/part.ts";
 import { startRecorder } from "../../alerting/delivery/recorder.ts";
 import { at, cmap, connected, membership, poll } from "../../state/quorum/events.ts";
@@ -44,8 +45,7 @@ const throwsEverywhere: Required<Omit<Part, "guard">> = {
   update: bug,
   saved: bug,
   restore: bug,
-  prepareStatus: () => Promise.reject(new TypeError("injected")),
-  facts: bug,
+  facts: new Proxy({}, { get: () => bug }),
   addRoutes: bug,
   close: bug,
 };
@@ -61,6 +61,16 @@ for (const [name, code] of Object.entries({ alerting: "alerting-failed", why: "p
     await service.close();
   });
 }
+
+test("if alerting fails to take its receivers at the start, it gets them again", async (t) => {
+  const configure = t.mock.fn((part: Part, config: ReceiversConfig) => part.configure?.(config));
+  configure.mock.mockImplementationOnce(bug);
+  const service = await startInProcess(t, {
+    flags: ["--webhook.url=http://127.0.0.1:1/"],
+    changePart: (part) => (part.configure ? { ...part, configure: (config) => configure(part, config) } : part),
+  });
+  await until("the webhook is in force", async () => (await service.status()).receivers.length === 1);
+});
 
 test("if explaining an alert throws, the page is sent without a cause", async (t) => {
   using alertmanager = await startRecorder();

@@ -64,10 +64,6 @@ test('a webhook gets its "resolved", even if the outage ended in a process that 
 
   const second = await startInProcess(t, { folder: first.folder, startsAt: at(5_000) });
   connect(second, 5_000, [1, 2, 3]);
-  await until(
-    "delivery has taken over",
-    async () => (await second.scrape()).value("votequorum_alerts_missed_total") !== undefined,
-  );
   for (let ms = 6_000; ms <= 300_000; ms += 1_000) second.apply(at(ms), [poll(ms, [1, 2, 3])]);
   await second.reload(flags);
   await pollUntilSent(second, receiver, { fromMs: 300_000, members: [1, 2, 3] }, /"resolved".*CorosyncQuorumLost/);
