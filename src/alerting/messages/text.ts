@@ -7,7 +7,6 @@ import { SPLIT_BRAIN_STEPS, splitBrainSentence } from "../../state/health/split-
 import { findingDefinitionOf } from "../../state/health/table.ts";
 import { hasFlag } from "../../state/quorum/flags.ts";
 import { durationText, listNames, listText, printable } from "../../text.ts";
-import { ABSENCE_ALERT_DELAY_MS } from "../rules/rules.ts";
 import { corosyncFlappingSentences } from "../rules/text.ts";
 import type { ClusterView } from "./view.ts";
 import type { Warning } from "./warnings.ts";
@@ -183,8 +182,8 @@ function problemDetailSentences(
     ...missing,
   ];
   const isAlone = problems.length === 1;
-  // Say how the nodes left only if they were observed throughout. Otherwise one may have come back and left in another
-  // way.
+  // Say how and when the nodes left only if they were observed throughout. Otherwise one may have come back and left
+  // again.
   const wereWatched = problems.every(({ lastedMs }) => lastedMs !== null);
   switch (kind) {
     case "no-quorum":
@@ -201,8 +200,10 @@ function problemDetailSentences(
           : []),
       ];
     case "absent":
-    case "qdevice":
-      return [`This has lasted for at least ${durationText(Math.min(...problems.map(problemAgeMs)))}.`, ...status];
+    case "qdevice": {
+      const duration = durationText(Math.min(...problems.map(problemAgeMs)));
+      return [...(wereWatched ? [`This has lasted for at least ${duration}.`] : []), ...status];
+    }
     case "forced":
       return [view.forcedVotes ?? [], missing, FORCED_QUORUM_STEPS].flat();
     case "split-brain":
@@ -214,10 +215,8 @@ function quorumText({ forcedVotes }: ClusterView): string {
   return forcedVotes === undefined ? "quorum" : "forced quorum";
 }
 
-function problemAgeMs({ beganMs, lastSeenMs, lastedMs }: TrackedProblem): number {
-  const ms = lastSeenMs - (beganMs ?? lastSeenMs);
-  // Cap the age if this process did not see the problem begin, because the wall clock may have been set since.
-  return lastedMs === null ? Math.min(ms, ABSENCE_ALERT_DELAY_MS) : ms;
+function problemAgeMs({ beganMs, lastSeenMs }: TrackedProblem): number {
+  return lastSeenMs - (beganMs ?? lastSeenMs);
 }
 
 function allClearTitle(

@@ -60,7 +60,16 @@ const examples: Readonly<Record<string, Example>> = {
       ["stop exporter", [1, 2], 300, 400],
       ["clock ahead", [1, 2], 350, 1_200],
     ),
-    says: /for at least 10 min/,
+    says: /node3 has not come back\nThe cluster has quorum/,
+  },
+  "a short return of a node that no receiver was there to see does not count as absence": {
+    history: historyOf(
+      3,
+      ["broken file", [1, 2], 30, 900],
+      ["stop corosync", [3], 60, 700],
+      ["stop corosync", [3], 718, 1_500],
+    ),
+    says: /node3 has not come back\nThe cluster has quorum/,
   },
   "a node's reported absence ends at its return, even if another node is cut off and does not see that": {
     history: historyOf(5, ["reset", [5], 60, 300], ["cut", [1], 200, 400]),
