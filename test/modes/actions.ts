@@ -47,10 +47,12 @@ export const actionRows: readonly Row[] = [
     name: "stop-after-expected-down",
     async play(stage) {
       const { first, listed, stop } = stage;
-      await first.cut();
-      await untilMembers(first, 1);
-      await until("corosync accepts the number", () => first.run("corosync-quorumtool -e 1"));
+      await cutOffFirst(stage);
+      await observe(stage);
+      await first.run("corosync-quorumtool -e 1");
       await first.heal();
+      await untilMembers(first, listed().length);
+      if (stage.mode.qdevice) await stage.startQdevices([first]);
       await assertFindingsOfCompleteCluster(stage);
       await stop(listed().slice(-1));
       const seen = await observe(stage);
@@ -80,6 +82,7 @@ export const actionRows: readonly Row[] = [
   },
   {
     name: "node-added",
+    settings: () => ({ spareHosts: 1 }),
     async play(stage) {
       const { first, listed } = stage;
       await addNode(stage);
@@ -111,8 +114,7 @@ async function forceWhileCutOff(stage: Stage, command: string): Promise<string> 
   const { first, cluster, status, exporterOf } = stage;
   const other = cluster.node(2);
   await exporterOf(other);
-  await first.cut();
-  await untilMembers(first, 1);
+  await cutOffFirst(stage);
   const before = await observe(stage);
   assert.deepEqual(before.codes, [], votesText(before));
   await first.run(command);
@@ -127,6 +129,13 @@ async function forceWhileCutOff(stage: Stage, command: string): Promise<string> 
     });
   }
   return votesText(after) + (isSplit ? "; split-brain" : "");
+}
+
+/** Node 1 also loses the quorum device, whose vote it could otherwise win. */
+export async function cutOffFirst({ first, stopQdevices }: Stage): Promise<void> {
+  await stopQdevices([first]);
+  await first.cut();
+  await untilMembers(first, 1);
 }
 
 /** corosync refuses a number that would cost quorum. */

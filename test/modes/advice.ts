@@ -6,7 +6,7 @@ import { runCommand } from "../../lab/launcher.ts";
 import { until } from "../../lab/until.ts";
 import { findingText } from "../../src/state/health/finding.ts";
 import { says } from "../commands/doctor/says.ts";
-import { addNode, canExpectTooFew, raiseExpectedVotes, withLowExpectedVotes } from "./actions.ts";
+import { addNode, canExpectTooFew, cutOffFirst, raiseExpectedVotes, withLowExpectedVotes } from "./actions.ts";
 import { assertNormal, canSplit, FORCED, haveQuorum, keepingQuorum, observe, type Row, votesText } from "./judge.ts";
 import { type Mode, qdeviceVotesOf, wordsFor } from "./modes.ts";
 import { type Settings, type Stage, untilComplete, untilCorosync, untilMembers } from "./stage.ts";
@@ -65,10 +65,7 @@ export const adviceRows: readonly Row[] = [
       const { first, listed, cluster, start, stop } = stage;
       const others = listed().slice(1);
       await stage.exporterOf(cluster.node(2));
-      // Without its quorum device the node cannot win the vote of qnetd.
-      await stage.stopQdevices([first]);
-      await first.cut();
-      await untilMembers(first, 1);
+      await cutOffFirst(stage);
       if (!(await haveQuorum([first]))) await forceQuorum(stage);
       assert.equal(await haveQuorum([first, cluster.node(2)]), true);
       await says(first, "status --cluster", /split brain.* node1 \/ node2.* - Do not reconnect the partitions yet\./);
@@ -106,6 +103,7 @@ export const adviceRows: readonly Row[] = [
   },
   {
     name: "remove-two-node",
+    settings: () => ({ spareHosts: 1 }),
     appliesTo: ({ name }) => name === "two_node",
     async play(stage) {
       await addNode(stage);
@@ -205,6 +203,7 @@ export const adviceRows: readonly Row[] = [
   },
   {
     name: "change-link-address",
+    settings: () => ({ twoRings: true }),
     async play(stage) {
       const { listed, change, first } = stage;
       assert.match(sectionOf("runbooks/CorosyncReloadFailed.md", "Change the address of a link"), /add a second one/);

@@ -1,6 +1,6 @@
-// A real cluster in one mode, with a spare host, and the things that an administrator does to it.
-import assert from "node:assert/strict";
+// A real cluster in one mode, and the things that an administrator does to it.
 import { writeFile } from "node:fs/promises";
+import { setTimeout as sleep } from "node:timers/promises";
 import { isDeepStrictEqual } from "node:util";
 import { type Cluster, type ClusterNode, startCluster } from "../../lab/cluster.ts";
 import { corosyncConf, type CorosyncOptions, type QuorumStatus } from "../../lab/corosync.ts";
@@ -13,7 +13,10 @@ import { commandIn, sectionOf } from "./texts.ts";
 
 export interface Settings extends CorosyncOptions {
   readonly nodes: number;
-  /** How many of the two rings corosync uses, default 1. */
+  /** Hosts that corosync.conf does not list at the start. */
+  readonly spareHosts?: number;
+  readonly twoRings?: boolean;
+  /** How many of the rings corosync uses, default 1. */
   readonly links?: number;
   /** An edit of the finished file. */
   readonly replace?: readonly [string, string] | undefined;
@@ -43,12 +46,16 @@ export interface Stage extends AsyncDisposable {
   readonly status: (node: ClusterNode) => Promise<StatusDocument>;
 }
 
-/** A value has settled if it outlasts two reads of cmap by the exporter, and the timeouts of the quorum device. */
+/** A value has settled if it outlasts a read of cmap by the exporter, and the timeouts of the quorum device. */
 const SETTLED_MS = 7_000;
+/** Each call of corosync-quorumtool costs CPU time that the other clusters need for their tokens. */
+const POLL_INTERVAL_MS = 500;
 
 export async function startStage(mode: Mode, initial: Partial<Settings> = {}): Promise<Stage> {
-  // Some rows make corosync exit with an error, as it does when it is removed or its quorum device is.
-  const cluster = await startCluster({ nodes: mode.nodes + 1, twoRings: true, start: false, mayFail: true });
+  const { spareHosts = 0, twoRings = false } = initial;
+  // Some rows make corosync exit with an error, as it does when it refuses its configuration.
+  const options = { twoRings, start: false, resolveNames: true, mayFail: true };
+  const cluster = await startCluster({ nodes: mode.nodes + spareHosts, ...options });
   const first = cluster.node(1);
   const exporters = new Map<ClusterNode, Exporter>();
   const qdevices = new Map<ClusterNode, Service>();
@@ -61,8 +68,8 @@ export async function startStage(mode: Mode, initial: Partial<Settings> = {}): P
     version += 1;
     const { links = 1, replace: [from, to] = ["", ""], totem } = settings;
     const addresses = listed().map(({ ringAddresses }) => ringAddresses.slice(0, links));
-    const options = { ...settings, totem: { ...totem, config_version: version } };
-    const conf = corosyncConf(options, addresses, cluster.hubAddress).replace(from, to);
+    const versioned = { ...settings, totem: { ...totem, config_version: version } };
+    const conf = corosyncConf(versioned, addresses, cluster.hubAddress).replace(from, to);
     for (const { configFile } of cluster.nodes) await writeFile(configFile, conf);
   }
 
@@ -150,8 +157,9 @@ export function untilCorosync(
 ): Promise<QuorumStatus> {
   return until(`${node.name}: ${what}`, async () => {
     const status = await node.quorumtool();
-    assert.ok(holds(status), JSON.stringify(status));
-    return status;
+    if (holds(status)) return status;
+    await sleep(POLL_INTERVAL_MS);
+    throw new Error(JSON.stringify(status));
   });
 }
 
@@ -174,8 +182,9 @@ export function settled<Value>(what: string, read: () => Promise<Value>): Promis
   return until(`${what} has settled`, async () => {
     const value = await read();
     if (last === undefined || !isDeepStrictEqual(value, last.value)) last = { value, sinceMs: performance.now() };
-    await new Promise((resolve) => setTimeout(resolve, SETTLED_MS / 10));
-    return performance.now() - last.sinceMs >= SETTLED_MS && last;
+    if (performance.now() - last.sinceMs >= SETTLED_MS) return last;
+    await sleep(SETTLED_MS / 4);
+    return false;
   }).then(({ value }) => value);
 }
 
