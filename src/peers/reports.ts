@@ -84,6 +84,14 @@ export function createPeerClient({
     return async (nodeId) => fetchReportsOfNode(await asker, nodeId);
   });
 
+  const askStatus = batchPeerRequests(() => {
+    // The reason becomes part of the status, which may be readable without a login, so it names no file.
+    const asker = readAsker().catch(() => {
+      throw new Error("this node cannot load its client file");
+    });
+    return async (nodeId) => fetchStatusOfNode(await asker, nodeId);
+  });
+
   async function askOrLog(nodeId: number): Promise<readonly ReceiverReport[]> {
     try {
       const reports = await askInRound(nodeId);
@@ -110,13 +118,7 @@ export function createPeerClient({
 
   return {
     ask: askOrLog,
-    async askStatus(nodeId) {
-      // The reason becomes part of the status, which may be readable without a login, so it names no file.
-      const asker = await readAsker().catch(() => {
-        throw new Error("this node cannot load its client file");
-      });
-      return fetchStatusOfNode(asker, nodeId);
-    },
+    askStatus,
     clientFile: () => file,
     prepare() {
       void reloadFile();
