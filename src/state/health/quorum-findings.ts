@@ -195,11 +195,11 @@ function detectExpectedVotesRaised({ state, config, quorum }: QuorumFacts): Opti
 }
 
 function lowerExpectedVotesAdvice(config: ClusterConfig, configured: number): string {
-  if (configuredExpectedVotes(config) > configured) return removeOptionAdvice("expected_votes");
   // A node that restarts alone adopts the old number from the others, and tracks it again.
   if ((trackedExpectedVotes(config) ?? 0) > configured) {
     return 'corosync tracks them in a file, so lowering them takes a downtime: stop corosync on all nodes, run "rm /var/lib/corosync/ev_tracking" on each, and start them again.';
   }
+  if (configuredExpectedVotes(config) > configured) return removeOptionAdvice("expected_votes");
   return `If corosync.conf is the same on all nodes, run "corosync-quorumtool -e ${configured}".`;
 }
 
