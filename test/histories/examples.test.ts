@@ -36,6 +36,11 @@ const examples: Readonly<Record<string, History>> = {
     ["stop corosync", [1], 497, 512],
     ["stop corosync", [1], 562, 577],
   ),
+  "an Alertmanager that has lost a page in a restart does not get it again once the node works": historyOf(
+    3,
+    ["cut", [3], 10, 80],
+    ["restarts", RECEIVERS, 20, 85],
+  ),
   "a rejected page is sent again": historyOf(3, ["answers 404", RECEIVERS, 5, 30], ["cut", [3], 10, 300]),
   "nothing resolves while the token is lost": historyOf(3, ["cut", [3], 10, 30], ["cut", [3], 59, 90]),
   "an undelivered resolved message is held back while the node is down again": historyOf(

@@ -134,9 +134,12 @@ export function recordAttempt(
   return new Map(recorded).set(key, { ...known, ...outcome });
 }
 
-/** Whether the alert may be sent only after asking if Alertmanager has it. */
+/**
+ * Whether the alert may be sent only after asking if Alertmanager has it. It may have lost an open one in a restart, and
+ * would then page for the renewal.
+ */
 export function needsQueryBeforeSend({ version, accepted }: RecordedAlert): boolean {
-  return !version.isFiring && accepted.kind !== "open";
+  return !version.isFiring && (accepted.kind !== "open" || version.endsAtMs === undefined);
 }
 
 export function hasPendingAlerts(recorded: AlertmanagerRecord): boolean {
