@@ -147,6 +147,7 @@ const alertmanagerSchema = v.looseObject({
 const receiverSchema = v.looseObject({
   kind: described("alertmanager, notify, webhook or heartbeat", v.string()),
   name: described("Identifies it without any secret part of its URL", v.string()),
+  id: v.optional(described("The same on all nodes that have its whole URL", v.string())),
   ...deliveryFields,
 });
 
@@ -156,7 +157,7 @@ const listenerSchema = v.looseObject({
   port: v.pipe(countSchema, v.maxValue(65_535)),
 });
 
-const findingSchema = v.looseObject({
+export const findingSchema = v.looseObject({
   code: described("Stable, for programs", v.string()),
   severity: enumWithFallback(severities, "warning"),
   subject: v.exactOptional(described("The nodes or links that it is about, for people", v.string())),

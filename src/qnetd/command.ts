@@ -20,6 +20,7 @@ import { startServer } from "../service/http/server.ts";
 import { openJournal } from "../journal/journal.ts";
 import type { Log } from "../runtime/log.ts";
 import { runService, type Service } from "../service/lifecycle.ts";
+import { missingAddressFindings } from "../state/health/exporter-findings.ts";
 import { queryConnectedClusters } from "./ask.ts";
 import { parseSavedClusters } from "./cluster.ts";
 import { createQnetdMonitor, type QnetdMonitor, POLL_INTERVAL_MS } from "./device.ts";
@@ -108,10 +109,12 @@ async function startQnetdExporter(
   await journal.ready;
   await Promise.race([device.poll(), delay(FIRST_POLL_TIMEOUT_MS)]);
   const timer = setInterval(() => void device.poll(), POLL_INTERVAL_MS);
-  const addRoutes = createQnetdRoutes(device, config.telemetryPath);
+  let addressProblems = (): readonly string[] => [];
+  const addRoutes = createQnetdRoutes(device, config.telemetryPath, () => addressProblems());
   const server = await startServer(config, { addRoutes, log });
+  ({ addressProblems } = server);
   return {
-    summary: device.summary,
+    summary: () => [device.summary(), ...addressProblems()].join("; "),
     ready: Promise.resolve(),
     async close() {
       clearInterval(timer);
@@ -120,7 +123,11 @@ async function startQnetdExporter(
   };
 }
 
-function createQnetdRoutes(device: QnetdMonitor, telemetryPath: string): AddRoutes {
+function createQnetdRoutes(
+  device: QnetdMonitor,
+  telemetryPath: string,
+  addressProblems: () => readonly string[],
+): AddRoutes {
   const addDocsAndAssetRoutes = loadDocsAndAssetRoutes();
   return (app, { isControl }) => {
     app.get(telemetryPath, async (request, response) => {
@@ -132,7 +139,8 @@ function createQnetdRoutes(device: QnetdMonitor, telemetryPath: string): AddRout
     addDocsAndAssetRoutes(app);
     if (!isControl) return;
     app.get("/-/status", (_request, response) => {
-      response.json({ up: device.clusters() !== undefined, summary: device.summary() });
+      const findings = missingAddressFindings(addressProblems());
+      response.json({ up: device.clusters() !== undefined, summary: device.summary(), findings });
     });
     app.post("/-/forget/:name", (request, response) => {
       response.json({ error: device.forget(request.params.name) });

@@ -1,14 +1,20 @@
 // The checks for a host that runs corosync-qnetd, where those for a cluster node do not apply.
 import * as v from "valibot";
+import { findingSchema } from "../../api/status.ts";
 import { controlSocketPath } from "../../config/control-socket.ts";
 import { nodeUnit, qnetdUnit } from "../../config/flags/environment-file.ts";
 import { queryExporter, socketTarget } from "../../peers/ask.ts";
 import { failureText } from "../../peers/failure.ts";
-import { type CheckResult, failed, passed } from "./check.ts";
+import { findingText } from "../../state/health/finding.ts";
+import { type CheckResult, failed, passed, warning } from "./check.ts";
 import type { HostAccess } from "./host.ts";
 import { checkServiceFiles, checkUnit } from "./service.ts";
 
-const statusSchema = v.object({ up: v.boolean(), summary: v.string() });
+const statusSchema = v.object({
+  up: v.boolean(),
+  summary: v.string(),
+  findings: v.optional(v.array(findingSchema), []),
+});
 
 /**
  * Whether this host only serves as a quorum device: corosync-qnetd is installed, and either corosync is not, or the unit
@@ -37,6 +43,7 @@ export async function checkQnetd(host: HostAccess): Promise<readonly CheckResult
     : [
         passed("exporter", `The exporter of the quorum device answers at ${socket}`),
         (value.up ? passed : failed)("qnetd", value.summary),
+        ...value.findings.map((each) => warning(each.code, findingText(each))),
       ];
   return [...service, ...(await checkServiceFiles(host, qnetdUnit))];
 }
