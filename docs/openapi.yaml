@@ -471,6 +471,9 @@ components:
               name:
                 type: string
                 description: Identifies it without any secret part of its URL
+              id:
+                type: string
+                description: The same on all nodes that have its whole URL
               pending:
                 type: integer
                 minimum: 0

@@ -3,16 +3,24 @@ import type { ReceiverStatus, StatusDocument } from "../../api/status.ts";
 import { hasCode } from "../../state/health/table.ts";
 
 export type PeerStatus = Pick<StatusDocument, "up" | "quorum" | "findings" | "receivers" | "watchesPeers">;
-export type NamedReceiver = Pick<ReceiverStatus, "kind" | "name">;
+export type NamedReceiver = Pick<ReceiverStatus, "kind" | "id">;
 
 /** Rejects with the reason if the exporter of that node cannot be queried. */
 export type PeerStatusFetcher = (nodeId: number) => Promise<PeerStatus>;
 
 /**
- * Whether the peer's exporter sees corosync, has no internal error in alerting, and has this receiver without an error.
+ * The peer's status of this very receiver, if its exporter sees corosync and has no internal error in alerting. Names
+ * do not tell, because they leave out the path of the URL. So an older version, which reports no IDs, proves nothing.
  * @param status undefined if the exporter has not answered
  */
-export function canPage(status: PeerStatus | undefined, { kind, name }: NamedReceiver): boolean {
-  if (status?.up !== true || status.findings.some((each) => hasCode(each, "alerting-failed"))) return false;
-  return status.receivers.some((each) => each.kind === kind && each.name === name && each.error === null);
+export function sameReceiverOfPeer(
+  status: PeerStatus | undefined,
+  { kind, id }: NamedReceiver,
+): ReceiverStatus | undefined {
+  if (status?.up !== true || status.findings.some((each) => hasCode(each, "alerting-failed"))) return undefined;
+  return status.receivers.find((each) => each.kind === kind && each.id === id);
+}
+
+export function canPage(status: PeerStatus | undefined, receiver: NamedReceiver): boolean {
+  return sameReceiverOfPeer(status, receiver)?.error === null;
 }

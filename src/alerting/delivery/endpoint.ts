@@ -139,7 +139,11 @@ export function createReceiverEndpoint<To extends ReceiverTarget>(
         let wasSent = false;
         const onSent = () => {
           wasSent = true;
-          request.onSent?.();
+          try {
+            request.onSent?.();
+          } catch (failure) {
+            onError(failure);
+          }
         };
         const response = await send({ ...request, connect, onSent }).catch((failure: unknown) => {
           throw noResponseError(failure, wasSent);
@@ -166,7 +170,7 @@ export function createReceiverEndpoint<To extends ReceiverTarget>(
     },
     onError,
     waitMs: () => Math.max(0, notBeforeMs - now().monotonicMs),
-    status: () => ({ kind, name: target.name, error, sent, failed }),
+    status: () => ({ kind, id: id(), name: target.name, error, sent, failed }),
   };
 }
 

@@ -69,11 +69,8 @@ export function dueMessages(outbox: Outbox, alerts: readonly Alert[], routes: Al
   const firing = alerts.flatMap((alert) => {
     const { text, openedAtMs: startsAtMs } = alert;
     const announcement = findAnnouncedAlert(alert, outbox);
-    const isDue =
-      routeOfAlert(alert, routes).toWebhooks &&
-      alert.phase.kind === "firing" &&
-      (announcement === undefined || announcement.isInDoubt === true);
-    if (!isDue || text === undefined) return [];
+    const isDue = announcement === undefined ? routeOfAlert(alert, routes).toWebhooks : announcement.isInDoubt === true;
+    if (!isDue || alert.phase.kind !== "firing" || text === undefined) return [];
     return [{ ...text, key: alertKey(alert), startsAtMs, endsAtMs: undefined }];
   });
   const ends = outbox.resolved.filter(({ key }) => isStillResolved(key, alerts));
@@ -138,8 +135,8 @@ export function resolvedMessage(outbox: Outbox, alert: Alert, routes: AlertRoute
   const { endsAtMs } = phase;
   const announcement = findAnnouncedAlert(alert, outbox);
   if (announcement !== undefined) return { ...announcement, annotations, endsAtMs };
-  const isCovered = coveredBy !== undefined && !outbox.attempted.includes(alertKey(alert));
-  if (!toWebhooks || isCovered) return undefined;
+  const isOwed = outbox.attempted.includes(alertKey(alert)) || (toWebhooks && coveredBy === undefined);
+  if (!isOwed) return undefined;
   const description = `${LATE_DELIVERY_NOTE} ${annotations.description}`;
   return {
     key: alertKey(alert),

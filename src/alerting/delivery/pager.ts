@@ -30,7 +30,6 @@ import type { Receiver, ReceiverDeps, ReceiverKind } from "./receiver.ts";
 import { queueResolvedMessages, saveRecords } from "./records.ts";
 import { restorePager, type SavedPager } from "./saved.ts";
 import { createSplitBrainWatch } from "./split-brain-watch.ts";
-import { createWebhookStandIn } from "./stand-in.ts";
 
 export interface PagerDeps extends ReceiverDeps, Pick<NotifyDeps, "askPeer">, Pick<HeartbeatDeps, "keepsFailing"> {
   /** Called when `saved()` may have changed. */
@@ -115,13 +114,6 @@ export function createPager(firstConfig: ReceiversConfig, deps: PagerDeps): Page
   /** Since when each receiver has had an error. */
   const failingSinceMs = new WeakMap<Receiver, number>();
   const peerWatch = createPeerWatch({ askStatus, receivers: () => ofKind("notify").map(statusOf), nowMs, onError });
-  const standIn = createWebhookStandIn({
-    askStatus,
-    receivers: () => ofKind("webhook").map(statusOf),
-    nowMs,
-    onError,
-    onNeeded: evaluateAgain,
-  });
   const splitBrainWatch = createSplitBrainWatch({ askStatus, nowMs, onError, onAnswered: evaluateAgain });
 
   function statusOf(receiver: Receiver): ReceiverStatus {
@@ -131,7 +123,12 @@ export function createPager(firstConfig: ReceiversConfig, deps: PagerDeps): Page
 
   function configure(config: ReceiversConfig): void {
     ({ externalLabels } = config);
-    running = configureReceivers(running, config, { ...deps, onAccepted, quorum, isMute });
+    running = configureReceivers(running, config, { ...deps, askStatus, lowerMemberIds, onAccepted, quorum, isMute });
+  }
+
+  function lowerMemberIds(): readonly number[] {
+    const ownId = latestState?.infos[0]?.nodeId ?? 0;
+    return (latestState?.known.members ?? []).filter((nodeId) => nodeId < ownId).sort((a, b) => a - b);
   }
 
   function evaluateAgain(): void {
@@ -149,7 +146,6 @@ export function createPager(firstConfig: ReceiversConfig, deps: PagerDeps): Page
       externalLabels,
       exporterUrl: deps.generatorUrl(),
       hasAlertmanagers: ofKind("alertmanager").length > 0,
-      isStandIn: standIn.isNeeded(),
     });
     ({ evaluation } = updated);
     const { alerts, routes } = evaluation;
@@ -159,7 +155,7 @@ export function createPager(firstConfig: ReceiversConfig, deps: PagerDeps): Page
     running = { ...running, unlisted: queueResolvedMessages(running.unlisted, updated.resolved, evaluation) };
     splitBrainWatch.update(quorum());
     if (ofKind("notify").length > 0) updateMessages(changes, state);
-    if (needsPeers()) watchPeers(state);
+    if (needsPeers()) peerWatch.update(state.infos[0]?.nodeId, quorum());
     for (const each of ofKind("heartbeat")) each.update();
     if (hasChanged) onChange();
   }
@@ -174,12 +170,6 @@ export function createPager(firstConfig: ReceiversConfig, deps: PagerDeps): Page
     if (view === undefined) return;
     warnings = updateWarnings(warnings, state, view.quorum, now(), concerns);
     for (const each of ofKind("notify")) each.update(view, warnings.present);
-  }
-
-  function watchPeers({ infos, known }: State): void {
-    const ownId = infos[0]?.nodeId;
-    peerWatch.update(ownId, quorum());
-    if (ofKind("webhook").length > 0) standIn.update(evaluation, ownId, known.members ?? []);
   }
 
   function findingsOfSplitBrain(): readonly Finding[] {

@@ -1,59 +1,98 @@
 // Only the two members with the lowest IDs report to webhooks (rules/reporters.ts). While a page is left to them, the others
-// check that some member with a lower ID can page each webhook, and otherwise send the page themselves.
-import { isOpen } from "../rules/alert.ts";
-import type { AlertEvaluation } from "../rules/evaluation.ts";
-import { routeOfAlert } from "../rules/routes.ts";
-import { isCriticalAlert } from "../rules/text.ts";
-import { canPage } from "./can-page.ts";
-import type { PeerWatchDeps } from "./peer-watch.ts";
+// check that some member with a lower ID can page the webhook, and otherwise send the page themselves.
+//
+// If those members have the webhook but fail to reach it, it may be down for all. Every node that kept retrying would then
+// page when it is back. So this node makes one attempt just after each failure of the member before it.
+import type { ReceiverStatus } from "../../api/status.ts";
+import { type PeerStatusFetcher, sameReceiverOfPeer } from "./can-page.ts";
 
 /** The first check waits this long too, so that an exporter that is being restarted answers again. */
 const CHECK_INTERVAL_MS = 30_000;
+/** In effect at each poll. A webhook that comes back between a failure and the next check gets one page more. */
+const FOLLOW_INTERVAL_MS = 500;
+/** A member that keeps retrying fails again within this time, even after a refusal. */
+const LONGEST_FOLLOW_MS = 65_000;
 
 interface WebhookStandIn {
-  /** Call after each evaluation of the rules. */
-  readonly update: (evaluation: AlertEvaluation, ownId: number | undefined, memberIds: readonly number[]) => void;
+  /** Call after each evaluation of the rules, with whether this webhook lacks a page that is left to other nodes. */
+  readonly update: (isLeftToOthers: boolean) => void;
+  /** Whether this node has to make an attempt at such a page. */
   readonly isNeeded: () => boolean;
 }
 
-interface WebhookStandInDeps extends PeerWatchDeps {
-  /** Called when `isNeeded` has become true. */
-  readonly onNeeded: () => void;
+export interface WebhookStandInDeps {
+  readonly askStatus: PeerStatusFetcher;
+  /** The members with a lower ID than this node, in ascending order. */
+  readonly lowerMemberIds: () => readonly number[];
+  readonly onError: (error: unknown) => void;
 }
 
-export function createWebhookStandIn({
-  askStatus,
-  receivers,
-  nowMs,
-  onNeeded,
-  onError,
-}: WebhookStandInDeps): WebhookStandIn {
-  /** When to check the other members next, or undefined while no page is left to other nodes. */
-  let nextCheckMs: number | undefined;
-  let isNeeded = false;
+interface OwnWebhook {
+  readonly status: () => Pick<ReceiverStatus, "kind" | "id" | "failed">;
+  /** Called when `isNeeded` may have changed. */
+  readonly wake: () => void;
+}
 
-  async function check(lowerIds: readonly number[]): Promise<void> {
-    const statuses = await Promise.all(lowerIds.map((nodeId) => askStatus(nodeId).catch(() => undefined)));
-    const isCovered = receivers().every((webhook) => statuses.some((status) => canPage(status, webhook)));
-    isNeeded = nextCheckMs !== undefined && !isCovered;
-    if (isNeeded) onNeeded();
+/** A member that has this webhook, with its status there. */
+interface Sender extends ReceiverStatus {
+  readonly nodeId: number;
+}
+
+interface FollowedSender extends Sender {
+  readonly untilMs: number;
+}
+
+interface Watch {
+  nextCheckMs: number;
+  /** This node sends for as long as its own count of failures is below this. */
+  failureLimit: number;
+  /** The member before this one, while all of them fail. */
+  followed?: FollowedSender | undefined;
+}
+
+export function createWebhookStandIn(
+  webhook: OwnWebhook,
+  { askStatus, lowerMemberIds, onError }: WebhookStandInDeps,
+  nowMs: () => number,
+): WebhookStandIn {
+  /** It is undefined while no page is left to other nodes. */
+  let current: Watch | undefined;
+
+  async function findSenders(nodeIds: readonly number[]): Promise<readonly Sender[]> {
+    const senders = nodeIds.map(async (nodeId) => {
+      const status = sameReceiverOfPeer(await askStatus(nodeId).catch(() => undefined), webhook.status());
+      return status === undefined ? [] : [{ ...status, nodeId }];
+    });
+    return (await Promise.all(senders)).flat();
+  }
+
+  async function isBetweenAttempts({ nodeId, failed, error, untilMs }: FollowedSender): Promise<boolean> {
+    const [latest] = await findSenders([nodeId]);
+    return latest?.failed === failed && latest.error === error && nowMs() < untilMs;
+  }
+
+  async function decide(watch: Watch): Promise<void> {
+    const senders = await findSenders(lowerMemberIds());
+    const previous = senders.at(-1);
+    const areAllFailing = previous !== undefined && senders.every(({ error }) => error !== null);
+    if (areAllFailing && watch.followed !== undefined) watch.failureLimit = webhook.status().failed + 1;
+    else watch.failureLimit = previous === undefined ? Infinity : 0;
+    watch.followed = areAllFailing ? { ...previous, untilMs: nowMs() + LONGEST_FOLLOW_MS } : undefined;
+    webhook.wake();
+  }
+
+  async function check(watch: Watch): Promise<void> {
+    if (watch.followed === undefined || !(await isBetweenAttempts(watch.followed))) await decide(watch);
+    if (watch.followed !== undefined) watch.nextCheckMs = nowMs() + FOLLOW_INTERVAL_MS;
   }
 
   return {
-    update({ alerts, routes }, ownId, memberIds) {
-      const isLeftToOthers = alerts.some(
-        (alert) => isCriticalAlert(alert.name) && isOpen(alert) && !routeOfAlert(alert, routes).toWebhooks,
-      );
-      if (!isLeftToOthers || ownId === undefined) {
-        nextCheckMs = undefined;
-        isNeeded = false;
-        return;
-      }
-      nextCheckMs ??= nowMs() + CHECK_INTERVAL_MS;
-      if (nowMs() < nextCheckMs) return;
-      nextCheckMs = nowMs() + CHECK_INTERVAL_MS;
-      check(memberIds.filter((nodeId) => nodeId < ownId)).catch(onError);
+    update(isLeftToOthers) {
+      current = isLeftToOthers ? (current ?? { nextCheckMs: nowMs() + CHECK_INTERVAL_MS, failureLimit: 0 }) : undefined;
+      if (current === undefined || nowMs() < current.nextCheckMs) return;
+      current.nextCheckMs = nowMs() + CHECK_INTERVAL_MS;
+      check(current).catch(onError);
     },
-    isNeeded: () => isNeeded,
+    isNeeded: () => current !== undefined && webhook.status().failed < current.failureLimit,
   };
 }

@@ -1,12 +1,13 @@
 // Delivers to one webhook: a message when an alert fires, and one when it resolves.
-import type { Alert, Notification } from "../rules/alert.ts";
+import { type Alert, alertKey, isOpen, type Notification } from "../rules/alert.ts";
 import {
   addUnconfirmedAttempt,
   type UnconfirmedAttempts,
   nextResendTimeMs,
   type MessageUrgency,
 } from "../rules/repeats.ts";
-import type { AlertRoutes } from "../rules/routes.ts";
+import { type AlertRoutes, routeOfAlert } from "../rules/routes.ts";
+import { isCriticalAlert } from "../rules/text.ts";
 import { webhookFormatWarning } from "../../config/receivers/services.ts";
 import type { WebhookConfig } from "../../config/receivers/webhook-config.ts";
 import { statusText } from "./answer.ts";
@@ -16,6 +17,7 @@ import {
   dueMessages,
   emptyOutbox,
   enqueueResolvedMessage,
+  findAnnouncedAlert,
   isAwaitingAnswer,
   isClusterWorking,
   markAttempted,
@@ -28,6 +30,7 @@ import {
   type WebhookMessage,
 } from "./outbox.ts";
 import type { ConfiguredReceiver, ReceiverDeps, Recorder } from "./receiver.ts";
+import { createWebhookStandIn, type WebhookStandInDeps } from "./stand-in.ts";
 import { webhookBody } from "./webhook-body.ts";
 
 /**
@@ -44,7 +47,7 @@ export interface Webhook extends ConfiguredReceiver<WebhookConfig>, Recorder<"we
   readonly update: (alerts: readonly Alert[], routes: AlertRoutes, resolved: readonly Alert[]) => void;
 }
 
-export interface WebhookDeps extends ReceiverDeps {
+export interface WebhookDeps extends ReceiverDeps, WebhookStandInDeps {
   /** Called when a delivery has changed `saved()`. */
   readonly onChange: () => void;
 }
@@ -56,6 +59,7 @@ interface DueWebhookRequest extends DueRequest {
 
 export function startWebhook(config: WebhookConfig, deps: WebhookDeps): Webhook {
   const { now, generatorUrl, onChange } = deps;
+  const nowMs = () => now().monotonicMs;
   const endpoint = createReceiverEndpoint("webhook", config, deps);
   /** The resolved messages for test alerts that are still firing. */
   const tests = new Map<NodeJS.Timeout, ResolvedMessage>();
@@ -77,11 +81,27 @@ export function startWebhook(config: WebhookConfig, deps: WebhookDeps): Webhook 
       isWorking: () => isClusterWorking(alerts),
     },
     endpoint,
-    () => now().monotonicMs,
+    nowMs,
   );
+  const standIn = createWebhookStandIn({ status: endpoint.status, wake: dispatcher.wake }, deps, nowMs);
+
+  /** The routes of the rules, and those of all pages while this node stands in for the others. */
+  function ownRoutes(forAlerts: readonly Alert[]): AlertRoutes {
+    if (!standIn.isNeeded()) return routes;
+    const pages = forAlerts.filter(({ name }) => isCriticalAlert(name));
+    const taken = pages.map(
+      (alert) => [alertKey(alert), { ...routeOfAlert(alert, routes), toWebhooks: true }] as const,
+    );
+    return new Map([...routes, ...taken]);
+  }
+
+  function isLeftToOthers(alert: Alert): boolean {
+    const isUnsentPage = isCriticalAlert(alert.name) && isOpen(alert) && !findAnnouncedAlert(alert, outbox);
+    return isUnsentPage && !routeOfAlert(alert, routes).toWebhooks;
+  }
 
   function due(): readonly DueWebhookRequest[] {
-    return dueMessages(outbox, alerts, routes).map((message) => {
+    return dueMessages(outbox, alerts, ownRoutes(alerts)).map((message) => {
       const { key, startsAtMs, endsAtMs } = message;
       const version = `${startsAtMs} ${endsAtMs}`;
       return {
@@ -104,7 +124,7 @@ export function startWebhook(config: WebhookConfig, deps: WebhookDeps): Webhook 
     if (kind === "failed" || kind === "rejected") return;
     const unconfirmed =
       kind === "unconfirmed"
-        ? addUnconfirmedAttempt(unconfirmedOf(key, version), urgencyOf(message), now().monotonicMs)
+        ? addUnconfirmedAttempt(unconfirmedOf(key, version), urgencyOf(message), nowMs())
         : undefined;
     if (unconfirmed === undefined) {
       unconfirmedByKey.delete(key);
@@ -164,9 +184,10 @@ export function startWebhook(config: WebhookConfig, deps: WebhookDeps): Webhook 
     update(latestAlerts, latestRoutes, resolved) {
       alerts = latestAlerts;
       routes = latestRoutes;
-      for (const alert of resolved) queue(resolvedMessage(outbox, alert, routes));
+      for (const alert of resolved) queue(resolvedMessage(outbox, alert, ownRoutes(resolved)));
       outbox = pruneClosedAlerts(outbox, alerts);
       for (const key of unconfirmedByKey.keys()) if (!isAwaitingAnswer(key, outbox)) unconfirmedByKey.delete(key);
+      standIn.update(alerts.some(isLeftToOthers));
       dispatcher.wake();
     },
     // Also save "resolved" for running test alerts, so that the next process sends it if this one is killed.

@@ -28,7 +28,7 @@ export interface AlertEvaluation {
   readonly availability: ClusterAvailability;
 }
 
-interface EvaluationInput extends Omit<AlertFacts, "quorum" | "corosyncFailures">, Pick<RuleInput, "isStandIn"> {
+interface EvaluationInput extends Omit<AlertFacts, "quorum" | "corosyncFailures"> {
   readonly changes: readonly Change[];
   readonly hasAlertmanagers: boolean;
 }

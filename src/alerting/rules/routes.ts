@@ -82,16 +82,12 @@ function isStuckOrFailed({ state, quorum, now }: RuleInput): boolean {
   return hasCorosyncFailed(state) && hasLasted({ since: state.countedUntil }, LONGEST_CLEAN_EXIT_MS, now);
 }
 
-function reportsToWebhooks(
-  { name, phase }: Alert,
-  hasBegun: boolean,
-  { state, isStandIn = false }: RuleInput,
-): boolean {
+function reportsToWebhooks({ name, phase }: Alert, hasBegun: boolean, { state }: RuleInput): boolean {
   // Each node reports its own reset, because no other node knows of it.
   if (name === "CorosyncNodeReset") return hasBegun;
   // Check again for as long as a page fires: a reporter that recovers resolves its own page, so the nodes that are still
   // down have to take over.
-  if (isCriticalAlert(name) && phase.kind === "firing") return isStandIn || isWebhookReporter(state);
+  if (isCriticalAlert(name) && phase.kind === "firing") return isWebhookReporter(state);
   return hasBegun && isWebhookReporter(state);
 }
 

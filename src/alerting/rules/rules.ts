@@ -44,8 +44,6 @@ export interface RuleInput extends AlertFacts {
   /** Nodes that are away after a clean stop. */
   readonly stoppedIds: readonly number[];
   readonly availability: ClusterAvailability;
-  /** Whether this node sends pages to webhooks in place of the members with lower IDs, whose exporters do not. */
-  readonly isStandIn?: boolean;
   /** The alerts as of the previous evaluation. */
   readonly alerts: readonly Alert[];
   readonly alertsByKey: ReadonlyMap<string, Alert>;

@@ -18,6 +18,8 @@ export const realDeps = {
   onAccepted: () => undefined,
   onChange: () => undefined,
   onError: assert.ifError,
+  askStatus: () => Promise.reject(new Error("no peers")),
+  lowerMemberIds: () => [],
   isMute: () => false,
   explainer: knowsNoCause,
 };

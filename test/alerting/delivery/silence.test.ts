@@ -1,7 +1,9 @@
 // Silence is announced: who tells that a node can no longer page, and who pages in its place.
 import assert from "node:assert/strict";
 import { test } from "node:test";
+import { createReceiverEndpoint } from "../../../src/alerting/delivery/endpoint.ts";
 import type { PagerDeps } from "../../../src/alerting/delivery/pager.ts";
+import type { ReceiverStatus } from "../../../src/api/status.ts";
 import { notifyUrlFormat } from "../../../src/config/receivers/notify-config.ts";
 import { alertmanagerFromUrl } from "../../../src/config/receivers/receivers-file.ts";
 import { webhookUrlFormat } from "../../../src/config/receivers/webhook-config.ts";
@@ -9,9 +11,12 @@ import { configFindings } from "../../../src/state/health/exporter-findings.ts";
 import { toFindings } from "../../../src/state/health/table.ts";
 import { respond } from "../../histories/receivers.ts";
 import { onlyPhone, type PhoneCluster, startPhoneCluster } from "./phone-cluster.ts";
+import { realDeps } from "./receivers.ts";
 
 const EXPORTER_DOWN = "prod: the exporter of a node is down";
 const webhook = webhookUrlFormat.parse("http://webhook/") ?? assert.fail();
+const otherWebhook = webhookUrlFormat.parse("http://webhook/chat") ?? assert.fail();
+const otherWebhookId = createReceiverEndpoint("webhook", otherWebhook, realDeps).status().id;
 const heartbeat = webhookUrlFormat.parse("http://heartbeat/") ?? assert.fail();
 const onlyWebhook = { ...onlyPhone, notifiers: [], webhooks: [webhook] };
 const firewalled = () => ({ askStatus: () => Promise.reject(new Error("no answer")) });
@@ -253,6 +258,44 @@ for (const [title, faults, depsOf, senders] of [
       webhookPages(cluster),
       ["firing", "resolved"].flatMap((status) => senders.map((nodeId) => `${status} node${nodeId}`)),
     );
+  });
+}
+
+for (const outage of ["refuses", "answers 401", "answers 503"] as const) {
+  test(`a webhook that ${outage} for all nodes gets two pages when it is back, however long that took`, async () => {
+    for (const seconds of [20, 45, 75, 110, 200, 290]) {
+      using cluster = startPhoneCluster(13, onlyWebhook);
+      const split = [8, 9, 10, 11, 12, 13];
+      await cluster.pass(1);
+      await cluster.pass(seconds / 60, { split, [outage]: [1] });
+      await cluster.pass(3, { split });
+      assert.deepEqual(webhookPages(cluster).toSorted(), ["firing node8", "firing node9"], `after ${seconds} s`);
+    }
+  });
+}
+
+test("the next node pages a webhook that was down for all, if the two lowest IDs cannot reach it when it is back", async () => {
+  using cluster = startPhoneCluster(9, onlyWebhook, withoutRoute);
+  await cluster.pass(1);
+  await cluster.pass(5, { split: [6, 7, 8, 9], refuses: [1] });
+  await cluster.pass(1, { split: [6, 7, 8, 9] });
+  assert.deepEqual(webhookPages(cluster), ["firing node8"]);
+});
+
+for (const [others, change] of Object.entries({
+  "have another webhook on the same server": (receiver: ReceiverStatus) => ({ ...receiver, id: otherWebhookId }),
+  "run a version that does not identify its webhooks": (receiver: ReceiverStatus) => ({ ...receiver, id: undefined }),
+})) {
+  test(`the next node pages a webhook if the two lowest IDs ${others}`, async () => {
+    using cluster = startPhoneCluster(9, onlyWebhook, (_nodeId, { askStatus = assert.fail() }) => ({
+      async askStatus(peerId) {
+        const status = await askStatus(peerId);
+        return peerId < 8 ? { ...status, receivers: status.receivers.map(change) } : status;
+      },
+    }));
+    await cluster.pass(1);
+    await cluster.pass(3, { split: [6, 7, 8, 9] });
+    assert.deepEqual(webhookPages(cluster), ["firing node6", "firing node7", "firing node8"]);
   });
 }
 

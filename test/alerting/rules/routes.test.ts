@@ -49,15 +49,15 @@ test("a healthy node routes resolved alerts to Alertmanager, in case an earlier 
   assert.throws(() => node.alert("CorosyncPeerVanished/1"));
 });
 
-test("only the two members with the lowest IDs page a webhook, unless another stands in for them", () => {
-  const routes = [{ ownId: 1 }, { ownId: 2 }, { ownId: 3 }, { ownId: 3, facts: { isStandIn: true } }].map((setup) => {
+test("only the two members with the lowest IDs page a webhook", () => {
+  const routes = [{ ownId: 1 }, { ownId: 2 }, { ownId: 3 }].map((setup) => {
     const node = scriptedNode(setup);
     node.hangInSync();
     node.wait(20);
     node.restartExporter();
     return kindsOf(node.route(STUCK));
   });
-  assert.deepEqual(routes, ["both", "both", "Alertmanager", "both"]);
+  assert.deepEqual(routes, ["both", "both", "Alertmanager"]);
 });
 
 test("every node reports its own crash and its own reset, which no other node knows of", () => {
