@@ -52,12 +52,17 @@ function createCachedMetricRenderer(
 
   let last: FormattedMetric | undefined;
   return (scrape, origin) => {
-    const value = read(scrape);
-    const samples = typeof value === "object" ? value : [{ labels: NO_LABELS, value }];
-    if (last === undefined || !hasSameSamples(last, { origin, samples }, labelNames)) {
-      last = { origin, samples, text: format(samples, origin) };
+    try {
+      const value = read(scrape);
+      const samples = typeof value === "object" ? value : [{ labels: NO_LABELS, value }];
+      if (last === undefined || !hasSameSamples(last, { origin, samples }, labelNames)) {
+        last = { origin, samples, text: format(samples, origin) };
+      }
+      return last.text;
+    } catch (error) {
+      scrape.sources.onError(error);
+      return format([], origin);
     }
-    return last.text;
   };
 }
 

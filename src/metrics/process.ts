@@ -6,7 +6,7 @@ import type { MetricSample, ScrapeSnapshot, MetricSection } from "./section.ts";
 export const exporterSection: MetricSection = {
   title: "The exporter",
   absent:
-    "`votequorum_alerts_missed_total` is absent until the journal was read, those with the label `alertmanager` without `--alertmanager.url`.",
+    "`votequorum_alerts_missed_total` is absent until the journal was read, and those with the label `alertmanager` while no Alertmanager is configured.",
   metrics: {
     votequorum_alerts_sent_total: {
       help: "Alerts that an Alertmanager accepted, including repetitions.",
@@ -38,7 +38,7 @@ export const exporterSection: MetricSection = {
       read: ({ sources }) => sources.journalErrors(),
     },
     votequorum_exporter_part_errors_total: {
-      help: "Internal errors in alerting, why or the pages. Metrics and journal go on.",
+      help: "Internal errors in alerting, why, the pages or a metric, which is then absent. The other parts go on.",
       labelNames: ["part"],
       read: ({ sources }) => Object.entries(sources.partErrors()).map(([part, value]) => ({ labels: { part }, value })),
     },

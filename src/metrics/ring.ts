@@ -8,7 +8,7 @@ import type { ScrapeSnapshot, MetricSection } from "./section.ts";
 export const earlyWarningsSection: MetricSection = {
   title: "Early warnings",
   absent:
-    "Absent while cmap cannot be read, with `--no-collector.cmap`, and with corosync 2. Link metrics need the knet transport. Counters start at 0 with the exporter. [Early warnings](../alerting/alerts.md#early-warnings) explains how they are measured.",
+    "Absent while cmap cannot be read, with `--no-collector.cmap`, and with corosync 2. Link metrics need the knet transport. Counters start at 0 with the exporter. A gap counts for every `over` that it exceeds, so select one and do not sum them. [Early warnings](../alerting/alerts.md#early-warnings) explains how they are measured.",
   metrics: {
     corosync_totem_token_gaps_total: {
       help: "How often the token was away for more than this share of its timeout, and no node left (stats.srp.orf_token_rx).",

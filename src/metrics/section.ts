@@ -15,6 +15,8 @@ export interface MetricsSources extends Pick<Store, "state" | "isRestored"> {
   readonly journalErrors: () => number;
   /** The number of errors in each attached part, by its name. */
   readonly partErrors: () => Readonly<Record<string, number>>;
+  /** Takes the error of a metric that cannot be read. Only its series are then absent. */
+  readonly onError: (error: unknown) => void;
   readonly alertmanagers: () => readonly AlertmanagerStatus[];
   readonly receivers: () => readonly ReceiverStatus[];
   /** Quorum losses that ended before any Alertmanager accepted the alert. */

@@ -45,5 +45,6 @@ export function createSecureContextCache(readAuthorities = readSystemCaBundles):
     contexts.clear();
   }
 
-  return { get, refresh: createSerialTask(refresh).start };
+  // After an error too, the last authorities stay in use.
+  return { get, refresh: createSerialTask(() => refresh().catch(() => undefined)).start };
 }

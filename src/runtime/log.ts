@@ -2,7 +2,7 @@
 import { pino } from "pino";
 import type { ServerConfig } from "../config/flags/server-flags.ts";
 import { type Change, logFormatByKind } from "../state/quorum/change.ts";
-import { printable } from "../text.ts";
+import { errorText, printable } from "../text.ts";
 import { isConnectedToJournald, priorityPrefix } from "./system-log.ts";
 
 /** As in pino: `log.info({ address }, "Listening")` */
@@ -78,6 +78,11 @@ function logfmtValue(value: unknown): string {
   if (isPlainList) return logfmtValue(value.join(","));
   const text = typeof value === "string" ? value : JSON.stringify(value);
   return /^[^\s"=\\]+$/.test(text) ? text : JSON.stringify(text);
+}
+
+/** The fields for an error that can only be a bug. Its report needs the stack. */
+export function bugFields(error: unknown): Readonly<Record<"error" | "stack", string>> {
+  return { error: errorText(error), stack: error instanceof Error ? (error.stack ?? "") : "" };
 }
 
 /** Logs one line with the fields of the change. */

@@ -1,9 +1,8 @@
-// Contains the errors of an attached part, so that a bug in it stops neither metrics nor journal.
+// Contains the errors of one part, so that a bug in it stops none of the others.
 import type { Instant } from "../instant.ts";
-import type { Log } from "../runtime/log.ts";
+import { bugFields, type Log } from "../runtime/log.ts";
 import { type FailedPart, failedPartFindings } from "../state/health/exporter-findings.ts";
 import type { Finding } from "../state/health/finding.ts";
-import { errorText } from "../text.ts";
 
 /** A part has recovered once it has had no error for this long. Until then it is a finding, and is not logged again. */
 const RECOVERED_AFTER_MS = 5 * 60_000;
@@ -35,10 +34,7 @@ export function createGuard(part: FailedPart, { log, now }: GuardDeps): Guard {
   function report(error: unknown): void {
     if (!isFailing()) {
       firstErrorMs = now().monotonicMs;
-      log.error(
-        { part: part.name, error: errorText(error) },
-        "Internal error, which does not affect metrics and journal: please report this bug",
-      );
+      log.error({ part: part.name, ...bugFields(error) }, "Internal error in one part: please report this bug");
     }
     lastErrorMs = now().monotonicMs;
     errors += 1;

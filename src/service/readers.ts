@@ -5,6 +5,7 @@ import type { Instant } from "../instant.ts";
 import type { Journal } from "../journal/journal.ts";
 import { createMetrics } from "../metrics/metrics.ts";
 import { downReasonOf } from "../state/health/down-reason.ts";
+import type { Log } from "../runtime/log.ts";
 import { quorumSummaryText } from "../state/health/explain.ts";
 import { certificateFindings, configFindings } from "../state/health/exporter-findings.ts";
 import type { Finding } from "../state/health/finding.ts";
@@ -13,6 +14,7 @@ import { currentQuorumState } from "../state/quorum/current.ts";
 import type { Store } from "../state/store.ts";
 import type { AttachedParts } from "./attached-parts.ts";
 import { trackCertificates } from "./certificates.ts";
+import { createGuard } from "./guard.ts";
 import type { Persistence } from "./persistence.ts";
 import type { Reloader } from "./reload.ts";
 import { statusDocument } from "./status-document.ts";
@@ -30,6 +32,7 @@ export interface Readers {
 interface Sources {
   readonly build: { readonly version: string; readonly revision: string };
   readonly hostname: string;
+  readonly log: Log;
   readonly now: () => Instant;
   readonly store: Store;
   readonly journal: Journal;
@@ -41,12 +44,14 @@ interface Sources {
 
 export function createReaders(sources: Sources): Readers {
   const { build, hostname, now, store, journal, persistence, reloader, web, parts } = sources;
+  const guard = createGuard({ name: "metrics", isNeededToPage: false }, sources);
   const certificates = trackCertificates(() => ({ server: web.tls()?.options, clients: parts.read("clientTls") }));
   const ownFindings = () => [
     ...configFindings(reloader.problems()),
     ...web.findings(),
     ...certificateFindings(certificates(), now().realtimeMs),
     ...parts.failures(),
+    ...guard.findings(),
   ];
   const exporterFindings = () => parts.read("findings") ?? ownFindings();
 
@@ -55,7 +60,8 @@ export function createReaders(sources: Sources): Readers {
     isRestored: persistence.areCountersKnown,
     now,
     journalErrors: journal.errors,
-    partErrors: parts.errorsByPart,
+    partErrors: () => ({ ...parts.errorsByPart(), [guard.name]: guard.errors() }),
+    onError: guard.report,
     alertmanagers: () => parts.read("alertmanagers"),
     receivers: () => parts.read("receivers"),
     missed: () => parts.read("missed"),
@@ -94,5 +100,10 @@ export function createReaders(sources: Sources): Readers {
     return [verdict, ...new Set(headlines)].join("; ");
   }
 
-  return { metrics: metrics.render, status, summary, ownFindings };
+  return {
+    metrics: metrics.render,
+    status,
+    summary: () => guard.run(summary) ?? "Internal error, see the log",
+    ownFindings,
+  };
 }

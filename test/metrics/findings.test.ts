@@ -34,6 +34,19 @@ test("votequorum_finding shows a quorum loss, then forced quorum, and nothing on
   assert.deepEqual(await findingsAfter([...forced, ...membership(2500, [1, 2, 3])]), []);
 });
 
+test("a detector that throws costs neither the other metrics nor the findings about the exporter", async (t) => {
+  const bug = new TypeError("injected");
+  const state = Object.defineProperty({ ...run(alone, healthy).state }, "tokenGaps", { get: () => assert.fail(bug) });
+  const onError = t.mock.fn();
+  const text = await metricsOf(() => state, 1200, {
+    onError,
+    exporterFindings: () => configFindings(["A typo."]),
+  }).render();
+  assert.match(text, /^votequorum_quorate\{.*\} 0$/m);
+  assert.deepEqual(text.match(/(?<=^votequorum_finding\{code=")[^"]+/gm), ["config-invalid"]);
+  assert.deepEqual(onError.mock.calls[0]?.arguments, [bug]);
+});
+
 test("expected_votes in corosync.conf is a warning only if it allows a split brain", async () => {
   const withExpected = (votes: number) => {
     const read = { ...config([1, 2, 3]), quorum: { "quorum.expected_votes": String(votes) } };

@@ -1,3 +1,4 @@
+import assert from "node:assert/strict";
 import { createMetrics } from "../../src/metrics/metrics.ts";
 import type { MetricsSources } from "../../src/metrics/section.ts";
 import type { State } from "../../src/state/quorum/state.ts";
@@ -11,6 +12,7 @@ export function metricsOf(state: () => State, ms: number, sources: Partial<Metri
     now: () => at(ms),
     journalErrors: () => 0,
     partErrors: () => ({ alerting: 0, why: 0, pages: 0 }),
+    onError: assert.ifError,
     alertmanagers: () => [],
     receivers: () => [],
     missed: () => 0,

@@ -161,8 +161,9 @@ export function startDispatcher<Item extends DueRequest, Result extends Delivery
       .then((kind) => {
         inFlight.delete(request);
         backOff({ ...item, version }, kind);
-        wakeInBackground();
-      });
+        wake();
+      })
+      .catch(endpoint.onError);
     inFlight.set(request, item);
   }
 

@@ -62,7 +62,7 @@ const TEST_MAIL_TIMEOUT_MS = 25_000;
 export function createNotifyTransport(config: NotifierConfig, deps: ReceiverDeps): NotifyTransport {
   const endpoint = createReceiverEndpoint<NotifyTarget>("notify", config, deps);
   // The name servers can fail in an incident, so ask them now.
-  if (config.service === "mail") void fullyQualifiedHostname();
+  if (config.service === "mail") fullyQualifiedHostname().catch(deps.onError);
 
   async function send(message: NotifyMessage, options: MailOptions = {}): Promise<SendOutcome> {
     let deferred: readonly string[] = [];

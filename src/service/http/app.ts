@@ -3,7 +3,7 @@ import type { RequestListener } from "node:http";
 import { gzipSync } from "node:zlib";
 import express, { type Express, type Request, type Response } from "express";
 import type { WebConfig } from "../../config/web/web-config.ts";
-import { errorText } from "../../text.ts";
+import { bugFields } from "../../runtime/log.ts";
 import { basicAuth, rateLimit } from "./auth.ts";
 import { HttpError, type Warn } from "./http-error.ts";
 
@@ -81,7 +81,7 @@ function sendError(response: Response, error: unknown, warn: Warn): void {
   } else if (error instanceof HttpError) {
     sendText(response, error.status, error.message);
   } else {
-    warn({ error: errorText(error) }, "HTTP request failed");
+    warn(bugFields(error), "HTTP request failed");
     sendText(response, 500, "Internal error, see the log");
   }
 }

@@ -54,7 +54,7 @@ export function failedPartFindings({ name, isNeededToPage }: FailedPart): Findin
   return toFindings([
     {
       code: isNeededToPage ? "alerting-failed" : "part-failed",
-      message: `The exporter had an internal error in its part "${name}". Metrics and journal are not affected${isNeededToPage ? ", but this node may page nobody" : ""}.`,
+      message: `The exporter had an internal error in its part "${name}". The other parts go on${isNeededToPage ? ", but this node may page nobody" : ""}.`,
       nextSteps: ["Report the error in the exporter's log as a bug, and restart the exporter if it lasts."],
     },
   ]);

@@ -38,6 +38,7 @@ async function assertReported(service: InProcessService, part: string, code: str
   );
   assert.doesNotMatch(JSON.stringify(findings), /injected/);
   assert.equal(service.errors.filter((line) => line.includes("injected")).length, 1, "it is logged once");
+  assert.match(service.errors.join(), /"stack":"TypeError: injected\\n +at .*errors\.test\.ts/, "the log says where");
 }
 
 const throwsEverywhere: Required<Omit<Part, "guard">> = {
@@ -104,6 +105,39 @@ test("an error while an accepted alert is recorded, which no caller can catch, i
   await until("the error is logged", () => service.errors.some((line) => line.includes("injected")));
   await assertLossIsExportedAndRecorded(service);
   await assertReported(service, "alerting", "alerting-failed");
+});
+
+test("an error while a request is recorded as sent, in an event of its socket, is contained too", async (t) => {
+  using webhook = await startRecorder();
+  let isBroken = false;
+  const service = await startInProcess(t, {
+    flags: [`--webhook.url=${webhook.url}`],
+    changeView: (view) => ({ ...view, save: () => (isBroken ? bug() : view.save()) }),
+  });
+  joinAndLoseQuorum(service);
+  service.apply(at(2_200), []);
+  isBroken = true;
+  await until("the webhook has the page", () => webhook.requests.length > 0);
+  await assertLossIsExportedAndRecorded(service);
+  await assertReported(service, "alerting", "alerting-failed");
+});
+
+test("an error in the timer that prepares the requests to peers is contained too", async (t) => {
+  const service = await startInProcess(t, {
+    flags: ["--webhook.url=http://127.0.0.1:1/"],
+    asksPeers: true,
+    changeView: (view) => ({ ...view, status: bug }),
+  });
+  await until("the error is logged", () => service.errors.some((line) => line.includes("injected")));
+  await assertReported(service, "alerting", "alerting-failed");
+});
+
+test("if a metric cannot be read, the scrape has all others and reports the error", async (t) => {
+  const receivers = () => Object.assign([], { map: bug });
+  const service = await startInProcess(t, { changePart: (part) => ({ ...part, facts: { receivers } }) });
+  joinAndLoseQuorum(service);
+  await assertLossIsExportedAndRecorded(service);
+  await assertReported(service, "metrics", "part-failed");
 });
 
 test("the heartbeat stops while alerting keeps failing, and alerting gets the next event again", async (t) => {
