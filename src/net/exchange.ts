@@ -9,7 +9,7 @@ import type { ConnectionOptions } from "node:tls";
 import type { HttpClient, HttpProxy } from "../config/client/http-client.ts";
 import { type Connect, hostOf } from "./connection.ts";
 import { type Network, loadTlsOptions } from "./network.ts";
-import { RequestError } from "./request-error.ts";
+import { RequestError, toProxyError, toRequestError } from "./request-error.ts";
 
 /** Where to connect if a URL cannot express it. No proxy is used then. */
 export type ConnectionRoute =
@@ -53,7 +53,7 @@ export async function sendPreparedRequest(what: PreparedRequest): Promise<Incomi
   if (isTls) return requestOverSocket(url, options, await openProxyTunnel(proxy, what), what);
   const headers = { ...options.headers, ...proxy.headers };
   const path = url.origin + url.pathname + url.search;
-  const socket = await openSocket(new URL(proxy.origin), what);
+  const socket = await openProxySocket(proxy, what);
   return requestOverSocket(url, { ...options, path, headers }, socket, what);
 }
 
@@ -67,13 +67,23 @@ async function openSocket(url: URL, { route, signal, connect }: PreparedRequest)
   return connect({ host, port: portOf(url) }, signal);
 }
 
+async function openProxySocket({ origin }: HttpProxy, what: PreparedRequest): Promise<Duplex> {
+  try {
+    return await openSocket(new URL(origin), what);
+  } catch (error) {
+    // Keep the error of a name server that was too slow, which says more than the timeout does.
+    const isCutShort = what.signal.aborted && toRequestError(error).code !== "unknown-host";
+    throw toProxyError(isCutShort ? what.signal.reason : error, origin);
+  }
+}
+
 function portOf({ protocol, port }: URL): number {
   return Number(port || (protocol === "https:" ? 443 : 80));
 }
 
 async function openProxyTunnel(proxy: HttpProxy, what: PreparedRequest): Promise<Duplex> {
   const { url, signal } = what;
-  const toProxy = await openSocket(new URL(proxy.origin), what);
+  const toProxy = await openProxySocket(proxy, what);
   const path = `${url.hostname}:${portOf(url)}`;
   const headers = { ...proxy.headers, Host: path };
   const createConnection = () => toProxy;
@@ -81,15 +91,22 @@ async function openProxyTunnel(proxy: HttpProxy, what: PreparedRequest): Promise
   return new Promise((resolve, reject) => {
     http
       .request(proxy.origin, options)
-      .on("connect", ({ statusCode }, socket) => {
+      .on("connect", ({ statusCode = 0 }, socket) => {
         if (statusCode === 200) {
           resolve(socket);
           return;
         }
         socket.destroy();
-        reject(new RequestError("proxy", `the proxy answered ${statusCode}`));
+        const code = statusCode >= 500 ? "beyond-proxy" : "proxy";
+        reject(new RequestError(code, `the proxy ${proxy.origin} answered ${statusCode}`));
       })
-      .on("error", reject)
+      .on("error", (error) => {
+        const failure = toRequestError(signal.aborted ? signal.reason : error);
+        // A proxy answers only when it has connected to the server, so its silence is about that connection.
+        if (failure.code !== "timeout") reject(toProxyError(failure, proxy.origin));
+        else
+          reject(new RequestError("beyond-proxy", `the proxy ${proxy.origin} opened no tunnel (${failure.message})`));
+      })
       .end();
   });
 }

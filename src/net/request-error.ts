@@ -19,7 +19,13 @@ export type RequestErrorCode =
   | "expired"
   /** Any other failure of the handshake. */
   | "tls"
+  /** The name of the proxy does not resolve. */
+  | "unknown-proxy"
+  | "proxy-unreachable"
+  /** The proxy refuses the login, or to connect to that server. */
   | "proxy"
+  /** The proxy answers, but cannot connect to the server. */
+  | "beyond-proxy"
   | "redirect"
   | "too-large"
   | "other";
@@ -92,4 +98,12 @@ const certificateErrorSchema = v.object({ cert: v.object({ subjectaltname: v.str
 function dnsNameInCertificate(error: unknown): string | undefined {
   if (!v.is(certificateErrorSchema, error)) return undefined;
   return /DNS:(?!localhost\b)([^,]+)/.exec(error.cert.subjectaltname)?.[1];
+}
+
+/** Attributes an error on the way to a proxy to that proxy. @param origin its URL without the login */
+export function toProxyError(error: unknown, origin: string): RequestError {
+  const failure = toRequestError(error);
+  if (failure.code === "aborted") return failure;
+  const code = failure.code === "unknown-host" ? "unknown-proxy" : "proxy-unreachable";
+  return new RequestError(code, `cannot use the proxy ${origin} (${failure.message})`);
 }

@@ -53,18 +53,22 @@ interface FailureDescription {
 const setAddressAdvice = (file: string) => `Set the address of the node's exporter under "peers" in ${file}.`;
 const checkNetworkAdvice = (file: string) =>
   `Check that the node is up and that no firewall blocks the port. To use another network, set "peers" in ${file}.`;
+const checkProxyAdvice = (file: string) => `Check proxy_url in ${file}, and that proxy.`;
 const checkLogAdvice = () => `Check "journalctl -u votequorum-exporter" on that node.`;
 
 const descriptionsByCode: Readonly<Record<FailureCode, FailureDescription>> = {
   "no-address": { stage: "name", reason: "no usable address", fix: setAddressAdvice },
   "unknown-host": { stage: "name", reason: "host name not found", fix: setAddressAdvice },
+  "unknown-proxy": { stage: "name", reason: "proxy not found", fix: checkProxyAdvice },
+  "proxy-unreachable": { stage: "name", reason: "no answer from the proxy", fix: checkProxyAdvice },
   "no-socket": { stage: "name", reason: "does not exist" },
   aborted: { stage: "name", reason: "cancelled" },
   "no-permission": { stage: "route", reason: "permission denied" },
   "no-interface": { stage: "route", reason: "address without interface", fix: setAddressAdvice },
   unreachable: { stage: "route", reason: "host unreachable", fix: checkNetworkAdvice },
   timeout: { stage: "route", reason: "no answer in time", fix: checkNetworkAdvice },
-  proxy: { stage: "route", reason: "the proxy refused", fix: (file) => `Check proxy_url in ${file}.` },
+  proxy: { stage: "route", reason: "the proxy refused", fix: checkProxyAdvice },
+  "beyond-proxy": { stage: "route", reason: "the proxy cannot connect", fix: checkNetworkAdvice },
   refused: {
     stage: "port",
     reason: "connection refused",

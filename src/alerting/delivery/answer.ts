@@ -1,6 +1,7 @@
 // Whether a receiver has taken a request, and if not, what to do about it. An error is logged and served to anybody who
 // can read the status, so it never quotes an answer, which can repeat the secret part of a URL.
 import { STATUS_CODES } from "node:http";
+import type { HttpProxy } from "../../config/client/http-client.ts";
 import { type HttpResponse, isSuccess } from "../../net/client.ts";
 import { type RequestErrorCode, toRequestError } from "../../net/request-error.ts";
 
@@ -13,15 +14,23 @@ export class UnconfirmedError extends Error {}
 /** Returns an error text with advice that is specific to the receiver, or undefined to let the HTTP status decide. */
 export type RefusalExplainer = (response: HttpResponse) => string | undefined;
 
+/** How a request goes to its receiver. */
+export interface RequestPath {
+  readonly proxy: HttpProxy | undefined;
+  readonly isTls: boolean;
+}
+
 /**
  * Throws unless the receiver accepted the request: a `RejectedError`, an `UnconfirmedError`, or a plain error for a temporary
  * failure.
  */
-export function assertAccepted(response: HttpResponse, explainRefusal: RefusalExplainer): void {
+export function assertAccepted(response: HttpResponse, explainRefusal: RefusalExplainer, path: RequestPath): void {
   const specific = explainRefusal(response);
   if (specific === undefined && isSuccess(response)) return;
-  const reason = specific ?? `${statusText(response)}: ${httpStatusAdvice(response)}`;
   const { status } = response;
+  const mayBeOfProxy = status === 403 || status >= 500;
+  const reason =
+    (specific ?? `${statusText(response)}: ${httpStatusAdvice(response)}`) + (mayBeOfProxy ? proxyCaveat(path) : "");
   // After a gateway timeout (504, or Cloudflare's 524), the request was passed on and may have arrived.
   if (status === 504 || status === 524) throw new UnconfirmedError(reason);
   const isTemporary = status === 408 || status === 429 || status >= 500;
@@ -83,6 +92,9 @@ export const adviceByNetworkError: Readonly<Record<RequestErrorCode, string | un
   "wrong-name": "use a name from the certificate in the URL, or set tls_config.server_name",
   expired: "renew the receiver's certificate, or correct this node's clock",
   tls: "compare tls_config with the receiver's TLS settings; it may need a client certificate",
+  "unknown-proxy": "check the host in proxy_url, and this node's name servers",
+  "proxy-unreachable": "check proxy_url, and that the proxy is running and can be reached from this node",
+  "beyond-proxy": `${CHECK_ADDRESS_ADVICE}, and that the proxy can reach the receiver`,
   proxy: "check the login in proxy_url, and that the proxy allows this host and port",
   redirect: "correct the redirect, or use the URL of the receiver itself",
   "too-large": CHECK_ADDRESS_ADVICE,
@@ -91,15 +103,29 @@ export const adviceByNetworkError: Readonly<Record<RequestErrorCode, string | un
   other: undefined,
 };
 
+/** What a node meets if its network lets requests out only through a proxy. */
+const codesWithoutProxy: readonly RequestErrorCode[] = ["unknown-host", "unreachable", "timeout"];
+
 /** The error for an HTTP request that got no response. @param wasSent whether the request has left this host */
-export function noResponseError(error: unknown, wasSent: boolean): Error {
+export function noResponseError(error: unknown, wasSent: boolean, path: RequestPath): Error {
   const { code, message } = toRequestError(error);
+  if (!wasSent) return new Error(appendAdvice(message, adviceBeforeSending(code, path)));
   const remedy =
-    wasSent && code === "timeout"
-      ? "the request was sent, so check the receiver's load and its log"
-      : adviceByNetworkError[code];
-  const reason = appendAdvice(message, remedy);
-  return wasSent ? new UnconfirmedError(reason) : new Error(reason);
+    code === "timeout" ? "the request was sent, so check the receiver's load and its log" : adviceByNetworkError[code];
+  return new UnconfirmedError(appendAdvice(message, remedy) + proxyCaveat(path));
+}
+
+function adviceBeforeSending(code: RequestErrorCode, { proxy }: RequestPath): string | undefined {
+  const advice = adviceByNetworkError[code];
+  if (advice === undefined || !codesWithoutProxy.includes(code)) return advice;
+  // With a proxy, these errors come only after it has opened its tunnel, so this node's network works.
+  if (proxy !== undefined) return adviceByNetworkError["beyond-proxy"];
+  return `${advice}; if it needs a proxy, set proxy_url, because https_proxy is ignored`;
+}
+
+/** Without TLS there is no tunnel, and an error of the proxy looks like one of the receiver. */
+function proxyCaveat({ proxy, isTls }: RequestPath): string {
+  return proxy === undefined || isTls ? "" : `; this can also come from the proxy ${proxy.origin}`;
 }
 
 export function appendAdvice(what: string, remedy: string | undefined): string {

@@ -136,6 +136,7 @@ export function createReceiverEndpoint<To extends ReceiverTarget>(
     reload,
     request: (request, objection) =>
       tryKnownAddresses(network.names, async ({ connect, isAtFormerAddress }) => {
+        const path = { proxy: target.client.proxy, isTls: new URL(request.url).protocol === "https:" };
         let wasSent = false;
         const onSent = () => {
           wasSent = true;
@@ -146,10 +147,10 @@ export function createReceiverEndpoint<To extends ReceiverTarget>(
           }
         };
         const response = await send({ ...request, connect, onSent }).catch((failure: unknown) => {
-          throw noResponseError(failure, wasSent);
+          throw noResponseError(failure, wasSent, path);
         });
         if (!isSuccess(response) && !isAtFormerAddress()) noteRetryAfter(response);
-        assertAccepted(response, objection);
+        assertAccepted(response, objection, path);
         return response;
       }),
     count,

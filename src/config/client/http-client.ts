@@ -174,6 +174,9 @@ function readProxy(item: YamlItem | undefined): HttpClient["proxy"] {
     throw invalidItemError(item, "http://HOST:PORT");
   }
   const url = new URL(text);
+  // In http://bob:123/x@proxy, the parser takes a part of the login for host and port, which messages show.
+  if ((url.pathname + url.search + url.hash).includes("@"))
+    throw invalidItemError(item, "%2F, %3F and %23 for /, ? and # in the login");
   const login = authHeaderFromUrl(url);
   const headers = login ? { "Proxy-Authorization": login } : {};
   return { origin: url.origin, headers };

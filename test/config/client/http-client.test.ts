@@ -144,7 +144,7 @@ test("proxy_url is used for http and https, with its own login", needs("openssl"
   const answer = await post(clientOf(folder, secret));
   assert.equal(answer.headers["proxy-authorization"], undefined);
   const without = { ...secret, proxy_url: `http://${address}` };
-  await assert.rejects(post(clientOf(folder, without)), /proxy answered 407/);
+  await assert.rejects(post(clientOf(folder, without)), /the proxy .* answered 407/);
   assert.deepEqual(asked, [
     "POST http://am.example:9093/api/v2/alerts",
     "CONNECT am.example:443",
