@@ -509,8 +509,8 @@ spec:
           labels:
             severity: warning
           annotations:
-            summary: The expected votes of a cluster were lowered by hand.
-            description: Cluster {{ $labels.cluster_name }} expects fewer votes than its corosync.conf specifies, so a minority can have quorum. If the missing nodes run without a connection to the others, both sides can run the services.
+            summary: A cluster's quorum was forced by hand.
+            description: The votes or expected votes of cluster {{ $labels.cluster_name }} were changed by hand, so a minority can have quorum. If the missing nodes run without a connection to the others, both sides can run the services.
             runbook_url: https://github.com/votequorum-exporter/votequorum-exporter/blob/main/docs/runbooks/CorosyncQuorumForced.md
         - alert: CorosyncExpectedVotesTooHigh
           expr: |
@@ -669,7 +669,7 @@ spec:
             description: The {{ $labels.certificate }} on node {{ $labels.node_name }} of cluster {{ $labels.cluster_name }} expires within two weeks, or has expired.
             runbook_url: https://github.com/votequorum-exporter/votequorum-exporter/blob/main/docs/runbooks/VotequorumCertificateExpiring.md
     - name: corosync-states
-      interval: 20s
+      interval: 30s
       rules:
         - record: cluster:votequorum_state:code
           expr: |
@@ -701,7 +701,7 @@ spec:
             9 * group by (cluster_name, node_name) (
               path:votequorum_excluded:count and on (cluster_name) cluster:votequorum_state:code == 10
             )
-            or 8 * group by (cluster_name, node_name) (instance:votequorum_sync_blocked_seconds:live > 0)
+            or 8 * group by (cluster_name, node_name) (max_over_time(instance:votequorum_sync_blocked_seconds:live[30s]) > 0)
             or max by (cluster_name, node_name) (
               7 - 6 * instance:votequorum_quorate:live
               or (

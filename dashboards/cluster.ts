@@ -1,25 +1,25 @@
 // The first screen of the dashboard of one cluster: is there quorum, who is missing since when, and how did votes move?
 import { firingAlerts } from "./alerts.ts";
 import { type Dashboard, row } from "./dashboard.ts";
-import { colours } from "./fields.ts";
+import { colours, NO_DATA } from "./fields.ts";
 import { networkSections } from "./network.ts";
 import { chart, stat, timeline } from "./panels.ts";
+import { current, lastLosses, THIS_CLUSTER, toleratedFailures } from "./queries.ts";
+import { setupSections } from "./setup.ts";
 import {
   clusterState,
   clusterStates,
   clusterStatesExplained,
-  current,
-  KNOWN_NODES,
-  lastingSplitBrain,
-  lastLosses,
-  ofPeers,
-  THIS_CLUSTER,
-  toleratedFailures,
-  warningsOf,
-} from "./queries.ts";
-import { setupSections } from "./setup.ts";
-import { highest, IS_LARGE, lowest, ofUninterruptedNodes, rise, SHARED_ROW_EXPLAINED, withSharedRow } from "./steps.ts";
-import { table } from "./tables.ts";
+  NODE,
+  NODE_RANK,
+  NODE_STATE_IN_STEP,
+  nodeStates,
+  nodeStatesExplained,
+  RECORDED_NODE_STATE,
+  WORST_RECORDED_IN_STEP,
+} from "./states.ts";
+import { IN_RANGE, lowest } from "./steps.ts";
+import { table, textRow } from "./tables.ts";
 
 export function clusterDashboard(): Dashboard {
   return {
@@ -30,13 +30,13 @@ export function clusterDashboard(): Dashboard {
     rows: [
       row(
         3,
-        { panel: quorum, width: 8 },
-        { panel: votesNow, width: 8 },
-        { panel: failuresTolerated, width: 4 },
-        { panel: lastLoss, width: 4 },
+        { panel: quorum, width: 7 },
+        { panel: votesNow, width: 7 },
+        { panel: failuresTolerated, width: 5 },
+        { panel: lastLoss, width: 5 },
       ),
-      row(9, { panel: nodes, width: 17 }, { panel: missingNodes, width: 7 }),
-      row(7, { panel: votes, width: 10 }, { panel: firingAlerts(THIS_CLUSTER), width: 14 }),
+      row(7, { panel: nodes, width: 17 }, { panel: missingNodes, width: 7 }),
+      row(6, { panel: votes, width: 9 }, { panel: firingAlerts(THIS_CLUSTER), width: 15 }),
     ],
     sections: [...networkSections, ...setupSections],
   };
@@ -49,85 +49,72 @@ const quorum = stat({
   states: clusterStates,
   thresholds: { base: colours.unknown },
   isFilled: true,
-  noValue: "Unknown",
+  noValue: NO_DATA,
 });
 
 const QUORATE = current("votequorum_quorate", THIS_CLUSTER);
-const PRESENT = current("votequorum_total_votes", THIS_CLUSTER);
 const EXPECTED = current("votequorum_expected_votes", THIS_CLUSTER);
 const NEEDED = current("votequorum_quorum_votes", THIS_CLUSTER);
 const CONFIGURED = current("votequorum_configured_votes", THIS_CLUSTER);
 
-/** The nodes with quorum. In a split brain, only those of the side with the most votes. */
-const WITH_QUORUM = `(${QUORATE} == 1 unless ${PRESENT} < scalar(max(${PRESENT} and ${QUORATE} == 1)))`;
+/** Quorum counts for more than any number of votes. */
+const WEIGHT = `1e6 * ${QUORATE} + votequorum_total_votes{${THIS_CLUSTER}}`;
 
-/** The nodes with quorum, or else those of the largest partition. */
-const MAIN_PARTITION = `(${WITH_QUORUM} or on () ${PRESENT} == scalar(max${PRESENT}))`;
+/** Keeps what the nodes of the largest partition with quorum say, or else those of the largest one. */
+function inMainPartition(expr: string): string {
+  return `${expr}\n  and on (job, instance, node_name) ${WEIGHT}\n  == scalar(max(${WEIGHT}))`;
+}
 
 /** Without quorum, wait_for_all requires all expected votes. */
 const NEEDED_IN_EFFECT = `(
-  ${EXPECTED} and ${QUORATE} == 0 and on (node_name) votequorum_flag{${THIS_CLUSTER}, flag="wait_for_all"} == 1
+  (${EXPECTED} and ${QUORATE} == 0 and on (node_name) votequorum_flag{${THIS_CLUSTER}, flag="wait_for_all"} == 1)
   or ${NEEDED}
 )`;
 
-/** 1, with the main partition's value of `votes` in this label. */
-function asLabel(label: string, votes: string): string {
-  return `count_values("${label}", max(${votes} and ${MAIN_PARTITION}))`;
-}
-
-const VOTE_LABELS = `${asLabel("present", PRESENT)}
-  * on () group_left (expected) ${asLabel("expected", EXPECTED)}
-  * on () group_left (needed) ${asLabel("needed", NEEDED_IN_EFFECT)}
-  * on () group_left (configured) (${asLabel("configured", `(${CONFIGURED} != ${EXPECTED})`)} or on () vector(1))`;
-
-// A panel cannot make one text of several values, so the query makes it in a label.
 const votesNow = stat({
   title: "Votes now",
   description:
-    "The votes of the partition with quorum, or else of the largest one that responds, out of those that it expects. The configured votes are added if they differ.",
-  expr: `
-label_replace(label_replace(
-  label_join(${VOTE_LABELS}, "votes", "/", "present", "expected", "needed", "configured"),
-  "text", "$1 of $2 votes, $3 needed", "votes", "(.+)/(.+)/(.+)/"),
-  "text", "$1 of $2 votes, $3 needed ($4 configured)", "votes", "(.+)/(.+)/(.+)/(.+)")
-or on () label_replace(vector(1), "text", "Unknown", "", "")`,
-  label: "text",
+    "The votes of the partition with quorum, or else of the largest one that responds. The configured votes are added if they differ from the expected ones.",
+  expr: [
+    { legend: "Present", expr: `votequorum_total_votes{${THIS_CLUSTER}}` },
+    { legend: "Needed", expr: NEEDED_IN_EFFECT },
+    { legend: "Expected", expr: EXPECTED },
+    { legend: "Configured", expr: `${CONFIGURED} != ${EXPECTED}` },
+  ].map(({ legend, expr }) => ({ legend, expr: `max(${inMainPartition(expr)})` })),
+  noValue: "Unknown",
 });
 
-const MEMBER = current("votequorum_node_state", `${THIS_CLUSTER}, state="member"`);
+const MEMBER = `votequorum_node_state{${THIS_CLUSTER}, state="member"}`;
 
-/** 1 per node that all nodes with quorum see. If none has quorum, all that respond must see it. */
-const IS_PRESENT = `(
-  min by (peer_name) (${MEMBER} and on (node_name) ${WITH_QUORUM})
-  or on () min by (peer_name) (${MEMBER})
+/** In seconds, or 0. The steps of a long time range are minutes apart, so the last hour is searched more closely. */
+const LAST_SEEN = `(
+  max_over_time(timestamp(${MEMBER} == 1)[1h:15s])
+  or max_over_time(timestamp(${MEMBER} == 1)[$__range:$__interval])
+  or ${MEMBER}
 )`;
 
-const LACKS_DEVICE = `group(${current("corosync_qdevice_configured", THIS_CLUSTER)} == 1 and votequorum_qdevice_cast_vote == 0 and ${MAIN_PARTITION})`;
+const LACKS_DEVICE = `corosync_qdevice_configured{${THIS_CLUSTER}} == 1 and votequorum_qdevice_cast_vote{${THIS_CLUSTER}} == 0`;
 
 const missingNodes = table({
   title: "Missing nodes",
   description:
-    "Nodes that those with quorum do not see: they are down or cut off, or corosync is not running on them. In a split brain, those that the larger side does not see. If no node has quorum, all that any node misses. A shorter time range gives a more exact time.",
+    "Nodes that the partition with quorum does not see, or else the largest one: they are down or cut off, or corosync is not running on them. The quorum device is listed while it does not vote.",
   columns: [
-    { heading: "Node", label: "peer_name" },
+    { heading: "Node", label: "peer_name", minWidth: 150 },
     {
       heading: "Last seen",
-      expr: `
-max_over_time(timestamp(${IS_PRESENT} == 1)[$__range:$__interval]) * 1000 and ${IS_PRESENT} == 0
-or ${IS_PRESENT} == 0
-or label_replace(${LACKS_DEVICE} * -2, "peer_name", "Quorum device", "", "")
-or label_replace(-absent(${IS_PRESENT}), "peer_name", "Unknown", "", "")`,
+      expr: `1000 * max by (peer_name) (${inMainPartition(`${LAST_SEEN} and ${MEMBER} == 0`)})`,
       unit: "dateTimeFromNow",
-      states: [
-        { value: 0, text: "Not in this time range", colour: colours.bad },
-        { value: -1, text: "No node responds", colour: colours.unknown },
-        { value: -2, text: "Does not vote", colour: colours.bad },
-      ],
+      states: [{ value: 0, text: "Not in this time range", colour: colours.bad }],
       thresholds: { base: colours.bad },
     },
   ],
+  moreRows: [
+    textRow("peer_name", "Quorum device", `group(${inMainPartition(LACKS_DEVICE)})`),
+    textRow("peer_name", "None", `max(${inMainPartition(`votequorum_missing_voters{${THIS_CLUSTER}}`)}) == 0`),
+    textRow("peer_name", "Unknown: no node responds", `absent${QUORATE}`),
+  ],
   sortBy: "Node",
-  noValue: "None",
 });
 
 const failuresTolerated = stat({
@@ -148,60 +135,28 @@ const lastLoss = stat({
   noValue: "Unknown",
 });
 
-const ALWAYS_QUORATE = lowest("votequorum_quorate");
-const ALWAYS_MEMBER = lowest("votequorum_node_state", `${THIS_CLUSTER}, state="member"`);
-const LOSSES = rise("votequorum_quorum_changes_total", `${THIS_CLUSTER}, to="inquorate"`);
+const MAX_NODES = 8;
 
-const EVER_QUORATE = `${highest("votequorum_quorate")} == 1`;
-const LOWERED = highest("votequorum_finding", `${THIS_CLUSTER}, ${warningsOf("expected-votes-lowered")}`);
-
-/** The rule is evaluated every 10 s, so a long step has more than 6 samples if a split brain lasted a minute. */
-const SPLIT_BRAIN = `group(
-  ${lastingSplitBrain(THIS_CLUSTER)}
-  or count_over_time(cluster:votequorum_split_brain_pairs:count{${THIS_CLUSTER}}[$__interval]) > 6
-)`;
-
-const FEWEST_VOTES = lowest("votequorum_total_votes");
-
-/** In a large cluster, the shared row stands for the larger side of a split brain. */
-const IN_SHARED_ROW = `(${FEWEST_VOTES} == scalar(max${FEWEST_VOTES}) and on () ${IS_LARGE})`;
-
-// The first line that has a node decides its state. What a node says about itself comes before what the others say.
 const nodes = timeline({
   title: "Quorum on each node",
-  description: `The worst state in each step, including quorum losses between two scrapes. As reported by each node, or by the others if it is unreachable. Services blocked: cluster membership is stuck. Down: the others do not see it as a member. Not monitored: it is a member, but its exporter is not responding. No response: no node reports anything. Forced: expected votes were lowered by hand. ${SHARED_ROW_EXPLAINED}`,
-  expr: withSharedRow(
-    `
-group by (node_name) (${highest("votequorum_sync_blocked_seconds")} > 0) * 6
-or group by (node_name) (${EVER_QUORATE} and on () ${SPLIT_BRAIN} unless ${IN_SHARED_ROW}) * 7
-or group by (node_name) (${ALWAYS_QUORATE} == 0 or ${LOSSES} > 0) * 0
-or group by (node_name) (${lowest("votequorum_up")} == 0) * 2
-or group by (node_name) (${LOWERED}) * 8
-or group by (node_name) ${ofUninterruptedNodes(ALWAYS_QUORATE)}
-or ${ofPeers(`${ALWAYS_MEMBER} == 0 and on (node_name) ${ALWAYS_QUORATE} == 1`)} + 3
-or ${ofPeers(ofUninterruptedNodes(ALWAYS_MEMBER))} + 3
-or ${KNOWN_NODES} * 5`,
-    {
-      healthy: 1,
-      silent: [5, 4],
-      label: "node_name",
-      name: "Other nodes",
-      expr: `${SPLIT_BRAIN} * 7 or group(${ofUninterruptedNodes(ALWAYS_QUORATE)} == 1 unless on (node_name) ${LOWERED})`,
-    },
-  ),
+  description: `The worst state in each step, including quorum losses between two scrapes. As reported by each node, or by the others if it does not respond. ${nodeStatesExplained} The ${MAX_NODES} nodes with the most faults have a row of their own.`,
+  expr: NODE_STATE_IN_STEP,
   legend: "{{node_name}}",
-  states: [
-    { value: 1, text: "quorum", colour: colours.good },
-    { value: 0, text: "NO QUORUM", colour: colours.bad },
-    { value: 2, text: "corosync not responding", colour: colours.unknown },
-    { value: 3, text: "down", colour: colours.warning },
-    { value: 4, text: "not monitored", colour: colours.unknown },
-    { value: 5, text: "no response", colour: colours.unknown },
-    { value: 6, text: "SERVICES BLOCKED", colour: colours.bad },
-    { value: 7, text: "SPLIT BRAIN", colour: colours.worst },
-    { value: 8, text: "FORCED QUORUM", colour: colours.bad },
-  ],
+  states: nodeStates,
+  by: "node_name",
+  maxRows: MAX_NODES,
+  rank: NODE_RANK,
+  others: { legend: "Other nodes", worst: "max" },
+  whyEmpty: {
+    legend: "All nodes",
+    expr: `${NODE.unreachable} * absent(
+  present_over_time(${RECORDED_NODE_STATE}${IN_RANGE})
+  or present_over_time(votequorum_quorate{${THIS_CLUSTER}}${IN_RANGE})
+)`,
+  },
 });
+
+const FEWEST_VOTES = lowest("votequorum_total_votes");
 
 const votes = chart({
   title: "Votes",
@@ -212,7 +167,7 @@ const votes = chart({
   lines: [
     {
       // A node that was off for a while never saw the votes without its own.
-      expr: `max${ofUninterruptedNodes(FEWEST_VOTES)} or max${FEWEST_VOTES}`,
+      expr: `max(${FEWEST_VOTES} unless on (node_name) ${WORST_RECORDED_IN_STEP} > ${NODE.quorum})\nor max${FEWEST_VOTES}`,
       legend: "Present",
       look: { colour: colours.neutral, style: "filled" },
     },
@@ -229,7 +184,7 @@ const votes = chart({
     {
       expr: `min${lowest("votequorum_expected_votes")} < max${EXPECTED}`,
       legend: "Lowest expected",
-      look: { colour: colours.warning, style: "dashed" },
+      look: { colour: colours.forced, style: "dashed" },
     },
     {
       expr: `max${CONFIGURED} != max${EXPECTED}`,

@@ -14,7 +14,7 @@ import {
 import { colours } from "./fields.ts";
 import { datasource } from "./panels.ts";
 import { THIS_CLUSTER } from "./queries.ts";
-import { rise } from "./steps.ts";
+import { rose } from "./steps.ts";
 import type { Column } from "./tables.ts";
 
 export interface Dashboard {
@@ -54,6 +54,8 @@ export const runbookLink = { title: "Open the runbook", url: `${RUNBOOKS}\${__va
 export const clusterColumn: Column = {
   heading: "Cluster",
   label: "cluster_name",
+  // On a phone, this leaves room for one more column.
+  minWidth: 180,
   link: {
     title: "Open the cluster dashboard",
     url: "/d/votequorum-cluster?var-datasource=${datasource}&var-cluster_name=${__value.text:percentencode}&${__url_time_range}",
@@ -81,7 +83,7 @@ export function dashboardJson(dashboard: Dashboard): GrafanaDashboard {
         ? [
             mark("Quorum lost", "quorum_loss", colours.bad),
             mark("Quorum gained", "quorum_gain", colours.good),
-            mark("Node reset", "reset", colours.unknown),
+            mark("Node reset", "reset", colours.unreachable),
             expectedVotesMark,
           ]
         : [],
@@ -114,9 +116,13 @@ const clusterVariable: VariableModel = {
   name: "cluster_name",
   label: "Cluster",
   datasource,
-  query: { query: 'label_values(votequorum_up{cluster_name!=""}, cluster_name)', refId: "cluster_name" },
-  // So that removed clusters can be selected as well.
-  refresh: VariableRefresh.onTimeRangeChanged,
+  query: {
+    // The recorded series has the clusters that have been down for longer than the time range.
+    query: 'label_values({__name__=~"votequorum_up|instance:votequorum_cluster:last", cluster_name!=""}, cluster_name)',
+    refId: "cluster_name",
+  },
+  // Not with each refresh: Grafana selects the first cluster whenever the answer lacks the chosen one.
+  refresh: VariableRefresh.onDashboardLoad,
   sort: VariableSort.alphabeticalAsc,
 };
 
@@ -138,6 +144,7 @@ function mark(name: string, event: string, iconColor: string): PrometheusAnnotat
     name,
     datasource,
     enable: true,
+    hide: true,
     iconColor,
     expr: `max by (node_name) (${metric}{${THIS_CLUSTER}} > 0) * 1000`,
     useValueForTime: true,
@@ -146,14 +153,17 @@ function mark(name: string, event: string, iconColor: string): PrometheusAnnotat
   };
 }
 
-/** The exporter has no time for this event, so the mark is at the scrape that counted it. */
+const VOTE_CHANGES = "votequorum_expected_votes_changes_total";
+
+/** The exporter has no time for this event. The mark is at the last scrape before it, so that it precedes its effects. */
 const expectedVotesMark: PrometheusAnnotation = {
   name: "Expected votes changed",
   datasource,
   enable: true,
+  hide: true,
   iconColor: colours.warning,
-  expr: `group by (direction) (${rise("votequorum_expected_votes_changes_total")} > 0)`,
-  useValueForTime: false,
+  expr: `min by (direction) (timestamp(${VOTE_CHANGES}{${THIS_CLUSTER}}) and ${rose(VOTE_CHANGES)}) * 1000`,
+  useValueForTime: true,
   titleFormat: "Expected votes changed: {{direction}}",
   step: "15s",
 };

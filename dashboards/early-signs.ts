@@ -3,7 +3,7 @@ import { clusterColumn } from "./dashboard.ts";
 import { colours } from "./fields.ts";
 import { chart } from "./panels.ts";
 import { ALL_CLUSTERS, current, THIS_CLUSTER } from "./queries.ts";
-import { highest, lowest, rise } from "./steps.ts";
+import { highest, highestInStep, lowest, rose } from "./steps.ts";
 import { table } from "./tables.ts";
 
 /** The exporter does not measure gaps under a quarter of the timeout, which are normal in an idle ring. */
@@ -11,6 +11,8 @@ const FULL_HEADROOM = 0.75;
 
 const HEADROOM_EXPLAINED =
   "How much of the token timeout was left after the longest stall. 75% is the most that can be measured. At 0%, the token was lost or membership was stuck. With corosync 2, only 0% is shown.";
+
+const NO_LINKS = "Unknown: no node reports a knet link";
 
 const TOKEN_LOSSES = "corosync_totem_token_losses_total";
 const BLOCKED = "votequorum_sync_blocked_seconds";
@@ -35,11 +37,12 @@ export const tokenHeadroom = chart({
   description: `${HEADROOM_EXPLAINED} A stall after which no node left is shown for 5 minutes.`,
   unit: "percentunit",
   softMax: 1,
+  noValue: "Unknown: no node reports its token statistics",
   lines: [
     {
       expr: headroom({
-        tokenLosses: rise(TOKEN_LOSSES),
-        blockedSeconds: highest(BLOCKED),
+        tokenLosses: `(${rose(TOKEN_LOSSES)})`,
+        blockedSeconds: highestInStep(BLOCKED),
         gapRatio: `max by (cluster_name) (
   ${highest("corosync_totem_token_longest_gap_seconds")}
   / ${highest("corosync_totem_token_timeout_seconds")}
@@ -63,6 +66,7 @@ export const packetLoss = chart({
     "The share of the other members' pings that went unanswered. The highest line is the likely culprit. 100%: no other node reaches it over this link. Needs the knet transport.",
   unit: "percentunit",
   softMax: 0.1,
+  noValue: NO_LINKS,
   lines: [
     {
       expr: `
@@ -83,6 +87,7 @@ export const latency = chart({
     "The round-trip time over the last minute, averaged over the other nodes and accurate to 2 ms. Exporters before 0.2.0 report only knet's long-term average, which lags by half an hour or more.",
   unit: "s",
   softMax: 0.01,
+  noValue: NO_LINKS,
   lines: [
     {
       expr: `
@@ -122,6 +127,7 @@ export const clustersByHeadroom = table({
     },
   ],
   sortBy: "Headroom",
+  noValue: "Unknown: no token statistics, or the rules are not loaded",
 });
 
 const worstLoss = worst("path:corosync_knet_lossy:ratio");

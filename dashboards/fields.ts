@@ -11,20 +11,29 @@ import {
 /** The options of a field that all types of panels have. */
 export type StandardOptions = Omit<FieldConfig, "custom">;
 
-/** Distinguishable for colour-blind readers (Okabe and Ito). Each colour comes with a text. */
+/** Those of the common states are distinguishable for colour-blind readers (Okabe and Ito). Each comes with a text. */
 export const colours = {
   good: "#009E73",
   /** Only for backgrounds, because it is too light for text. */
-  warning: "#F5BB00",
+  warning: "#F0E442",
+  misconfigured: "#B5A642",
+  atRisk: "#8C510A",
+  partial: "#F9B4A4",
+  forced: "#E69F00",
   bad: "#D55E00",
-  /** For a split brain, which a timeline has to tell from the quorum loss before it. */
-  worst: "#8B1A00",
-  unknown: "#B8609A",
+  blocked: "#D7194A",
+  worst: "#800014",
+  unreachable: "#B8609A",
+  unresponsive: "#5E3C99",
+  unknown: "#8E8E8E",
   /** For what is neither good nor bad in itself. */
   neutral: "#56B4E9",
   text: "text",
   transparent: "transparent",
 } as const;
+
+/** Grafana shows the same text for a query that failed as for one without a result, so it has to be true of both. */
+export const NO_DATA = "Unknown: no data from the nodes, or from Prometheus";
 
 export interface ValueOptions {
   /** One of https://github.com/grafana/grafana/blob/main/packages/grafana-data/src/valueFormats/categories.ts */

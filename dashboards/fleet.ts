@@ -4,19 +4,8 @@ import { clusterColumn, type Dashboard, row } from "./dashboard.ts";
 import { clustersByHeadroom, clustersByLinkQuality } from "./early-signs.ts";
 import { colours, zeroIsBad, zeroIsGood } from "./fields.ts";
 import { stat } from "./panels.ts";
-import {
-  ALL_CLUSTERS,
-  clusterState,
-  clusterStates,
-  clusterStatesExplained,
-  current,
-  HEALTHY_STATE,
-  knownClusters,
-  knownTargets,
-  LAST_URGENT_STATE,
-  lastLosses,
-  toleratedFailures,
-} from "./queries.ts";
+import { ALL_CLUSTERS, current, knownClusters, knownTargets, lastLosses, toleratedFailures } from "./queries.ts";
+import { CLUSTER, clusterState, clusterStates, clusterStatesExplained, recordedClusterState } from "./states.ts";
 import { table } from "./tables.ts";
 
 export function fleetDashboard(): Dashboard {
@@ -26,17 +15,18 @@ export function fleetDashboard(): Dashboard {
     description: "All clusters, worst first.",
     isOfOneCluster: false,
     rows: [
+      // A phone shows one panel below the other, so this one comes first. The IDs are in links to single panels.
+      row(8, { panel: { ...clusters, id: 6 }, width: 24 }),
       row(
         3,
-        { panel: urgent, width: 6 },
-        { panel: withWarning, width: 5 },
-        { panel: allClusters, width: 4 },
-        { panel: allNodes, width: 4 },
-        { panel: notMonitored, width: 5 },
+        { panel: { ...urgent, id: 1 }, width: 7 },
+        { panel: { ...withWarning, id: 2 }, width: 6 },
+        { panel: { ...allClusters, id: 3 }, width: 3 },
+        { panel: { ...allNodes, id: 4 }, width: 3 },
+        { panel: { ...notMonitored, id: 5 }, width: 5 },
       ),
-      row(8, { panel: clusters, width: 24 }),
       // Includes alerts that belong to no cluster.
-      row(8, { panel: firingAlerts('cluster_name=~".*"'), width: 24 }),
+      row(5, { panel: firingAlerts('cluster_name=~".*"'), width: 24 }),
     ],
     sections: [
       {
@@ -62,17 +52,18 @@ const ZERO_IF_SCRAPED = `count(${knownClusters(ALL_CLUSTERS)}) * 0`;
 const urgent = stat({
   title: "Clusters that need attention now",
   description:
-    "Clusters that are unreachable, split or blocked, have forced quorum or nodes without quorum, or are at risk of losing it.",
-  expr: `count((${clusterState(ALL_CLUSTERS)}) <= ${LAST_URGENT_STATE}) or ${ZERO_IF_SCRAPED}`,
-  noValue: "No cluster is scraped",
+    "Clusters that are unresponsive, split or blocked, have forced quorum or nodes without quorum, or are at risk of losing it.",
+  expr: `sum(${clusterState(ALL_CLUSTERS)} >= bool ${CLUSTER.atRisk})`,
+  noValue: "Unknown",
   thresholds: zeroIsGood,
 });
 
 const withWarning = stat({
   title: "Clusters with a warning",
-  description: "The other clusters that miss a voter, or whose votes are misconfigured.",
-  expr: `count((${clusterState(ALL_CLUSTERS)}) > ${LAST_URGENT_STATE} < ${HEALTHY_STATE}) or ${ZERO_IF_SCRAPED}`,
-  noValue: "No cluster is scraped",
+  description:
+    "The other clusters that miss a voter, or whose votes are misconfigured. Needs the current votequorum.rules.yml.",
+  expr: `count(${clusterState(ALL_CLUSTERS)} > ${CLUSTER.healthy} < ${CLUSTER.atRisk})\nor 0 * count(${recordedClusterState(ALL_CLUSTERS)})`,
+  noValue: "Unknown",
   thresholds: zeroIsGood,
 });
 
@@ -80,7 +71,7 @@ const allClusters = stat({
   title: "Clusters",
   description: "All clusters that are scraped or push, including those that do not respond.",
   expr: `count(${knownClusters(ALL_CLUSTERS)})`,
-  noValue: "None",
+  noValue: "Unknown",
 });
 
 const allNodes = stat({
@@ -91,7 +82,7 @@ sum(
   count by (cluster_name) (group by (cluster_name, peer_name) ${current("votequorum_node_state", `${ALL_CLUSTERS}, state="member"`)})
   or count by (cluster_name) (${knownTargets(ALL_CLUSTERS)})
 )`,
-  noValue: "None",
+  noValue: "Unknown",
 });
 
 const notMonitored = stat({
@@ -99,7 +90,7 @@ const notMonitored = stat({
   description:
     "Members whose exporter is not responding, and all nodes of a cluster that does not respond. A quorum loss there may go unnoticed.",
   expr: `count(${UNMONITORED_NODES}) or ${ZERO_IF_SCRAPED}`,
-  noValue: "No cluster is scraped",
+  noValue: "Unknown",
   thresholds: zeroIsGood,
 });
 
@@ -112,7 +103,7 @@ const clusters = table({
     {
       heading: "Quorum",
       expr: clusterState(ALL_CLUSTERS),
-      width: 260,
+      width: 170,
       states: clusterStates.map((state) => {
         // Only problems have a colour, because there can be hundreds of rows.
         const isGood = state.colour === colours.good;
@@ -141,6 +132,7 @@ or max by (cluster_name) (${current("votequorum_up", ALL_CLUSTERS)}) * 0`,
     },
   ],
   sortBy: "Quorum",
+  isDescending: true,
 });
 
 const HAS_DEVICE = `group by (cluster_name) (${current("corosync_qdevice_configured", ALL_CLUSTERS)} == 1)`;
@@ -148,7 +140,7 @@ const HAS_DEVICE = `group by (cluster_name) (${current("corosync_qdevice_configu
 const quorumDevices = table({
   title: "Quorum devices and their clusters",
   description:
-    "No response: corosync-qnetd or its host is down. Not monitored: no exporter runs on the quorum device's host.",
+    "Unresponsive: corosync-qnetd or its host is down. Not monitored: no exporter runs on the quorum device's host.",
   by: "cluster_name",
   columns: [
     { heading: "Quorum device", label: "instance" },
@@ -160,14 +152,16 @@ topk by (cluster_name) (1, instance:corosync_qnetd_cluster:last{${ALL_CLUSTERS}}
 or on (cluster_name) ${HAS_DEVICE} * -2`,
       states: [
         { value: -2, text: "Not monitored", colour: colours.transparent },
-        { value: -1, text: "No response", colour: colours.unknown },
+        { value: -1, text: "Unresponsive", colour: colours.unreachable },
         { value: 0, text: "None", colour: colours.bad },
       ],
     },
     {
       heading: "Nodes without its vote",
       expr: `
-count by (cluster_name) (${current("corosync_qdevice_configured", ALL_CLUSTERS)} == 1 and votequorum_qdevice_cast_vote == 0)
+count by (cluster_name) (
+  group by (cluster_name, node_name) (${current("corosync_qdevice_configured", ALL_CLUSTERS)} == 1 and votequorum_qdevice_cast_vote == 0)
+)
 or ${HAS_DEVICE} * 0
 or -group by (cluster_name) (instance:corosync_qnetd_cluster:last{${ALL_CLUSTERS}})`,
       states: [{ value: -1, text: "Not reported", colour: colours.text }],

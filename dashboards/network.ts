@@ -4,7 +4,8 @@ import { latency, packetLoss, tokenHeadroom } from "./early-signs.ts";
 import { colours } from "./fields.ts";
 import { timeline } from "./panels.ts";
 import { count, counted, current, KNOWN_NODES, ofPeers, THIS_CLUSTER } from "./queries.ts";
-import { highest, lowest, ofUninterruptedNodes, rise, SHARED_ROW_EXPLAINED, withSharedRow } from "./steps.ts";
+import { CLUSTER, NODE, WORST_RECORDED_IN_STEP } from "./states.ts";
+import { highestInStep, IN_RANGE, lowestInStep } from "./steps.ts";
 import { matrix, table } from "./tables.ts";
 
 const members = matrix({
@@ -19,99 +20,112 @@ const members = matrix({
     { value: 1, text: "member", colour: colours.transparent },
     { value: 0, text: "missing", colour: colours.bad },
   ],
-  noValue: "No node responds",
 });
 
-/** 1 for each path that stayed up, and 0 for one that was down, even if only between two scrapes. */
-const STAYED_UP = `((${rise("corosync_knet_link_down_total")} > 0) * 0 or ${lowest("corosync_knet_link_connected")})`;
+const RESPONDS = `${current("votequorum_up", THIS_CLUSTER)} == 1`;
 
-/**
- * The paths from nodes that have quorum and reach some node over that link. A node that is cut off reaches nobody, which
- * says nothing about the others.
- */
-const FROM_CONNECTED_NODES = `(
-  ${STAYED_UP} and on (node_name, link) ${STAYED_UP} == 1
-  unless on (node_name) ${lowest("votequorum_quorate")} == 0
-)`;
+const LINK = { down: 0, partlyDown: 1, up: 2, unavailable: 3, unknown: 4 } as const;
+const MAX_LINKS = 16;
 
+const CONNECTED = `corosync_knet_link_connected{${THIS_CLUSTER}}`;
+const ALWAYS_CONNECTED = lowestInStep("corosync_knet_link_connected");
+
+/** The nodes are scraped at different times. Counting from a minute before the step lets them agree. */
+const WENT_DOWN = `${highestInStep("corosync_knet_link_down_total")} > corosync_knet_link_down_total{${THIS_CLUSTER}} offset 1m`;
+
+// A node that reaches nobody over a link says nothing about the others. In a step in which the cluster was unresponsive,
+// nobody knows that a link stayed up.
 const links = timeline({
   title: "Links to each node",
-  description: `Whether the other nodes can reach a node over each link, at the worst time in each step. A gap in all rows means that no node responded. Needs the knet transport. ${SHARED_ROW_EXPLAINED}`,
-  expr: withSharedRow(
-    `
-max by (peer_name, link) ${STAYED_UP} == 0
-or group by (peer_name, link) (${FROM_CONNECTED_NODES} == 0)
-or group by (peer_name, link) ${ofUninterruptedNodes(lowest("corosync_knet_link_connected"))} * 2`,
-    {
-      healthy: 2,
-      label: "peer_name",
-      name: "Others",
-      expr: `group by (link) ${ofUninterruptedNodes(`corosync_knet_link_connected{${THIS_CLUSTER}} == 1`)} * 2`,
-    },
-  ),
+  description: `Whether the other nodes can reach a node over each link, at the worst time in each step. A gap in all rows means that no node responded. The ${MAX_LINKS} links with the most faults have a row of their own.`,
+  expr: `min by (peer_name, link) (
+  ${LINK.up} * max by (peer_name, link) (0 * (${WENT_DOWN}) or ${ALWAYS_CONNECTED} or ${CONNECTED})
+  or ${LINK.partlyDown} + (${ALWAYS_CONNECTED} == 0 and on (node_name, link) ${ALWAYS_CONNECTED} == 1)
+) unless on () ${highestInStep("cluster:votequorum_state:code")} == ${CLUSTER.unresponsive}`,
   legend: "{{peer_name}} link {{link}}",
   states: [
-    { value: 2, text: "up", colour: colours.good },
-    { value: 1, text: "up for some", colour: colours.warning },
-    { value: 0, text: "DOWN", colour: colours.bad },
+    { value: LINK.up, text: "up", colour: colours.good },
+    { value: LINK.partlyDown, text: "partly down", colour: colours.warning },
+    { value: LINK.down, text: "DOWN", colour: colours.bad },
+    {
+      value: LINK.unavailable,
+      text: "unavailable: needs knet, its statistics and a second node",
+      colour: colours.neutral,
+    },
+    { value: LINK.unknown, text: "unknown: no node responds", colour: colours.unknown },
   ],
+  by: "peer_name, link",
+  maxRows: MAX_LINKS,
+  rank: `-avg by (peer_name, link) (avg_over_time(${CONNECTED}${IN_RANGE}))`,
+  others: { legend: "Other links", worst: "min" },
+  whyEmpty: {
+    legend: "All links",
+    expr: `(${LINK.unavailable} * group(${RESPONDS}) or vector(${LINK.unknown}))
+unless on () present_over_time(${CONNECTED}${IN_RANGE})`,
+  },
+  // Each step needs a scrape of every node.
+  minStep: "1m",
 });
 
-const HAS_DEVICE = highest("corosync_qdevice_configured");
+/** A device has to be registered to be alive, and alive to vote. The lowest state of a step is shown. */
+const DEVICE = { unregistered: 0, unresponsive: 1, noVote: 2, unknown: 2.5, voting: 3, none: 4 } as const;
+const MAX_DEVICE_ROWS = 12;
 
-/** From 0 to 3, because a device has to be registered to be alive, and alive to vote. */
-const DEVICE_STATE = `min by (node_name) (
-  ${lowest("votequorum_qdevice_registered")} + ${lowest("votequorum_qdevice_alive")} + ${lowest("votequorum_qdevice_cast_vote")}
-  and ${HAS_DEVICE} == 1
-)`;
+const DEVICE_CONFIGURED = `corosync_qdevice_configured{${THIS_CLUSTER}}`;
 
 const quorumDevice = timeline({
   title: "Vote of the quorum device",
-  description: `Whether each node has the quorum device's vote, at the worst time in each step. No vote: the device votes for another partition, or cannot reach its server. ${SHARED_ROW_EXPLAINED}`,
-  expr: withSharedRow(
-    `
-${DEVICE_STATE} < 3
-or (${ofUninterruptedNodes(DEVICE_STATE)} unless on (node_name) ${lowest("votequorum_up")} == 0)
-or group by (node_name) (last_over_time(corosync_qdevice_configured{${THIS_CLUSTER}}[$__range]) == 1) * 5
-or label_replace(max${HAS_DEVICE} == 0, "node_name", "All nodes", "", "") + 4`,
-    {
-      healthy: 3,
-      silent: [5],
-      label: "node_name",
-      name: "Other nodes",
-      expr: `max${ofUninterruptedNodes(DEVICE_STATE)} == 3`,
-    },
-  ),
+  description: `Whether each node has the quorum device's vote, at the worst time in each step. No vote: the device votes for another partition, or cannot reach its server. Unregistered: corosync-qdevice is not running. The ${MAX_DEVICE_ROWS} nodes with the most faults have a row of their own.`,
+  expr: `min by (node_name) (
+  ${lowestInStep("votequorum_qdevice_registered")}
+  + ${lowestInStep("votequorum_qdevice_alive")}
+  + ${lowestInStep("votequorum_qdevice_cast_vote")}
+  or ${DEVICE.unknown} * sgn(${WORST_RECORDED_IN_STEP} > ${NODE.quorum} != ${NODE.forced} < ${NODE.noQuorum})
+) and on (node_name) last_over_time(${DEVICE_CONFIGURED}[$__range]) == 1`,
   legend: "{{node_name}}",
   states: [
-    { value: 3, text: "voting", colour: colours.good },
-    { value: 2, text: "no vote", colour: colours.warning },
-    { value: 1, text: "not responding", colour: colours.bad },
-    { value: 0, text: "not running", colour: colours.bad },
-    { value: 4, text: "none configured", colour: colours.neutral },
-    { value: 5, text: "no response from node", colour: colours.unknown },
+    { value: DEVICE.voting, text: "voting", colour: colours.good },
+    { value: DEVICE.noVote, text: "no vote", colour: colours.warning },
+    { value: DEVICE.unresponsive, text: "unresponsive", colour: colours.unresponsive },
+    { value: DEVICE.unregistered, text: "unregistered", colour: colours.bad },
+    { value: DEVICE.none, text: "none configured", colour: colours.neutral },
+    { value: DEVICE.unknown, text: "unknown: no response", colour: colours.unknown },
   ],
+  by: "node_name",
+  maxRows: MAX_DEVICE_ROWS,
+  rank: `-avg by (node_name) (avg_over_time(votequorum_qdevice_cast_vote{${THIS_CLUSTER}}${IN_RANGE}))`,
+  others: { legend: "Other nodes", worst: "min" },
+  whyEmpty: {
+    legend: "All nodes",
+    expr: `(${DEVICE.none} * group(${current("corosync_qdevice_configured", THIS_CLUSTER)}) or vector(${DEVICE.unknown}))
+unless on () max_over_time(${DEVICE_CONFIGURED}${IN_RANGE}) == 1`,
+  },
 });
 
 const LEAVES = `increase(votequorum_node_leaves_total{${THIS_CLUSTER}}[$__range])`;
+const LEAVES_BY_PATH = `max by (node_name, peer_name) (${LEAVES})`;
 
-/** A node that is cut off sees all the others leave. So each of its own quorum losses is subtracted from what it saw. */
-const LEAVES_SEEN_WITH_QUORUM = `round(clamp_min(
-  ${LEAVES}
-  - ignoring (peer_name, peer_id, to) group_left
-  increase(votequorum_quorum_changes_total{${THIS_CLUSTER}, to="inquorate"}[$__range])
-  or ${LEAVES},
+/**
+ * A node that is cut off sees all the others leave, so its own quorum losses are subtracted from what it saw. But a peer
+ * that did not see it leave in return has really left, even if that cost quorum. The label_replace calls swap the names.
+ */
+const REAL_LEAVES = `round(clamp_min(
+  ${LEAVES} - ignoring (peer_name, peer_id, to) group_left
+    increase(votequorum_quorum_changes_total{${THIS_CLUSTER}, to="inquorate"}[$__range])
+  or ${LEAVES}
+  or ${LEAVES_BY_PATH} - ignoring (other) label_replace(label_replace(label_replace(${LEAVES_BY_PATH},
+    "other", "$1", "node_name", "(.+)"), "node_name", "$1", "peer_name", "(.+)"), "peer_name", "$1", "other", "(.+)"),
   0
 ))`;
 
 const failures = table({
   title: "What happened to each node",
   description:
-    "Counted in the selected time range. Left: how often the node left, as seen by nodes with quorum. It can be too low if every node lost quorum. Token lost, no consensus: a node or the network failed, or the network is slow. Not scheduled: corosync got no CPU time for most of a token timeout, because the host was overloaded, swapping or migrated.",
+    "Counted in the selected time range. Left: how often the node left, as seen by the others. It can be too low if a network failure cost every node its quorum. Token lost, no consensus: a node or the network failed, or the network is slow. Not scheduled: corosync got no CPU time for most of a token timeout, because the host was overloaded, swapping or migrated.",
   by: "node_name",
   columns: [
     { heading: "Node", label: "node_name" },
-    { ...count, heading: "Left", expr: `${ofPeers(LEAVES_SEEN_WITH_QUORUM)}\nor ${KNOWN_NODES} * 0` },
+    { ...count, heading: "Left", expr: `${ofPeers(REAL_LEAVES)}\nor ${KNOWN_NODES} * 0` },
     counted("Quorum lost", "votequorum_quorum_changes_total", ', to="inquorate"'),
     { ...counted("Without quorum", "votequorum_inquorate_seconds_total"), unit: "s" },
     counted("Token lost", "corosync_totem_token_losses_total"),

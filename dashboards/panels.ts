@@ -23,6 +23,7 @@ import {
   colouredByValue,
   colours,
   fieldOptions,
+  NO_DATA,
   type StandardOptions,
   type State,
   type ValueOptions,
@@ -37,24 +38,34 @@ export interface Heading {
   readonly description: string;
 }
 
-interface StatOptions extends Heading, ValueOptions {
-  readonly expr: string;
-  readonly isFilled?: boolean;
-  /** Shows this label instead of the value. The query must then always have a result. */
-  readonly label?: string;
-}
-
-interface RangeQuery {
+interface Query {
   readonly expr: string;
   /** With {{labels}}. */
   readonly legend: string;
 }
 
-interface TimelineOptions extends Heading, RangeQuery {
-  readonly states: readonly State[];
+interface StatOptions extends Heading, ValueOptions {
+  /** Several values are shown side by side, each with its legend. */
+  readonly expr: string | readonly Query[];
+  readonly isFilled?: boolean;
 }
 
-interface Line extends RangeQuery {
+interface TimelineOptions extends Heading, Query {
+  readonly states: readonly State[];
+  /** The labels that name a row. */
+  readonly by: string;
+  /** How many get a row of their own. */
+  readonly maxRows: number;
+  /** A query with a series for each row. Those with the highest values get their own. */
+  readonly rank: string;
+  /** The name of the row for the others, and the aggregation that finds their worst state. */
+  readonly others: { readonly legend: string; readonly worst: string };
+  /** A row that says why there is no other. Grafana would say that the data has no time field. */
+  readonly whyEmpty: Query;
+  readonly minStep?: string;
+}
+
+interface Line extends Query {
   /** Tells lines apart that lie on top of each other. Needs a legend without labels. */
   readonly look?: { readonly colour: string; readonly style: keyof typeof lineStyles };
 }
@@ -65,6 +76,8 @@ interface ChartOptions extends Heading {
   readonly unit: "count" | "percentunit" | "s";
   /** The axis reaches at least this far, so that noise does not look dramatic. */
   readonly softMax: number;
+  /** Shown if there is no data. */
+  readonly noValue?: string;
 }
 
 /** Grafana publishes no type for the queries of this data source. */
@@ -76,10 +89,12 @@ interface PrometheusQuery extends DataQuery {
   readonly legendFormat?: string;
 }
 
+type Target = NonNullable<Panel["targets"]>[number];
+
 export type Override = FieldConfigSource["overrides"][number];
 
-/** As many as a panel of 9 grid lines can label. Grafana 10 has no pages, and draws all rows. */
-const TIMELINE_ROWS_PER_PAGE = 16;
+/** A step can be shorter than the scrape interval. A gap up to this long is not one in the data. */
+const LONGEST_SCRAPE_GAP_MS = 75_000;
 
 const lineStyles = {
   filled: { fillOpacity: 20 },
@@ -94,44 +109,53 @@ const legendBelow: VizLegendOptions = {
   calcs: [],
 };
 
-/** One large text or number. */
+/** Large texts or numbers. */
 export function stat(options: StatOptions): Panel {
-  const { expr, isFilled = false, label } = options;
+  const { expr, isFilled = false } = options;
+  const isSingle = typeof expr === "string";
   return {
     ...panel("stat", options),
-    targets: [target(expr, { instant: true, ...(label !== undefined && { legendFormat: `{{${label}}}` }) })],
+    targets: isSingle ? [target(expr, { instant: true })] : targetsOf(expr, { instant: true }),
     fieldConfig: { defaults: colouredByValue(options), overrides: [] },
     options: {
       colorMode: isFilled ? BigValueColorMode.BackgroundSolid : BigValueColorMode.Value,
       graphMode: BigValueGraphMode.None,
       justifyMode: BigValueJustifyMode.Center,
-      textMode: label === undefined ? BigValueTextMode.Value : BigValueTextMode.Name,
+      textMode: isSingle ? BigValueTextMode.Value : BigValueTextMode.ValueAndName,
+      ...(!isSingle && { text: { titleSize: 14, valueSize: 32 } }),
       reduceOptions: { calcs: ["lastNotNull"], fields: "", values: false },
     } satisfies Partial<Stat.Options>,
   };
 }
 
-/** States over time, one row per series. */
+/** States over time. The queries limit the rows, because Grafana's pages would hide faults, and take room even if one. */
 export function timeline(options: TimelineOptions): Panel {
-  const { expr, legend, states } = options;
+  const { expr, legend, states, by, maxRows, rank, others, whyEmpty, minStep } = options;
+  const withOwnRow = `on (${by}) topk(${maxRows}, ${rank})`;
+  const queries = [
+    { expr: `${expr}\nand ${withOwnRow}`, legend },
+    { expr: `${others.worst} (${expr}\nunless ${withOwnRow})`, legend: others.legend },
+    whyEmpty,
+  ];
   return {
     ...panel("state-timeline", options),
     // By default a step is one pixel wide, in which a short outage is easy to overlook.
     maxDataPoints: 300,
-    targets: [target(expr, { range: true, legendFormat: legend })],
+    ...(minStep !== undefined && { interval: minStep }),
+    targets: targetsOf(queries, { range: true }),
     fieldConfig: {
       defaults: {
         // With colours by thresholds, Grafana would ignore the states.
         color: { mode: FieldColorModeId.Fixed, fixedColor: colours.unknown },
         ...fieldOptions({ states }),
-        custom: { fillOpacity: 80 } satisfies StateTimeline.FieldConfig,
+        custom: { fillOpacity: 80, spanNulls: LONGEST_SCRAPE_GAP_MS } satisfies StateTimeline.FieldConfig &
+          Pick<TimeSeries.FieldConfig, "spanNulls">,
       },
       overrides: [],
     },
     options: {
       mergeValues: true,
       rowHeight: 0.85,
-      perPage: TIMELINE_ROWS_PER_PAGE,
       legend: legendBelow,
     } satisfies Partial<StateTimeline.Options>,
   };
@@ -139,16 +163,15 @@ export function timeline(options: TimelineOptions): Panel {
 
 /** Numbers over time. */
 export function chart(options: ChartOptions): Panel {
-  const { lines, unit, softMax } = options;
+  const { lines, unit, softMax, noValue = NO_DATA } = options;
   const isCount = unit === "count";
   return {
     ...panel("timeseries", options),
-    targets: lines.map(({ expr, legend }, index) =>
-      target(expr, { refId: refId(index), range: true, legendFormat: legend }),
-    ),
+    targets: targetsOf(lines, { range: true }),
     fieldConfig: {
       defaults: {
         ...(isCount ? { unit: "none", decimals: 0 } : { unit }),
+        noValue,
         color: { mode: FieldColorModeId.PaletteClassic },
         custom: {
           lineWidth: 2,
@@ -177,7 +200,13 @@ export function panel(type: string, { title, description }: Heading): Panel {
   return { type, title, description, datasource };
 }
 
-export function target(expr: string, settings: Partial<PrometheusQuery>): NonNullable<Panel["targets"]>[number] {
+function targetsOf(queries: readonly Query[], settings: Partial<PrometheusQuery>): Target[] {
+  return queries.map(({ expr, legend }, index) =>
+    target(expr, { ...settings, refId: refId(index), legendFormat: legend }),
+  );
+}
+
+export function target(expr: string, settings: Partial<PrometheusQuery>): Target {
   return { refId: "A", datasource, expr: expr.trim(), ...settings };
 }
 

@@ -4,16 +4,18 @@ import { colours, zeroIsGood } from "./fields.ts";
 import { counted, current, KNOWN_NODES, THIS_CLUSTER, ofEachNode, ofPeers } from "./queries.ts";
 import { table } from "./tables.ts";
 
-const HASH = current("corosync_config_hash", THIS_CLUSTER);
-const PRESENT = current("votequorum_total_votes", THIS_CLUSTER);
+const HASH = `corosync_config_hash{${THIS_CLUSTER}}`;
+const PRESENT = `votequorum_total_votes{${THIS_CLUSTER}}`;
 const OWN_VOTES = ofPeers(current("votequorum_node_votes", THIS_CLUSTER));
 
 /** The median is the hash of most nodes, if they agree. Every row needs a value, so that the table can be sorted. */
 const DIFFERENCE = `
-group by (node_name) (${current("corosync_reload_failed", THIS_CLUSTER)} == 1) * 0
-or group by (node_name) (${HASH} != scalar(quantile(0.5, ${HASH})))
-or group by (node_name) (${PRESENT} < scalar(max${PRESENT})) * 2
-or group by (node_name) ${PRESENT} * 4
+(
+  group by (node_name) (corosync_reload_failed{${THIS_CLUSTER}} == 1) * 0
+  or group by (node_name) (${HASH} != scalar(quantile(0.5, ${HASH})))
+  or group by (node_name) (${PRESENT} < scalar(max(${PRESENT}))) * 2
+  or group by (node_name) (${PRESENT}) * 4
+) and on (node_name) ${current("votequorum_total_votes", THIS_CLUSTER)}
 or group by (node_name) (${OWN_VOTES} or ${KNOWN_NODES}) * 3`;
 
 const configuration = table({
@@ -30,7 +32,7 @@ const configuration = table({
         { value: 0, text: "rejected reload", colour: colours.warning },
         { value: 1, text: "fingerprint", colour: colours.warning },
         { value: 2, text: "fewer votes", colour: colours.warning },
-        { value: 3, text: "no response", colour: colours.unknown },
+        { value: 3, text: "no response", colour: colours.unreachable },
         { value: 4, text: "nothing", colour: colours.transparent },
       ],
       width: 130,
@@ -67,9 +69,9 @@ const exporters = table({
 max by (node_name) (${current("votequorum_up", THIS_CLUSTER)})
 or -${KNOWN_NODES}`,
       states: [
-        { value: -1, text: "exporter unreachable", colour: colours.unknown },
+        { value: -1, text: "unreachable exporter", colour: colours.unreachable },
         { value: 1, text: "responding", colour: colours.transparent },
-        { value: 0, text: "not responding", colour: colours.unknown },
+        { value: 0, text: "unresponsive", colour: colours.unresponsive },
       ],
     },
     { ...counted("Not monitored", "votequorum_unobserved_seconds_total"), unit: "s" },
@@ -95,7 +97,7 @@ const alertmanagers = table({
     },
     {
       heading: "Nodes that cannot reach it",
-      expr: `sum by (alertmanager) (${current("votequorum_alerts_pending", THIS_CLUSTER)})`,
+      expr: `sum by (alertmanager) (max by (alertmanager, node_name) ${current("votequorum_alerts_pending", THIS_CLUSTER)})`,
       thresholds: zeroIsGood,
     },
   ],
@@ -112,7 +114,7 @@ const otherReceivers = table({
     { heading: "Kind", label: "kind" },
     {
       heading: "Nodes that cannot reach it",
-      expr: `sum by (kind, receiver) (1 - ${current("votequorum_receiver_healthy", `${THIS_CLUSTER}, kind!="alertmanager"`)})`,
+      expr: `sum by (kind, receiver) (1 - min by (kind, receiver, node_name) ${current("votequorum_receiver_healthy", `${THIS_CLUSTER}, kind!="alertmanager"`)})`,
       thresholds: zeroIsGood,
     },
   ],

@@ -9,7 +9,7 @@ import {
   type TableOptions as PanelOptions,
 } from "@grafana/schema";
 import type * as Table from "@grafana/schema/dist/esm/raw/composable/table/panelcfg/x/TablePanelCfg_types.gen";
-import { colouredByValue, colours, fieldOptions, type State, type ValueOptions } from "./fields.ts";
+import { colouredByValue, colours, fieldOptions, NO_DATA, type State, type ValueOptions } from "./fields.ts";
 import { type Heading, type Override, override, panel, refId, target } from "./panels.ts";
 
 export interface Column extends ValueOptions {
@@ -20,6 +20,7 @@ export interface Column extends ValueOptions {
   readonly label?: string;
   /** In pixels. */
   readonly width?: number;
+  readonly minWidth?: number;
   readonly link?: { readonly title: string; readonly url: string };
 }
 
@@ -27,10 +28,15 @@ interface TableOptions extends Heading {
   /** The label that joins the queries into rows. Not needed for a single query. */
   readonly by?: string;
   readonly columns: readonly Column[];
+  /**
+   * Queries for further rows of a table with a single query. Only their labels are shown. Such a table shows
+   * `noValue` only if Prometheus does not respond, so one of them has to say why there is no other row.
+   */
+  readonly moreRows?: readonly string[];
   /** The heading of a column. Grafana sorts numbers correctly only if every row has one. */
   readonly sortBy: string;
   readonly isDescending?: boolean;
-  /** Shown if there are no rows. */
+  /** Shown if there are no rows, and if Prometheus does not respond. */
   readonly noValue?: string;
 }
 
@@ -41,8 +47,6 @@ interface MatrixOptions extends Heading {
   /** Of the first column. */
   readonly heading: string;
   readonly states: readonly State[];
-  /** Shown if there are no rows. */
-  readonly noValue: string;
 }
 
 /** Grafana's default of 150 pixels would push the last columns out of the panel. */
@@ -65,25 +69,31 @@ const colouredText: CellOptions = { cellOptions: { type: TableCellDisplayMode.Co
 const noFill = fieldOptions({ thresholds: { base: colours.transparent } });
 
 export function table(options: TableOptions): Panel {
-  const { by, columns, sortBy, isDescending = false } = options;
-  const queries = columns.flatMap(({ expr }) => expr ?? []);
+  const { by, columns, moreRows = [], sortBy, isDescending = false, noValue = NO_DATA } = options;
+  const queries = [...columns.flatMap(({ expr }) => expr ?? []), ...moreRows];
   const join = { id: "joinByField", options: { byField: by, mode: "outer" } };
   return {
     ...panel("table", options),
     targets: queries.map((expr, index) => target(expr, { refId: refId(index), instant: true, format: "table" })),
     transformations: [
       ...(by === undefined ? [] : [join]),
+      ...(moreRows.length === 0 ? [] : [{ id: "merge", options: {} }]),
       ...selectColumns(columns, queries),
       sort(sortBy, isDescending),
     ],
-    fieldConfig: { defaults: tableDefaults(options), overrides: columns.map(columnOverride) },
+    fieldConfig: { defaults: tableDefaults({ noValue }), overrides: columns.map(columnOverride) },
     options: tableOptions,
   };
 }
 
+/** A query for `moreRows`, which has this text in a label while the condition has a result. */
+export function textRow(label: string, text: string, condition: string): string {
+  return `label_replace(${condition}, "${label}", "${text}", "", "")`;
+}
+
 /** One cell for each combination of two labels. Rows and columns with the lowest sum come first. */
 export function matrix(options: MatrixOptions): Panel {
-  const { expr, rowLabel, columnLabel, heading, states, noValue } = options;
+  const { expr, rowLabel, columnLabel, heading, states } = options;
   const firstColumn = `${rowLabel}\\${columnLabel}`;
   // Labels are sorted as text, so the offset gives all sums the same number of digits.
   const rankBy = (label: string, rank: string) =>
@@ -98,7 +108,7 @@ export function matrix(options: MatrixOptions): Panel {
       { id: "groupingToMatrix", options: { rowField: rowLabel, columnField: columnLabel, valueField: "Value" } },
     ],
     fieldConfig: {
-      defaults: tableDefaults({ noValue }),
+      defaults: tableDefaults({ noValue: NO_DATA }),
       overrides: [
         override({ id: "byName", options: firstColumn }, { displayName: heading }),
         // Only for the cells: a node without a name is labelled "1", which is also a state.
@@ -140,7 +150,7 @@ function tableDefaults(options: ValueOptions): FieldConfig {
 }
 
 function columnOverride(column: Column): Override {
-  const { heading, states, thresholds, width, link } = column;
+  const { heading, states, thresholds, width, minWidth, link } = column;
   return override(
     { id: "byName", options: heading },
     {
@@ -152,6 +162,7 @@ function columnOverride(column: Column): Override {
         ...(states && filledCells),
         ...(thresholds && colouredText),
         ...(width !== undefined && { width }),
+        ...(minWidth !== undefined && { minWidth }),
       } satisfies CellOptions,
     },
   );

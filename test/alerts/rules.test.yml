@@ -803,8 +803,8 @@ tests:
         exp_alerts:
           - exp_labels: { severity: warning, cluster_name: c }
             exp_annotations:
-              summary: The expected votes of a cluster were lowered by hand.
-              description: "Cluster c expects fewer votes than its corosync.conf specifies, so a minority can have quorum. If the missing nodes run without a connection to the others, both sides can run the services."
+              summary: A cluster's quorum was forced by hand.
+              description: "The votes or expected votes of cluster c were changed by hand, so a minority can have quorum. If the missing nodes run without a connection to the others, both sides can run the services."
               runbook_url: https://github.com/votequorum-exporter/votequorum-exporter/blob/main/docs/runbooks/CorosyncQuorumForced.md
 
   - name: CorosyncExpectedVotesTooHigh fires for raised votes, but not for a missing node that is known

@@ -1,11 +1,10 @@
 import assert from "node:assert/strict";
 import { readFileSync } from "node:fs";
 import { test } from "node:test";
-import { clusterState, clusterStates, lastLosses, THIS_CLUSTER } from "../../dashboards/queries.ts";
 import { metricSections } from "../../src/metrics/metrics.ts";
 import { needs } from "../needs.ts";
 import { startPrometheusOfAnIncident } from "./prometheus.ts";
-import { cluster, fleet, queriesOf } from "./shipped.ts";
+import { cluster, fleet, queriesOf, queryOf, stateOf } from "./shipped.ts";
 
 const dashboards = [
   { name: "cluster", panels: cluster.panels },
@@ -45,8 +44,36 @@ test("the documented federation has every series of the fleet dashboard", () => 
   );
 });
 
-test("no subquery has a fixed step, for which VictoriaMetrics would refuse a long time range", () => {
-  for (const expr of [cluster, fleet].flatMap(queriesOf)) assert.doesNotMatch(expr, /:(\d+[a-z]+)?\]/);
+test("no subquery over the time range has a fixed step, for which VictoriaMetrics would refuse a long one", () => {
+  for (const expr of [cluster, fleet].flatMap(queriesOf)) assert.doesNotMatch(expr, /\$__range:(\d+[a-z]+)?\]/);
+});
+
+test("each query is short enough to read and to copy", () => {
+  for (const expr of [cluster, fleet].flatMap(queriesOf)) assert.ok(expr.length <= 1000, expr);
+});
+
+test("links to single panels of earlier releases open the same panels", () => {
+  const titlesOf = ({ firstScreen }: typeof cluster) =>
+    [...firstScreen].sort((a, b) => a.id - b.id).map(({ id, title }) => `${id} ${title}`);
+  assert.deepEqual(titlesOf(cluster), [
+    "1 Quorum",
+    "2 Votes now",
+    "3 Failures tolerated",
+    "4 Last quorum loss",
+    "5 Quorum on each node",
+    "6 Missing nodes",
+    "7 Votes",
+    "8 Firing alerts",
+  ]);
+  assert.deepEqual(titlesOf(fleet), [
+    "1 Clusters that need attention now",
+    "2 Clusters with a warning",
+    "3 Clusters",
+    "4 Nodes",
+    "5 Nodes not monitored",
+    "6 Clusters, worst first",
+    "7 Firing alerts",
+  ]);
 });
 
 test("panels have unique IDs and do not overlap", () => {
@@ -67,64 +94,63 @@ test("panels have unique IDs and do not overlap", () => {
   }
 });
 
-test("quorum, missing nodes and votes fit the screen of a laptop", () => {
-  const titles = cluster.firstScreen.map(({ title }) => title);
-  for (const title of ["Quorum", "Votes now", "Missing nodes", "Votes"]) assert.ok(titles.includes(title), title);
-  // GRID_CELL_HEIGHT and GRID_CELL_VMARGIN.
-  const linePixels = 30 + 8;
-  for (const { title, gridPos } of cluster.firstScreen) assert.ok((gridPos.y + gridPos.h) * linePixels < 750, title);
+test("the first screens fit a laptop of 768 pixels, and that of the fleet begins with the worst cluster", () => {
+  // GRID_CELL_HEIGHT and GRID_CELL_VMARGIN, below Grafana's own bars and one line of controls.
+  const [linePixels, topPixels] = [30 + 8, 145];
+  for (const { title, gridPos } of [...cluster.firstScreen, ...fleet.firstScreen]) {
+    assert.ok(topPixels + (gridPos.y + gridPos.h) * linePixels <= 768, title);
+  }
+  assert.equal(fleet.firstScreen.find(({ gridPos }) => gridPos.y === 0)?.title, "Clusters, worst first");
 });
 
 test(
-  "during an incident every panel has data, and the first ones show what happened",
+  "without the rules for states, every panel has data during an incident, and the first ones show what happened",
   needs("lab", "prometheus"),
   async (t) => {
     const prometheus = await startPrometheusOfAnIncident(t);
     const answers = new Map<string, readonly string[]>();
     for (const { name, panels } of dashboards) {
-      for (const { title, targets } of panels) {
-        for (const { expr, legendFormat } of targets) {
-          const series = await prometheus.ask(expr);
-          // These lines are drawn only while the expected votes are wrong.
-          if (["Lowest expected", "Configured"].includes(legendFormat)) {
-            assert.deepEqual(series, [], legendFormat);
-            continue;
-          }
-          assert.notEqual(series.length, 0, `${name}, ${title}: ${expr}`);
-          const key = `${name}: ${title}`;
-          answers.set(key, [...(answers.get(key) ?? []), ...series]);
+      for (const { title, targets, transformations } of panels) {
+        const isJoined = transformations.some(({ id }) => id === "joinByField");
+        const series: string[] = [];
+        for (const { expr } of targets) {
+          const answer = await prometheus.ask(expr);
+          if (isJoined) assert.notEqual(answer.length, 0, `${name}, ${title}: ${expr}`);
+          series.push(...answer);
         }
+        answers.set(`${name}: ${title}`, series);
       }
     }
-    const partly = clusterStates.find(({ text }) => text === "Yes, but not on all nodes");
-    assert.deepEqual(answers.get("cluster: Quorum"), [`shop ${partly?.value}`]);
+    const empty = [...answers].filter(([, series]) => series.length === 0).map(([title]) => title);
+    assert.deepEqual(empty, ["fleet: Clusters with a warning"], "only the rules know of warnings");
+    assert.deepEqual(answers.get("cluster: Quorum"), [`shop ${stateOf("Quorum", "Lost on some nodes")}`]);
     assert.deepEqual(
       answers.get("cluster: Missing nodes")?.map((row) => row.split(" ")[0]),
-      ["Quorum", "node1"],
-      "the quorum device and node1",
+      ["node1", "Quorum"],
+      "node1 and the quorum device",
     );
-    assert.match(answers.get("cluster: Votes now")?.join() ?? "", /2 of 3 votes, 2 needed /);
     // Present, needed and expected.
+    assert.deepEqual(answers.get("cluster: Votes now"), ["2", "2", "3"]);
     assert.deepEqual(answers.get("cluster: Votes"), ["2", "2", "3"]);
-    // Quorum, no quorum, and a member without an exporter.
-    const nodes = ["node1 0", "node2 1", "node3 4"];
-    assert.deepEqual(answers.get("cluster: Quorum on each node"), nodes);
+    assert.deepEqual(answers.get("cluster: Quorum on each node"), [
+      `node1 ${stateOf("Quorum on each node", "NO QUORUM")}`,
+      `node2 ${stateOf("Quorum on each node", "quorate (no detail)")}`,
+    ]);
     // Sent by node1 itself, not by a rule.
     const [alert = "", ...others] = answers.get("cluster: Firing alerts") ?? [];
     assert.match(alert, /^CorosyncQuorumLost shop node1 critical /);
-    assert.deepEqual(others, ["shop unknown -1"], "the alerting rules are not loaded");
+    assert.deepEqual(others, ["shop Unknown: the rules are not loaded 1"]);
 
     const lastLoss = answers.get("cluster: Last quorum loss");
     await prometheus.powerOff(1);
     assert.deepEqual(
-      await prometheus.ask(lastLosses(THIS_CLUSTER)),
+      await prometheus.ask(queryOf(cluster, "Last quorum loss")),
       lastLoss,
       "a loss is known after the watchdog has reset the node",
     );
     await prometheus.powerOff(2);
-    const noAnswer = clusterStates.find(({ text }) => text === "No response");
-    const state = () => prometheus.ask(clusterState(THIS_CLUSTER));
-    assert.deepEqual(await state(), [`shop ${noAnswer?.value}`]);
+    const state = () => prometheus.ask(queryOf(cluster, "Quorum"));
+    assert.deepEqual(await state(), [`shop ${stateOf("Quorum", "Unresponsive")}`]);
     await prometheus.removeTargets();
     assert.deepEqual(await state(), [], "a removed cluster needs no attention");
   },

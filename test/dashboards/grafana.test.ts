@@ -3,7 +3,7 @@ import assert from "node:assert/strict";
 import { test } from "node:test";
 import * as v from "valibot";
 import { colours } from "../../dashboards/fields.ts";
-import { cluster, fleet, type Panel } from "./shipped.ts";
+import { cluster, fleet, type Panel, statesOf } from "./shipped.ts";
 
 const panels = [...cluster.panels, ...fleet.panels];
 
@@ -48,7 +48,7 @@ test("a table shows all of its queries", () => {
   for (const { title, targets, transformations } of panelsOf("table")) {
     if (targets.length === 1) continue;
     const [join, filter] = transformations;
-    assert.equal(join?.id, "joinByField", title);
+    assert.ok(join?.id === "joinByField" || join?.id === "merge", title);
     assert.equal(filter?.id, "filterFieldsByName", title);
     const values = targets.map(({ refId }) => `Value #${refId}`);
     const shown = filter.options.include.names.filter((name) => name.startsWith("Value"));
@@ -117,19 +117,51 @@ test("a link opens the right cluster, whatever its name", () => {
 
 // processEvents reads each value as milliseconds, and makes a lower value the end of the previous mark.
 test("annotations have one series per node, so that a fenced node's mark does not end before it starts", () => {
-  const timed = cluster.annotations.list.filter(({ useValueForTime }) => useValueForTime);
+  const timed = cluster.annotations.list.filter(({ expr }) => expr.includes("_timestamp_seconds"));
   assert.equal(timed.length, 3);
-  for (const { expr } of timed) {
+  for (const { expr, useValueForTime } of timed) {
+    assert.ok(useValueForTime);
     assert.match(expr, /^max by \(node_name\) \(\w+_timestamp_seconds\{.+\} > 0\) \* 1000$/);
   }
 });
 
-// The state timeline divides its height among the rows of a page, whatever the size of their labels.
-test("each row of a timeline is as high as its label", () => {
-  for (const { title, gridPos, options } of panelsOf("state-timeline")) {
+// The state timeline divides its height among the rows, whatever the size of their labels. With perPage, usePagination
+// draws a pager even for one page.
+test("each row of a timeline is as high as its label, without pages", () => {
+  for (const { title, gridPos, options, targets } of panelsOf("state-timeline")) {
+    const [, ownRows] = /topk\((\d+),/.exec(targets[0]?.expr ?? "") ?? [];
     const pixels = gridPos.h * 38 - 100;
-    assert.ok(pixels / Number(options["perPage"]) >= 12, title);
+    assert.ok(pixels / (Number(ownRows) + 1) >= 12, title);
+    assert.equal(options["perPage"], undefined, title);
   }
+});
+
+// The state timeline cuts a label at the end of its bar.
+test("the states of a panel differ in their colour and in their first word", () => {
+  for (const title of ["Quorum", ...panelsOf("state-timeline").map((panel) => panel.title)]) {
+    const states = statesOf(title);
+    assert.equal(new Set(states.map(({ color }) => color)).size, states.length, title);
+    assert.equal(new Set(states.map(({ text }) => text.toLowerCase().split(/\W/)[0])).size, states.length, title);
+  }
+});
+
+// PanelDataErrorView and createNoValuesFieldDisplay show noValue for a failed query too.
+test("no panel gives good news while Prometheus is down", () => {
+  for (const { title, type, fieldConfig } of panels) {
+    if (type !== "state-timeline") assert.match(fieldConfig.defaults.noValue ?? "", /^(Unknown|None reported)/, title);
+  }
+});
+
+// validateAndUpdate selects the first option if the new ones lack the chosen one. An error leaves no options.
+test("the list of clusters is read only when the dashboard is opened, and has those that are down", () => {
+  const variable = cluster.templating.list.find(({ type }) => type === "query");
+  assert.equal(variable?.refresh, 1);
+  assert.match(JSON.stringify(variable.query), /\binstance:votequorum_cluster:last\b/);
+});
+
+// Each annotation that is not hidden has a switch, and four of them take a second line on a laptop.
+test("annotations have no switches", () => {
+  for (const { name, hide } of cluster.annotations.list) assert.ok(hide, name);
 });
 
 // A data source variable gets defaultOptionEnabled only if both its current text and value are "default".

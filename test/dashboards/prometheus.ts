@@ -27,6 +27,9 @@ interface PrometheusOfAnIncident {
 /** Only these rules are loaded, because the rest of the dashboards must work without any. */
 const earlyWarnings = rules.filter(({ record = "" }) => /^(path|cluster):corosync_.*(ratio|seconds)$/.test(record));
 
+/** The queries are instant ones, for which the step after now has no samples. They get the one before instead. */
+const STEP = "3s";
+
 export async function startPrometheusOfAnIncident(t: TestContext): Promise<PrometheusOfAnIncident> {
   const network = await startNetwork();
   t.after(() => network.hub.end());
@@ -48,7 +51,7 @@ export async function startPrometheusOfAnIncident(t: TestContext): Promise<Prome
   });
 
   async function ask(expr: string): Promise<readonly string[]> {
-    const series = await prometheus.query(interpolate(expr));
+    const series = await prometheus.query(interpolate(expr, STEP).replaceAll(` offset -${STEP}`, ""));
     return series.map(({ metric, value }) => [...Object.values(metric), value[1]].join(" ")).sort();
   }
 

@@ -1,29 +1,33 @@
 // The queries that depend on rules or on history, in promtool.
-import assert from "node:assert/strict";
 import { test } from "node:test";
-import { clusterStates } from "../../dashboards/queries.ts";
-import { assertRuleTests } from "../alerts/promtool.ts";
-import { cluster, fleet, interpolate, queryOf } from "./shipped.ts";
+import { assertRuleTests, WITH_PUSH_RULES, WITHOUT_PUSH_RULES } from "../alerts/promtool.ts";
+import { rulesFile } from "./rules.ts";
+import { cluster, fleet, interpolate, queryOf, seriesShownIn, stateOf } from "./shipped.ts";
 
 /** Series with one value per minute, and what a query returns for them after 20 minutes. */
 function assertQuery(
   expr: string,
   input: Readonly<Record<string, string>>,
   expected: Readonly<Record<string, number>>,
+  ruleFiles = WITHOUT_PUSH_RULES,
 ): void {
-  assertRuleTests([
-    {
-      interval: "1m",
-      input_series: Object.entries(input).map(([series, values]) => ({ series, values })),
-      promql_expr_test: [
-        {
-          expr: interpolate(expr, "10m"),
-          eval_time: "20m",
-          exp_samples: Object.entries(expected).map(([labels, value]) => ({ labels, value })),
-        },
-      ],
-    },
-  ]);
+  assertRuleTests(
+    [
+      {
+        interval: "1m",
+        input_series: Object.entries(input).map(([series, values]) => ({ series, values })),
+        promql_expr_test: [
+          {
+            expr: interpolate(expr, "10m"),
+            eval_time: "20m",
+            exp_samples: Object.entries(expected).map(([labels, value]) => ({ labels, value })),
+          },
+        ],
+      },
+    ],
+    "1m",
+    ruleFiles,
+  );
 }
 
 test("the fleet dashboard lists every quorum device that is down, and the cluster dashboard only its own", () => {
@@ -78,30 +82,37 @@ function sees(node: string, peer: string): string {
   return `votequorum_node_state{cluster_name="shop",node_name="${node}",instance="${node}",peer_name="${peer}",state="member"}`;
 }
 
-test("a missing node is listed with the last time that the nodes with quorum saw it", () => {
+const rowsOfMissingNodes = `group by (peer_name) (${seriesShownIn(cluster, "Missing nodes")})`;
+const NO_NODE_RESPONDS = { '{peer_name="Unknown: no node responds"}': 1 };
+
+test("a missing node is listed with the last time that the nodes with quorum saw it, more exactly than a step", () => {
   assertQuery(
     queryOf(cluster, "Missing nodes"),
     {
       [of("n1", "votequorum_quorate")]: "1x20",
+      [of("n1", "votequorum_total_votes")]: "2x20",
+      [of("n2", "votequorum_total_votes")]: "2x20",
       [sees("n1", "n1")]: "1x20",
-      [sees("n1", "n2")]: "1x10 0x9",
+      [sees("n1", "n2")]: "1x12 0x7",
       [sees("n1", "n3")]: "0x20",
       [of("n2", "votequorum_quorate")]: "1x10 0x9",
       [sees("n2", "n1")]: "1x10 0x9",
       [sees("n2", "n2")]: "1x20",
     },
-    { '{peer_name="n2"}': 10 * 60_000, '{peer_name="n3"}': 0 },
+    { '{peer_name="n2"}': 12 * 60_000 + 45_000, '{peer_name="n3"}': 0 },
   );
 });
 
-test("the panel Missing nodes lists all nodes if each is isolated, and shows Unknown if none responds", () => {
-  const expr = queryOf(cluster, "Missing nodes");
+test("the panel Missing nodes lists all nodes if each is isolated, and says so if none responds", () => {
+  const expr = seriesShownIn(cluster, "Missing nodes");
   for (const quorate of ["0x20", "1x20"]) {
     assertQuery(
       expr,
       {
         [of("n1", "votequorum_quorate")]: quorate,
         [of("n2", "votequorum_quorate")]: quorate,
+        [of("n1", "votequorum_total_votes")]: "1x20",
+        [of("n2", "votequorum_total_votes")]: "1x20",
         [sees("n1", "n1")]: "1x20",
         [sees("n1", "n2")]: "0x20",
         [sees("n2", "n1")]: "0x20",
@@ -110,7 +121,7 @@ test("the panel Missing nodes lists all nodes if each is isolated, and shows Unk
       { '{peer_name="n1"}': 0, '{peer_name="n2"}': 0 },
     );
   }
-  assertQuery(expr, { [sees("n1", "n1")]: "1x5 stale" }, { '{peer_name="Unknown"}': -1 });
+  assertQuery(rowsOfMissingNodes, { [sees("n1", "n1")]: "1x5 stale" }, NO_NODE_RESPONDS);
 });
 
 test("token headroom is shown as 0 after a token loss, and while membership is stuck", () => {
@@ -122,47 +133,48 @@ test("token headroom is shown as 0 after a token loss, and while membership is s
     { [of("n1", "corosync_totem_token_losses_total")]: "3x18 4 4" },
     { [of("n1", "votequorum_sync_blocked_seconds")]: "0x18 30 90" },
   ];
-  for (const expr of [queryOf(cluster, "Token headroom"), queryOf(fleet, "Token headroom, lowest first")]) {
+  const lowestPoint = `min_over_time((${queryOf(cluster, "Token headroom")})[15m:10m])`;
+  for (const expr of [lowestPoint, queryOf(fleet, "Token headroom, lowest first")]) {
     for (const fault of faults) assertQuery(expr, { ...calm, ...fault }, { '{cluster_name="shop"}': 0 });
   }
 });
 
-test("a cluster that stopped pushing 3 minutes ago shows No response, although Prometheus still returns its last samples", () => {
+test("a cluster that stopped pushing 3 minutes ago is unresponsive, although Prometheus still returns its last samples", () => {
   const lingering = "1x17";
   const input = {
     'up{instance="n1"}': lingering,
     [of("n1", "votequorum_up")]: lingering,
     [of("n1", "votequorum_quorate")]: lingering,
     [of("n1", "votequorum_node_failures_tolerated")]: lingering,
+    [of("n1", "votequorum_total_votes")]: lingering,
+    [of("n1", "votequorum_missing_voters")]: "0x17",
     [sees("n1", "n1")]: lingering,
   };
-  const noResponse = { '{cluster_name="shop"}': stateCalled("No response") };
-  assertQuery(queryOf(cluster, "Quorum"), input, noResponse);
-  assertQuery(queryOf(fleet, "Clusters, worst first"), input, noResponse);
+  const noResponse = { '{cluster_name="shop"}': stateOf("Quorum", "Unresponsive") };
+  for (const rules of [WITH_PUSH_RULES, WITHOUT_PUSH_RULES, []]) {
+    assertQuery(queryOf(cluster, "Quorum"), input, noResponse, rules);
+    assertQuery(queryOf(fleet, "Clusters, worst first"), input, noResponse, rules);
+  }
   assertQuery(queryOf(cluster, "Failures tolerated"), input, {});
-  assertQuery(queryOf(cluster, "Missing nodes"), input, { '{peer_name="Unknown"}': -1 });
-  assertQuery(queryOf(cluster, "Quorum on each node"), input, { '{node_name="n1"}': 5 });
+  assertQuery(rowsOfMissingNodes, input, NO_NODE_RESPONDS);
+  const unreachable = { '{node_name="n1"}': stateOf("Quorum on each node", "unreachable") };
+  assertQuery(queryOf(cluster, "Quorum on each node"), input, unreachable, WITH_PUSH_RULES);
 });
 
 // Grafana-managed alerting records series, but has no ALERTS.
 test("the dashboard shows a split brain even if its alert does not fire", () => {
-  const expr = queryOf(cluster, "Quorum");
-  assert.doesNotMatch(expr, /ALERTS/);
   assertQuery(
-    expr,
+    queryOf(cluster, "Quorum"),
     {
       [of("n1", "votequorum_quorate")]: "1x20",
       [of("n2", "votequorum_quorate")]: "1x20",
       [sees("n1", "n2")]: "1x15 0x4",
       [sees("n2", "n1")]: "1x15 0x4",
     },
-    { '{cluster_name="shop"}': stateCalled("Split brain") },
+    { '{cluster_name="shop"}': stateOf("Quorum", "Split brain") },
+    [rulesFile(({ record }) => record !== undefined)],
   );
 });
-
-function stateCalled(name: string): number {
-  return clusterStates.find(({ text }) => text === name)?.value ?? assert.fail(name);
-}
 
 test("the panel Failures tolerated shows 0 while membership is stuck", () => {
   assertQuery(
@@ -212,6 +224,21 @@ test("the dashboard counts how often each node left, without the departures that
     '{node_name="n2"}': 1,
     '{node_name="n3"}': 2,
   });
+});
+
+test("a node that was off has left, even if that cost the other one its quorum", () => {
+  const rises = "0x9 1x10";
+  const labels = (node: string) => `cluster_name="shop",node_name="${node}"`;
+  assertQuery(
+    queryOf(cluster, "What happened to each node"),
+    {
+      [`votequorum_quorum_changes_total{${labels("n1")},to="inquorate"}`]: rises,
+      [`votequorum_node_leaves_total{${labels("n1")},peer_name="n2"}`]: rises,
+      [`votequorum_quorum_changes_total{${labels("n2")},to="inquorate"}`]: "0x9 stale _x5 0x4",
+      [`votequorum_node_leaves_total{${labels("n2")},peer_name="n1"}`]: "0x9 stale _x5 0x4",
+    },
+    { '{node_name="n1"}': 0, '{node_name="n2"}': 1 },
+  );
 });
 
 test("the fleet dashboard shows a token headroom of 0 if membership was stuck earlier in the time range", () => {

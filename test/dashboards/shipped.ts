@@ -1,4 +1,5 @@
 // The shipped dashboards. Parsing fails for a type of panel or transformation that grafana.test.ts does not cover.
+import assert from "node:assert/strict";
 import { readFileSync } from "node:fs";
 import * as v from "valibot";
 
@@ -8,6 +9,7 @@ const transformationSchema = v.variant("id", [
     // An inner join has no rows as soon as one query has none.
     options: v.strictObject({ byField: v.string(), mode: v.literal("outer") }),
   }),
+  v.object({ id: v.literal("merge"), options: v.strictObject({}) }),
   v.object({
     id: v.literal("filterFieldsByName"),
     options: v.strictObject({ include: v.object({ names: v.array(v.string()) }) }),
@@ -78,11 +80,16 @@ const dashboardSchema = v.object({
   panels: v.array(v.variant("type", [panelSchema, rowSchema])),
   templating: v.object({
     list: v.array(
-      v.object({ type: v.string(), current: v.optional(v.object({ text: v.string(), value: v.string() })) }),
+      v.object({
+        type: v.string(),
+        current: v.optional(v.object({ text: v.string(), value: v.string() })),
+        refresh: v.optional(v.number()),
+        query: v.union([v.string(), v.object({ query: v.string() })]),
+      }),
     ),
   }),
   annotations: v.object({
-    list: v.array(v.object({ name: v.string(), expr: v.string(), useValueForTime: v.boolean() })),
+    list: v.array(v.object({ name: v.string(), expr: v.string(), useValueForTime: v.boolean(), hide: v.boolean() })),
   }),
 });
 
@@ -103,11 +110,37 @@ export function queriesOf({ panels, annotations }: ShippedDashboard): readonly s
   return [...targets, ...annotations.list].map(({ expr }) => expr);
 }
 
-/** The first query of a panel. */
-export function queryOf({ panels }: ShippedDashboard, title: string): string {
-  const expr = panels.find((panel) => panel.title === title)?.targets[0]?.expr;
-  if (expr === undefined) throw new Error(`There is no panel "${title}"`);
-  return expr;
+function panelOf({ panels }: ShippedDashboard, title: string): Panel {
+  return panels.find((panel) => panel.title === title) ?? assert.fail(`There is no panel "${title}"`);
+}
+
+/** The query of a panel that has this legend, or else the first. */
+export function queryOf(dashboard: ShippedDashboard, title: string, legend?: string): string {
+  const { targets } = panelOf(dashboard, title);
+  const found = targets.find(({ legendFormat }) => legend === undefined || legendFormat === legend);
+  return found?.expr ?? assert.fail(`"${title}" has no query "${legend}"`);
+}
+
+/** The series of all queries of a panel. Those with a fixed legend have it in the label `legend`. */
+export function seriesShownIn(dashboard: ShippedDashboard, title: string): string {
+  return panelOf(dashboard, title)
+    .targets.map(({ expr, legendFormat }) =>
+      legendFormat.includes("{{") ? `(${expr})` : `label_replace(${expr}, "legend", "${legendFormat}", "", "")`,
+    )
+    .join("\nor ");
+}
+
+const mappingSchema = v.object({ options: v.record(v.string(), v.object({ text: v.string(), color: v.string() })) });
+
+/** The states of a panel of the cluster dashboard. */
+export function statesOf(title: string): readonly { value: number; text: string; color: string }[] {
+  const { options } = v.parse(mappingSchema, panelOf(cluster, title).fieldConfig.defaults.mappings[0]);
+  return Object.entries(options).map(([value, state]) => ({ value: Number(value), ...state }));
+}
+
+/** The value that a panel of the cluster dashboard shows as this text. */
+export function stateOf(title: string, text: string): number {
+  return statesOf(title).find((state) => state.text === text)?.value ?? assert.fail(`"${title}" has no "${text}"`);
 }
 
 /** Replaces the variables as Grafana does, for the cluster "shop". */

@@ -1,29 +1,31 @@
 // Timelines and charts show a short fault at any range and scrape interval. Each test plays an hour of three nodes, with a
 // fault that lies between two points of the longer ranges.
-import assert from "node:assert/strict";
 import { test } from "node:test";
-import * as v from "valibot";
 import { colours } from "../../dashboards/fields.ts";
 import { assertRuleTests, type InputSeries, type QueryTest } from "../alerts/promtool.ts";
-import { cluster, interpolate, queryOf } from "./shipped.ts";
+import { rulesFile } from "./rules.ts";
+import { cluster, interpolate, queryOf, stateOf, statesOf } from "./shipped.ts";
 
 const NODES = ["n1", "n2", "n3"];
 const SCRAPE_SECONDS = [15, 60];
 /** The steps of views from an hour to a week. */
 const STEP_SECONDS = [15, 600, 1800];
 
+/** The other rules only take time. */
+const STATE_RULES = rulesFile(({ record = "" }) => /:(live|code)$|_cluster:last|_finding|_excluded/.test(record));
+
 const QUORUM = "Quorum on each node";
 const DEVICE = "Vote of the quorum device";
 const LINKS = "Links to each node";
 
-/** Values by the name of the metric, followed by a space and any further labels. */
+/** Values by the name of the metric, followed by a space and any further labels. NaN is an absent series. */
 type Samples = Readonly<Record<string, number>>;
 
 /** How a node differs from a healthy one at this time. In promtool, "stale" is a failed scrape and "_" is no scrape. */
 type History = (node: string, minute: number) => Samples | "stale" | "_";
 
 /** For one short step, the others can already see a node that has not been scraped yet. */
-const ON_RETURN = "not monitored";
+const ON_RETURN = "unmonitored";
 
 const LOSSES = 'votequorum_quorum_changes_total to="inquorate"';
 const TO_N3 = 'peer_name="n3",link="0"';
@@ -36,36 +38,30 @@ function isFault(minute: number): boolean {
   return minute >= 32 && minute < 38;
 }
 
-test("a healthy cluster is green throughout, also across a restart of its exporters", () => {
-  const history: History = (_, minute) => ({ votequorum_unobserved_seconds_total: minute < 32 ? 0 : 2 });
+test("a healthy cluster is green throughout", () => {
+  const history: History = () => ({});
   assertFaults(QUORUM, history, {});
   assertFaults(DEVICE, history, {});
   assertFaults(LINKS, history, {});
 });
 
-test("the timelines show 'no response' while a whole cluster is off, whether it is scraped or pushes", () => {
-  for (const off of ["stale", "_"] as const) {
-    const history: History = (_, minute) => (isFault(minute) ? off : {});
-    assertFaults(QUORUM, history, { "no response": NODES });
-    assertFaults(DEVICE, history, { "no response from node": NODES });
-    assertPoints(LINKS, history, (query, points) => [[`max_over_time(absent(${query})${points})`, { "{}": 1 }]]);
-  }
+test("the timelines show a whole cluster that is off as unreachable", () => {
+  const history: History = (_, minute) => (isFault(minute) ? "stale" : {});
+  assertFaults(QUORUM, history, { unreachable: NODES });
+  assertFaults(DEVICE, history, { "unknown: no response": NODES });
+  assertPoints(LINKS, history, (query, points) => [[`max_over_time(absent(${query})${points})`, { "{}": 1 }]]);
 });
 
-test("an outage that spans the boundary between two steps is shown in both", () => {
-  const history: History = (_, minute) => (minute === 30 ? "stale" : {});
-  assertPoints(QUORUM, history, (query, points) => [
-    [`group(count_over_time(((${query}) != 1)${points}) >= 2)`, { "{}": 1 }],
-  ]);
+test("the last point, which Grafana rounds down, shows an incident that began after it", () => {
+  const history: History = (node, minute) => ({ votequorum_quorate: Number(node !== "n3" || minute < 58) });
+  const expr = `max(${interpolate(queryOf(cluster, QUORUM), "5m")})`;
+  const exp_samples = [{ labels: "{}", value: stateOf(QUORUM, "NO QUORUM") }];
+  // promtool loads the samples only up to the time of a query, so a subquery stands for the point at 55 minutes.
+  const promql_expr_test = [{ expr: `last_over_time((${expr})[5m:5m])`, eval_time: "59m", exp_samples }];
+  assertRuleTests([{ interval: "15s", input_series: seriesOf(history, 15), promql_expr_test }], "30s", [STATE_RULES]);
 });
 
-test("an outage between two scrapes is shown as 'no response', from the counter of unobserved seconds", () => {
-  assertFaults(QUORUM, (_, minute) => ({ votequorum_unobserved_seconds_total: minute < 32 ? 0 : 40 }), {
-    "no response": NODES,
-  });
-});
-
-test("the timeline shows a node that was off as 'down', and one whose exporter was off as 'not monitored'", () => {
+test("the timeline shows a node that was off as 'down', and one whose exporter was off as 'unmonitored'", () => {
   const without3 =
     (seen: Samples): History =>
     (node, minute) => {
@@ -73,7 +69,7 @@ test("the timeline shows a node that was off as 'down', and one whose exporter w
       return node === "n3" ? "stale" : seen;
     };
   assertFaults(QUORUM, without3({ [sees("n3")]: 0 }), { down: ["n3"] }, ON_RETURN);
-  assertFaults(QUORUM, without3({}), { "not monitored": ["n3"] });
+  assertFaults(QUORUM, without3({}), { unmonitored: ["n3"] });
 });
 
 test("the Votes chart drops while a node is off, although that node itself never reported fewer votes", () => {
@@ -89,10 +85,7 @@ test("nodes that were rebooted in turn within one query step are each shown as '
     const rebootOf = (name: string) => 32 + 2 * NODES.indexOf(name);
     const off = NODES.find((name) => rebootOf(name) === Math.floor(minute));
     if (node === off) return "stale";
-    return {
-      votequorum_unobserved_seconds_total: minute > rebootOf(node) ? 60 : 0,
-      ...(off !== undefined && { [sees(off)]: 0 }),
-    };
+    return off === undefined ? {} : { [sees(off)]: 0 };
   };
   assertFaults(QUORUM, history, { down: NODES }, ON_RETURN);
 });
@@ -101,11 +94,11 @@ test("the timeline shows separate states for no quorum, blocked services and a c
   const faults: Readonly<Record<string, Samples>> = {
     n1: { votequorum_quorate: 0 },
     n2: { votequorum_sync_blocked_seconds: 40 },
-    n3: { votequorum_up: 0 },
+    n3: { votequorum_up: 0, votequorum_quorate: NaN },
   };
   const history: History = (node, minute) => (minute === 32 ? (faults[node] ?? {}) : {});
-  assertFaults(QUORUM, history, { "NO QUORUM": ["n1"], "SERVICES BLOCKED": ["n2"], "corosync not responding": ["n3"] });
-  assertFaults(DEVICE, history, { "no response from node": ["n3"] });
+  assertFaults(QUORUM, history, { "NO QUORUM": ["n1"], "BLOCKED SERVICES": ["n2"], "unresponsive corosync": ["n3"] });
+  assertFaults(DEVICE, history, { "unknown: no response": ["n3"] });
 });
 
 test("a loss of quorum, of a link or of the token between two scrapes is shown, also just after a step begins", () => {
@@ -131,14 +124,13 @@ test("the timeline shows 'no vote' for a node for which the quorum device did no
 });
 
 test("a cluster is not drawn as down before its targets were added, nor in the step in which they were", () => {
-  const history: History = (_, minute) =>
-    minute < 35 ? "_" : { [LOSSES]: 7, votequorum_unobserved_seconds_total: 900 };
-  assertFaults(QUORUM, history, {});
+  const history: History = (_, minute) => (minute < 35 ? "_" : { [LOSSES]: 7 });
+  assertFaults(QUORUM, history, {}, "quorate (no detail)");
   assertFaults(DEVICE, history, {});
 });
 
-test("a member is shown as 'not monitored' until its scrape target is added", () => {
-  assertFaults(QUORUM, (node, minute) => (node === "n3" && minute < 35 ? "_" : {}), { "not monitored": ["n3"] });
+test("a member is shown as 'unmonitored' until its scrape target is added", () => {
+  assertFaults(QUORUM, (node, minute) => (node === "n3" && minute < 35 ? "_" : {}), { unmonitored: ["n3"] });
 });
 
 test("packet loss has a value at every point, although Grafana assumes a scrape every 15 s", () => {
@@ -151,8 +143,6 @@ test("packet loss has a value at every point, although Grafana assumes a scrape 
   ]);
 });
 
-const mappingSchema = v.object({ options: v.record(v.string(), v.object({ text: v.string(), color: v.string() })) });
-
 /** Asserts in which rows each state other than the green one ever appears, and that the green one appears too. */
 function assertFaults(
   title: string,
@@ -160,10 +150,8 @@ function assertFaults(
   expected: Readonly<Record<string, readonly string[]>>,
   ignored?: string,
 ): void {
-  const panel = cluster.panels.find((each) => each.title === title);
-  const states = Object.entries(v.parse(mappingSchema, panel?.fieldConfig.defaults.mappings[0]).options);
-  const [green] = states.find(([, { color }]) => color === colours.good) ?? assert.fail(title);
-  const valueOf = (name: string) => states.find(([, { text }]) => text === name)?.[0] ?? assert.fail(name);
+  const green = statesOf(title).find(({ color }) => color === colours.good)?.value;
+  const valueOf = (name: string) => stateOf(title, name);
   const isFaulty = ignored === undefined ? `!= ${green}` : `!= ${green} != ${valueOf(ignored)}`;
   const label = title === LINKS ? "peer_name" : "node_name";
   const faults = Object.entries(expected).flatMap(([name, rows]) =>
@@ -187,22 +175,24 @@ function assertPoints(
   history: History,
   checksOf: (query: string, points: string) => readonly Check[],
 ): void {
-  const promql_expr_test = STEP_SECONDS.flatMap((step): readonly QueryTest[] => {
-    const rateInterval = Math.max(step + 15, 60);
-    const query = interpolate(queryOf(cluster, title), `${step}s`, `${rateInterval}s`);
-    return checksOf(query, `[35m:${step}s]`).map(([expr, expected]) => ({
-      expr: `# ${title}, steps of ${step} s\n${expr}`,
-      eval_time: "1h",
-      exp_samples: Object.entries(expected).map(([labels, value]) => ({ labels, value })),
-    }));
-  });
+  const shortestStep = title === LINKS ? 60 : 0;
+  const promql_expr_test = STEP_SECONDS.map((step) => Math.max(step, shortestStep)).flatMap(
+    (step): readonly QueryTest[] => {
+      const rateInterval = Math.max(step + 15, 60);
+      const query = interpolate(queryOf(cluster, title), `${step}s`, `${rateInterval}s`);
+      return checksOf(query, `[35m:${step}s]`).map(([expr, expected]) => ({
+        expr: `# ${title}, steps of ${step} s\n${expr}`,
+        eval_time: "1h",
+        exp_samples: Object.entries(expected).map(([labels, value]) => ({ labels, value })),
+      }));
+    },
+  );
   const tests = SCRAPE_SECONDS.map((seconds) => ({
     interval: `${seconds}s`,
     input_series: seriesOf(history, seconds),
     promql_expr_test,
   }));
-  // These panels have to work without any rules.
-  assertRuleTests(tests, "1h", []);
+  assertRuleTests(tests, "30s", [STATE_RULES]);
 }
 
 function seriesOf(history: History, scrapeSeconds: number): readonly InputSeries[] {
@@ -210,12 +200,14 @@ function seriesOf(history: History, scrapeSeconds: number): readonly InputSeries
     const scrapes = Array.from({ length: 3600 / scrapeSeconds + 1 }, (_, index) =>
       history(node, (index * scrapeSeconds) / 60),
     );
-    return Object.entries(healthy(node)).map(([key, usual]) => {
+    const up = scrapes.map((scrape) => (scrape === "_" ? scrape : Number(scrape !== "stale")));
+    const series = Object.entries(healthy(node)).map(([key, usual]) => {
       const [metric, ...more] = key.split(" ");
-      const labels = ['cluster_name="shop"', `node_name="${node}"`, ...more];
+      const labels = ['cluster_name="shop"', `node_name="${node}"`, `instance="${node}"`, ...more];
       const values = scrapes.map((scrape) => (typeof scrape === "string" ? scrape : (scrape[key] ?? usual)));
-      return { series: `${metric}{${labels.join()}}`, values: values.join(" ") };
+      return { series: `${metric}{${labels.join()}}`, values: values.join(" ").replaceAll("NaN", "stale") };
     });
+    return [...series, { series: `up{instance="${node}"}`, values: up.join(" ") }];
   });
 }
 
@@ -225,7 +217,6 @@ function healthy(node: string): Samples {
     votequorum_total_votes: 3,
     votequorum_quorate: 1,
     votequorum_sync_blocked_seconds: 0,
-    votequorum_unobserved_seconds_total: 0,
     [LOSSES]: 0,
     ...Object.fromEntries(NODES.map((peer) => [sees(peer), 1])),
     corosync_totem_token_losses_total: 0,

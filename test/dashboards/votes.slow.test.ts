@@ -1,10 +1,10 @@
 // The first screen in clusters of 2, 3 and 32 nodes: healthy, with a node cut off, with forced quorum and split.
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import * as v from "valibot";
-import { assertRuleTests, type InputSeries } from "../alerts/promtool.ts";
+import { assertRuleTests, type InputSeries, WITHOUT_PUSH_RULES } from "../alerts/promtool.ts";
 import { needs } from "../needs.ts";
-import { cluster, fleet, interpolate, queryOf } from "./shipped.ts";
+import { rulesFile } from "./rules.ts";
+import { cluster, fleet, interpolate, queryOf, seriesShownIn, stateOf } from "./shipped.ts";
 
 const withPrometheus = needs("prometheus");
 const TIMELINE = "Quorum on each node";
@@ -67,63 +67,91 @@ function seriesOf(size: number, partitions: readonly Partition[]): readonly Inpu
 /** A query, and its expected values by their labels. */
 type Check = readonly [expr: string, expected: Readonly<Record<string, number>>];
 
-function assertShown(size: number, partitions: readonly Partition[], checks: readonly Check[]): void {
-  assertAnswers(seriesOf(size, partitions), checks);
+function assertShown(
+  size: number,
+  partitions: readonly Partition[],
+  checks: readonly Check[],
+  ruleFiles = WITHOUT_PUSH_RULES,
+): void {
+  assertAnswers(seriesOf(size, partitions), checks, ruleFiles);
 }
 
-function assertAnswers(input_series: readonly InputSeries[], checks: readonly Check[]): void {
+function assertAnswers(
+  input_series: readonly InputSeries[],
+  checks: readonly Check[],
+  ruleFiles = WITHOUT_PUSH_RULES,
+): void {
   const promql_expr_test = checks.map(([expr, expected]) => ({
     expr: interpolate(expr, "1m"),
     eval_time: "4m",
     exp_samples: Object.entries(expected).map(([labels, value]) => ({ labels, value })),
   }));
-  assertRuleTests([{ interval: "1m", input_series, promql_expr_test }]);
+  assertRuleTests([{ interval: "1m", input_series, promql_expr_test }], "1m", ruleFiles);
 }
 
-function stateOf(title: string, text: string): number {
-  const mapping = cluster.panels.find((panel) => panel.title === title)?.fieldConfig.defaults.mappings[0];
-  const { options } = v.parse(v.object({ options: v.record(v.string(), v.object({ text: v.string() })) }), mapping);
-  return Number(Object.entries(options).find(([, state]) => state.text === text)?.[0] ?? assert.fail(text));
-}
-
-function headline(quorum: string, votes: string, missing: readonly string[]): readonly Check[] {
+/** @param votes present, needed, expected and configured */
+function headline(quorum: string, votes: readonly number[], missing: readonly string[]): readonly Check[] {
+  const legends = ["Present", "Needed", "Expected", "Configured"];
   return [
     [queryOf(cluster, "Quorum"), { '{cluster_name="shop"}': stateOf("Quorum", quorum) }],
-    [`group by (text) (${queryOf(cluster, "Votes now")})`, { [`{text="${votes}"}`]: 1 }],
     [
-      `group by (peer_name) (${queryOf(cluster, "Missing nodes")})`,
+      seriesShownIn(cluster, "Votes now"),
+      Object.fromEntries(votes.map((count, index) => [`{legend="${legends[index]}"}`, count])),
+    ],
+    [
+      `group by (peer_name) (${seriesShownIn(cluster, "Missing nodes")})`,
       Object.fromEntries(missing.map((name) => [`{peer_name="${name}"}`, 1])),
     ],
   ];
 }
 
+function labelsOfRow(title: string, name: string): string {
+  if (/^(Other|All) /.test(name)) return `{legend="${name}"}`;
+  return title === LINKS ? `{peer_name="${name}",link="0"}` : `{node_name="${name}"}`;
+}
+
 /** @param states by the name of the row */
 function rows(title: string, states: Readonly<Record<string, string>>): Check {
-  const labelsOf = (name: string) => (title === LINKS ? `{peer_name="${name}",link="0"}` : `{node_name="${name}"}`);
-  const expected = Object.entries(states).map(([name, text]) => [labelsOf(name), stateOf(title, text)] as const);
-  return [queryOf(cluster, title), Object.fromEntries(expected)];
+  const expected = Object.entries(states).map(
+    ([name, text]) => [labelsOfRow(title, name), stateOf(title, text)] as const,
+  );
+  return [seriesShownIn(cluster, title), Object.fromEntries(expected)];
+}
+
+/** For a large cluster, in which it is left open which nodes in the usual state have a row of their own. */
+function rowsOfMany(title: string, usual: string, states: Readonly<Record<string, string>> = {}): readonly Check[] {
+  const [expr, expected] = rows(title, states);
+  return [
+    [`(${expr}) != ${stateOf(title, usual)}`, expected],
+    [`count(${expr})`, { "{}": title === LINKS ? 17 : 9 }],
+  ];
+}
+
+/** What "Firing alerts" says in place of alerts. */
+function note(text: string): Check {
+  return [`group by (note) (${seriesShownIn(cluster, "Firing alerts")})`, { [`{note="${text}"}`]: 1 }];
 }
 
 function totals(counts: Readonly<Record<string, number>>): readonly Check[] {
   return Object.entries(counts).map(([title, count]) => [queryOf(fleet, title), { "{}": count }]);
 }
 
-test("a healthy cluster says yes, and has a row for each of 2 nodes but one for 32", withPrometheus, () => {
+test("a healthy cluster says yes, and has a row for each of 2 nodes but not for each of 32", withPrometheus, () => {
   assertShown(
     2,
     [{ members: [1, 2] }],
-    [...headline("Yes", "2 of 2 votes, 2 needed", []), rows(TIMELINE, { n1: "quorum", n2: "quorum" })],
+    [...headline("Yes", [2, 2, 2], ["None"]), rows(TIMELINE, { n1: "quorum", n2: "quorum" })],
   );
   assertShown(
     32,
     [{ members: upTo(32) }],
     [
       // The query for missing nodes reads more samples than promtool allows.
-      ...headline("Yes", "32 of 32 votes, 17 needed", []).slice(0, 2),
-      rows(TIMELINE, { "Other nodes": "quorum" }),
-      rows(LINKS, { Others: "up" }),
+      ...headline("Yes", [32, 17, 32], []).slice(0, 2),
+      ...rowsOfMany(TIMELINE, "quorum"),
+      ...rowsOfMany(LINKS, "up"),
       ...totals({ Clusters: 1, Nodes: 32, "Clusters that need attention now": 0, "Clusters with a warning": 0 }),
-      [queryOf(cluster, "Firing alerts"), {}],
+      note("None"),
     ],
   );
 });
@@ -135,17 +163,14 @@ test(
     assertShown(
       3,
       [{ members: [1] }, { members: [2, 3] }],
-      [
-        ...headline("Yes, but not on all nodes", "2 of 3 votes, 2 needed", ["n1"]),
-        rows(LINKS, { n1: "DOWN", n2: "up", n3: "up" }),
-      ],
+      [...headline("Lost on some nodes", [2, 2, 3], ["n1"]), rows(LINKS, { n1: "DOWN", n2: "up", n3: "up" })],
     );
     assertShown(
       32,
       [{ members: [32] }, { members: upTo(31) }],
       [
-        rows(TIMELINE, { n32: "NO QUORUM", "Other nodes": "quorum" }),
-        rows(LINKS, { n32: "DOWN", Others: "up" }),
+        ...rowsOfMany(TIMELINE, "quorum", { n32: "NO QUORUM" }),
+        ...rowsOfMany(LINKS, "up", { n32: "DOWN" }),
         // The matrix is sorted by these labels.
         [
           `group by (node_name) (${queryOf(cluster, "Who sees whom")} and on (row_rank) label_replace(vector(1), "row_rank", "1001", "", ""))`,
@@ -156,12 +181,12 @@ test(
   },
 );
 
-test("a link that is down between two of three members is up for some", withPrometheus, () => {
+test("a link that is down between two of three members is partly down", withPrometheus, () => {
   const downTo = (peer: string) => ({ [`corosync_knet_link_connected peer_name="${peer}",link="0"`]: 0 });
   const input_series = [downTo("n2"), downTo("n1"), {}].flatMap((more, index) =>
     seriesOf(3, [{ members: upTo(3), more }]).filter(({ series }) => series.includes(`instance="n${index + 1}"`)),
   );
-  assertAnswers(input_series, [rows(LINKS, { n1: "up for some", n2: "up for some", n3: "up" })]);
+  assertAnswers(input_series, [rows(LINKS, { n1: "partly down", n2: "partly down", n3: "up" })]);
 });
 
 test("forced quorum is a state of the headline and of the timeline, and has a mark", withPrometheus, () => {
@@ -170,35 +195,30 @@ test("forced quorum is a state of the headline and of the timeline, and has a ma
     3,
     [forcedAlone],
     [
-      ...headline("Yes, but forced", "1 of 1 votes, 1 needed (3 configured)", ["n2", "n3"]),
+      ...headline("Forced quorum", [1, 1, 1, 3], ["n2", "n3"]),
       rows(TIMELINE, { n1: "FORCED QUORUM", n2: "down", n3: "down" }),
       [
         `group by (severity) ((${queryOf(cluster, "Firing alerts")}) and on (alertname) ALERTS{alertname="CorosyncQuorumForced"})`,
         { '{severity="warning (pending)"}': 1 },
       ],
-      [`count_over_time((${mark.expr})[10m:1m])`, { '{direction="down"}': 1 }],
+      // The first scrape is the last before the change.
+      [`max_over_time((${mark.expr})[10m:1m])`, { '{direction="down"}': 0 }],
       ...totals({ Nodes: 3, "Clusters that need attention now": 1, "Clusters with a warning": 0 }),
     ],
   );
 });
 
 test("a split brain is drawn as one, and the chart shows the node that expects 1 vote", withPrometheus, () => {
-  const votes = cluster.panels.find(({ title }) => title === "Votes");
-  const lowest = votes?.targets.find(({ legendFormat }) => legendFormat === "Lowest expected") ?? assert.fail();
   assertShown(
     3,
     [forcedAlone, { members: [2, 3] }],
     [
-      ...headline("Split brain", "2 of 3 votes, 2 needed", ["n1"]),
+      ...headline("Split brain", [2, 2, 3], ["n1"]),
       rows(TIMELINE, { n1: "SPLIT BRAIN", n2: "SPLIT BRAIN", n3: "SPLIT BRAIN" }),
-      [lowest.expr, { "{}": 1 }],
+      [queryOf(cluster, "Votes", "Lowest expected"), { "{}": 1 }],
     ],
   );
-  assertShown(
-    32,
-    [forcedAlone, { members: upTo(32).slice(1) }],
-    [rows(TIMELINE, { n1: "SPLIT BRAIN", "Other nodes": "SPLIT BRAIN" })],
-  );
+  assertShown(32, [forcedAlone, { members: upTo(32).slice(1) }], rowsOfMany(TIMELINE, "SPLIT BRAIN"));
 });
 
 test("a blocked side with an old quorate flag is drawn as blocked, and not as a split brain", withPrometheus, () => {
@@ -207,8 +227,8 @@ test("a blocked side with an old quorate flag is drawn as blocked, and not as a 
     3,
     [blocked, { members: [2, 3] }],
     [
-      ...headline("Services blocked", "2 of 3 votes, 2 needed", ["n1"]),
-      rows(TIMELINE, { n1: "SERVICES BLOCKED", n2: "quorum", n3: "quorum" }),
+      ...headline("Blocked services", [2, 2, 3], ["n1"]),
+      rows(TIMELINE, { n1: "BLOCKED SERVICES", n2: "quorum", n3: "quorum" }),
     ],
   );
 });
@@ -219,31 +239,94 @@ test("votes that do not fit the configuration are no plain yes, unless they are 
     3,
     [{ members, expected: 5, more: finding("expected-votes-raised") }],
     [
-      ...headline("Yes, but votes are misconfigured", "3 of 5 votes, 3 needed (3 configured)", []),
+      ...headline("Misconfigured votes", [3, 3, 5, 3], ["None"]),
       ...totals({ "Clusters that need attention now": 0, "Clusters with a warning": 1 }),
     ],
   );
   assertShown(
     3,
     [{ members, more: finding("expected-votes-overridden", "info") }],
-    headline("Yes", "3 of 3 votes, 2 needed", []),
+    headline("Yes", [3, 2, 3], ["None"]),
   );
 });
 
 test("without quorum, wait_for_all needs all votes, and without any node the votes are unknown", withPrometheus, () => {
   const waiting = { members: [1, 2], more: { votequorum_quorate: 0, 'votequorum_flag flag="wait_for_all"': 1 } };
-  assertShown(3, [waiting], headline("No quorum", "2 of 3 votes, 3 needed", ["n3"]));
-  assertShown(2, [], [...headline("No response", "Unknown", ["Unknown"]), ...totals({ Clusters: 1, Nodes: 2 })]);
+  assertShown(3, [waiting], headline("No quorum", [2, 3, 3], ["n3"]));
+  assertShown(
+    2,
+    [],
+    [...headline("Unresponsive", [], ["Unknown: no node responds"]), ...totals({ Clusters: 1, Nodes: 2 })],
+  );
 });
 
 test(
-  "a large cluster has a row for a member without an exporter, but only one row if none responds",
+  "a large cluster has a row for a member without an exporter, and no more rows than usual if none responds",
   withPrometheus,
   () => {
     const input_series = seriesOf(12, [{ members: upTo(12) }]).filter(
       ({ series }) => !series.includes('instance="n12"'),
     );
-    assertAnswers(input_series, [rows(TIMELINE, { n12: "not monitored", "Other nodes": "quorum" })]);
-    assertShown(12, [], [rows(TIMELINE, { "Other nodes": "no response" })]);
+    assertAnswers(input_series, rowsOfMany(TIMELINE, "quorum", { n12: "unmonitored" }));
+    assertShown(12, [], rowsOfMany(TIMELINE, "unreachable"));
   },
 );
+
+test("missing voters are a warning, and need attention once the next failure stops the cluster", withPrometheus, () => {
+  assertShown(
+    5,
+    [{ members: upTo(4) }],
+    [
+      ...headline("Voter missing", [4, 3, 5], ["n5"]),
+      ...totals({ "Clusters that need attention now": 0, "Clusters with a warning": 1 }),
+    ],
+  );
+  assertShown(
+    5,
+    [{ members: upTo(3) }],
+    [
+      ...headline("At risk", [3, 3, 5], ["n4", "n5"]),
+      ...totals({ "Clusters that need attention now": 1, "Clusters with a warning": 0 }),
+    ],
+  );
+});
+
+test("without the rules for states, quorum and votes are shown, and nothing is called healthy", withPrometheus, () => {
+  const earlierRules = [rulesFile(({ record = "" }) => !record.endsWith("_state:code"))];
+  for (const ruleFiles of [earlierRules, []]) {
+    // A timeline reads the step after a point, and the last point has none.
+    const timeline = (states: Readonly<Record<string, string>>): Check => {
+      const [expr, expected] = rows(TIMELINE, states);
+      return [`last_over_time((${expr})[2m:1m])`, expected];
+    };
+    const plain = "quorate (no detail)";
+    const cases: readonly (readonly [readonly Partition[], readonly Check[]])[] = [
+      [
+        [{ members: [1, 2] }],
+        [...headline("Quorate (no detail)", [2, 2, 3], ["n3"]), timeline({ n1: plain, n2: plain })],
+      ],
+      [[{ members: [1] }], [...headline("No quorum", [1, 2, 3], ["n2", "n3"]), timeline({ n1: "NO QUORUM" })]],
+      [[forcedAlone], [...headline("Forced quorum", [1, 1, 1, 3], ["n2", "n3"]), timeline({ n1: "FORCED QUORUM" })]],
+      [[], headline("Unresponsive", [], ["Unknown: no node responds"])],
+    ];
+    for (const [partitions, checks] of cases) assertShown(3, partitions, checks, ruleFiles);
+  }
+  assertShown(3, [forcedAlone, { members: [2, 3] }], headline("Split brain", [2, 2, 3], ["n1"]), earlierRules);
+  assertShown(3, [{ members: upTo(3) }], [note("Unknown: the rules are not loaded")], []);
+});
+
+test("a panel without series has a row that says why", withPrometheus, () => {
+  const withoutKnet = seriesOf(2, [{ members: [1, 2] }]).filter(({ series }) => !series.includes("knet"));
+  assertAnswers(withoutKnet, [
+    rows(LINKS, { "All links": "unavailable: needs knet, its statistics and a second node" }),
+  ]);
+  assertAnswers(
+    [],
+    [
+      note("Unknown: no node is scraped"),
+      rows(TIMELINE, { "All nodes": "unreachable" }),
+      rows(LINKS, { "All links": "unknown: no node responds" }),
+      rows("Vote of the quorum device", { "All nodes": "unknown: no response" }),
+    ],
+  );
+});
