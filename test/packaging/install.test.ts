@@ -292,6 +292,27 @@ test("the service regains access to corosync after corosync restarts", async () 
   await debian.run("votequorum-exporter doctor");
 });
 
+test("inside its sandbox, the service sees that corosync is not running, and the command that it prints starts it", async () => {
+  await debian.run("systemctl stop corosync; systemctl restart votequorum-exporter");
+  const command = await until("status says how to start corosync", async () => {
+    const said = await failing("votequorum-exporter status");
+    return /corosync is not running: start it with "(.*?)"/.exec(said)?.[1];
+  });
+  await debian.run(command);
+  await showsQuorum();
+});
+
+test("if ARGS ends with a comment, the service does not start, and its log and doctor name the file", async () => {
+  await debian.run(`cp ${FLAGS} /run/flags; echo 'ARGS="" # checked' >${FLAGS}`);
+  await failing("systemctl restart votequorum-exporter");
+  const said = await failing("votequorum-exporter doctor");
+  const log = await debian.run("journalctl -u votequorum-exporter --output=cat");
+  await debian.run(`mv /run/flags ${FLAGS}; systemctl restart votequorum-exporter`);
+  assert.match(said, /FAIL \/etc\/default\/votequorum-exporter has a # after ARGS/);
+  assert.match(log, /ARGS in \/etc\/default\/votequorum-exporter .* systemd allows no comment/);
+  await showsQuorum();
+});
+
 test("a quorum loss is sent to the Alertmanager and the mailbox that are set in /etc/default", async () => {
   await using mailbox = await startMailServer({ port: 25 }, cluster.node(1));
   await debian.run(`
