@@ -1,8 +1,9 @@
 // Every row in every mode to which it applies.
 import { actionRows } from "./actions.ts";
-import { adviceRows } from "./advice.ts";
 import { modes } from "./modes.ts";
 import { startStage } from "./stage.ts";
+import { upkeepAdviceRows } from "./upkeep-advice.ts";
+import { voteAdviceRows } from "./vote-advice.ts";
 
 export interface Cell {
   /** For example "force-quorum/lms". */
@@ -11,7 +12,9 @@ export interface Cell {
   readonly play: () => Promise<string>;
 }
 
-export const cells: readonly Cell[] = [...actionRows, ...adviceRows].flatMap(({ name, appliesTo, settings, play }) =>
+const rows = [...actionRows, ...voteAdviceRows, ...upkeepAdviceRows];
+
+export const cells: readonly Cell[] = rows.flatMap(({ name, appliesTo, settings, play }) =>
   modes
     .filter((mode) => appliesTo?.(mode) ?? true)
     .map((mode) => ({

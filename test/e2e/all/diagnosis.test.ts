@@ -80,6 +80,12 @@ test("nodes without a name are shown by their ring host name, and a name that re
   await node.corosync.start();
   await says(node, "doctor", /FAIL corosync is bound to the loopback address 127.0.0.1.* 1$/);
   await says(cluster.node(2), "status --cluster", /lb1.example: corosync is bound to the loopback.* 2$/);
+
+  // This is the finding's advice.
+  await node.writeFile("/etc/hosts", hosts);
+  await node.corosync.stop();
+  await node.corosync.start();
+  await says(node, "status --cluster", /^VOTEQUORUM OK/);
 });
 
 test("doctor and status --cluster report a ring address that no interface of its node has, and on which the configurations disagree", async () => {

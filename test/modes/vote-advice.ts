@@ -1,23 +1,18 @@
-// Advice that changes a cluster, followed as it is written. It must have its effect, and cost nothing that it does not
-// announce.
+// Advice about votes, followed as it is written. It must have its effect, and cost nothing that it does not announce.
 import assert from "node:assert/strict";
-import type { ClusterNode } from "../../lab/cluster.ts";
-import { runCommand } from "../../lab/launcher.ts";
 import { until } from "../../lab/until.ts";
 import { findingText } from "../../src/state/health/finding.ts";
 import { says } from "../commands/doctor/says.ts";
 import { addNode, canExpectTooFew, cutOffFirst, raiseExpectedVotes, withLowExpectedVotes } from "./actions.ts";
 import { assertNormal, canSplit, FORCED, haveQuorum, keepingQuorum, observe, type Row, votesText } from "./judge.ts";
 import { type Mode, qdeviceVotesOf, wordsFor } from "./modes.ts";
-import { type Settings, type Stage, untilComplete, untilCorosync, untilMembers } from "./stage.ts";
+import { type Stage, untilComplete, untilMembers } from "./stage.ts";
 import { commandIn, sectionOf } from "./texts.ts";
 
 const CLUSTER_DOWN = "runbooks/CorosyncClusterDown.md";
 const TOO_HIGH = sectionOf("runbooks/CorosyncExpectedVotesTooHigh.md", "Set them right");
 
-const hasNoTieBreaker = (mode: Mode) => !wordsFor(mode).some((word) => /two_node|tie_breaker|device/.test(word));
-
-export const adviceRows: readonly Row[] = [
+export const voteAdviceRows: readonly Row[] = [
   {
     name: "force-quorum",
     async play(stage) {
@@ -142,137 +137,6 @@ export const adviceRows: readonly Row[] = [
       return votesText(seen);
     },
   },
-  {
-    name: "set-tie-breaker",
-    appliesTo: hasNoTieBreaker,
-    async play(stage) {
-      await says(stage.first, "doctor", /split evenly.* [Ss]et auto_tie_breaker.* restart of the whole cluster/);
-      await restartWholeCluster(stage, { quorum: { ...stage.mode.quorum, auto_tie_breaker: 1 } });
-      return assertSurvivesEvenSplit(stage);
-    },
-  },
-  {
-    name: "add-quorum-device",
-    appliesTo: hasNoTieBreaker,
-    async play(stage) {
-      const { first, listed } = stage;
-      const said = await says(first, "doctor", /split evenly/);
-      if (!/Add\s+a\s+quorum\s+device/.test(said)) {
-        await stage.write({ qdevice: "ffsplit" });
-        await stage.stop([first]);
-        await assert.rejects(first.corosync.start());
-        return "not advised, and corosync does not start with it";
-      }
-      await keepingQuorum(listed(), async () => {
-        await stage.change({ qdevice: "ffsplit" });
-        await stage.startQdevices(listed());
-      });
-      return assertSurvivesEvenSplit(stage);
-    },
-  },
-  {
-    name: "set-up-quorum-device-again",
-    appliesTo: ({ qdevice }) => qdevice !== undefined,
-    async play(stage) {
-      const { listed, mode, change } = stage;
-      assert.match(sectionOf("runbooks/CorosyncQdeviceNotVoting.md", "If some nodes lack the vote"), /all nodes are/);
-      await keepingQuorum(listed(), async () => {
-        await stage.stopQdevices(listed());
-        await change({ qdevice: false });
-        await observe(stage);
-        await change({ qdevice: mode.qdevice ?? false });
-        await stage.startQdevices(listed());
-      });
-      return assertNormal(stage);
-    },
-  },
-  {
-    name: "raise-token",
-    async play(stage) {
-      assert.match(sectionOf("runbooks/CorosyncTokenLate.md", "Raise the token timeout"), /set `token`/);
-      await keepingQuorum(stage.listed(), async () => {
-        await stage.change({ totem: { token: 5_000 } });
-        for (const { run } of stage.listed()) {
-          await until("the token is raised", async () =>
-            (await run("corosync-cmapctl -g runtime.config.totem.token")).includes("5000"),
-          );
-        }
-      });
-      return assertNormal(stage);
-    },
-  },
-  {
-    name: "change-link-address",
-    settings: () => ({ twoRings: true }),
-    async play(stage) {
-      const { listed, change, first } = stage;
-      assert.match(sectionOf("runbooks/CorosyncReloadFailed.md", "Change the address of a link"), /add a second one/);
-      const old = first.ringAddresses[1] ?? assert.fail();
-      const moved = old.replace(/\d+$/, "101");
-      const untilConnected = (address: string) =>
-        until(`${address} is connected`, async () =>
-          new RegExp(`->${address}\\) enabled connected`).test(await stage.cluster.node(2).run("corosync-cfgtool -n")),
-        );
-      await keepingQuorum(listed(), async () => {
-        await change({ links: 2 });
-        await untilConnected(old);
-        await change({ links: 1 });
-        await first.run(`ip address add ${moved}/24 dev $(ip -o address show to ${old} | cut -d' ' -f2)`);
-        await change({ links: 2, replace: [`${old}\n`, `${moved}\n`] });
-        await untilConnected(moved);
-      });
-      return assertNormal(stage);
-    },
-  },
-  {
-    name: "restart-in-turn",
-    async play(stage) {
-      const { listed, stop, start } = stage;
-      for (const node of listed()) await stage.exporterOf(node);
-      const restarted: string[] = [];
-      for (const node of listed()) {
-        if (!(await isOkToStop(node))) continue;
-        await keepingQuorum(
-          listed().filter((other) => other !== node),
-          async () => {
-            await stop([node]);
-            await start([node], listed().length);
-            await untilComplete(stage);
-          },
-        );
-        restarted.push(node.name);
-      }
-      return `YES for ${restarted.length} of ${listed().length}; ${await assertNormal(stage)}`;
-    },
-  },
-  {
-    name: "restart-with-new-node-id",
-    appliesTo: ({ nodes }) => nodes > 2,
-    async play(stage) {
-      const { listed, first, cluster } = stage;
-      const last = listed().at(-1) ?? assert.fail();
-      await stage.exporterOf(last);
-      await keepingQuorum([first, cluster.node(2)], async () => {
-        await stage.change({ replace: [`nodeid: ${listed().length}\n`, "nodeid: 9\n"] });
-        await says(last, "status", /If the ID was changed, move this node's services away and restart corosync/);
-        await stage.stop([last]);
-        await stage.start([last], listed().length);
-      });
-      return assertNormal(stage);
-    },
-  },
-  {
-    name: "encrypt-and-rename",
-    async play(stage) {
-      const { first } = stage;
-      await says(first, "doctor", /set crypto_hash and crypto_cipher .* restart the whole cluster/);
-      const totem = { crypto_hash: "sha256", crypto_cipher: "aes256" };
-      await restartWholeCluster(stage, { totem, clusterName: "renamed" });
-      await says(first, "doctor", /^(?!.*neither authenticated).*corosync answers: quorate/);
-      await says(first, "status", /Cluster renamed /);
-      return assertNormal(stage);
-    },
-  },
 ];
 
 /** Stops all other nodes and qnetd. A restart takes the quorum that two_node and last_man_standing would keep. */
@@ -341,34 +205,4 @@ async function follow(stage: Stage, steps: string, command: string): Promise<voi
     }
     await observe(stage);
   });
-}
-
-async function restartWholeCluster(stage: Stage, changes: Partial<Settings>): Promise<void> {
-  const { listed, stop, write, start } = stage;
-  await stop(listed());
-  await write(changes);
-  await start(listed(), listed().length);
-  await untilComplete(stage);
-}
-
-async function assertSurvivesEvenSplit(stage: Stage): Promise<string> {
-  const { listed, first } = stage;
-  const normal = await assertNormal(stage);
-  await says(first, "doctor", /^(?!.*split evenly).*corosync answers: quorate/);
-  const half = listed().slice(listed().length / 2);
-  for (const node of half) await node.separate();
-  await untilMembers(first, half.length);
-  await untilCorosync(first, "quorum", ({ quorate }) => quorate);
-  assert.equal(await haveQuorum(half), false);
-  return `${normal}; one half keeps quorum`;
-}
-
-/** Asks until the answer is not UNKNOWN, which it is while the exporters learn of a restart. */
-async function isOkToStop(node: ClusterNode): Promise<boolean> {
-  const { exitCode } = await until(`ok-to-stop on ${node.name} knows`, async () => {
-    const outcome = await runCommand(node, ["ok-to-stop"]);
-    assert.notEqual(outcome.exitCode, 3, outcome.stdout);
-    return outcome;
-  });
-  return exitCode === 0;
 }
