@@ -6,7 +6,7 @@ import { says } from "../commands/doctor/says.ts";
 import { addNode, canExpectTooFew, cutOffFirst, raiseExpectedVotes, withLowExpectedVotes } from "./actions.ts";
 import { assertNormal, canSplit, FORCED, haveQuorum, keepingQuorum, observe, type Row, votesText } from "./judge.ts";
 import { type Mode, qdeviceVotesOf, wordsFor } from "./modes.ts";
-import { type Stage, untilComplete, untilMembers } from "./stage.ts";
+import { type Stage, untilComplete, untilCorosync, untilMembers } from "./stage.ts";
 import { commandIn, sectionOf } from "./texts.ts";
 
 const CLUSTER_DOWN = "runbooks/CorosyncClusterDown.md";
@@ -16,8 +16,7 @@ export const voteAdviceRows: readonly Row[] = [
   {
     name: "force-quorum",
     async play(stage) {
-      const { first, listed, start } = stage;
-      const others = listed().slice(1);
+      const { first } = stage;
       await leaveWithoutQuorum(stage);
       const announced = await forceQuorum(stage);
       const forced = await observe(stage);
@@ -25,13 +24,7 @@ export const voteAdviceRows: readonly Row[] = [
       const steps = forced.findings.map(findingText).join(" ");
       const reload = commandIn(steps, "corosync-cfgtool");
       assert.equal(commandIn(sectionOf("runbooks/CorosyncQuorumForced.md", "End it"), "corosync-cfgtool"), reload);
-      await keepingQuorum([first], async () => {
-        await stage.cluster.qnetd.start();
-        for (const [index, node] of others.entries()) await start([node], index + 2);
-        await untilComplete(stage);
-        await stage.reload(reload);
-        await observe(stage);
-      });
+      await keepingQuorum([first], () => restoreVotes(stage, steps, reload));
       const end = isAnnouncedFor(stage.mode, announced, "stay too high") ? followFindings : assertNormal;
       return `${votesText(forced)}; then ${await end(stage)}`;
     },
@@ -163,6 +156,31 @@ async function forceQuorum({ mode, first, status }: Stage): Promise<string> {
   const VOTES = item.includes("lacking") ? 1 + (quorumVotes - totalVotes) : totalVotes;
   await first.run(commandIn(item, "corosync-quorumtool", { VOTES, NODEID: 1 }));
   return item;
+}
+
+/** Brings qnetd and the other nodes back, and reloads when the steps say so. */
+async function restoreVotes(stage: Stage, steps: string, reload: string): Promise<void> {
+  const { mode, first, listed, cluster, startQdevices } = stage;
+  const isReloadFirst = steps.includes("before you start the other node");
+  const areQdevicesLast = steps.includes("Then start corosync-qdevice on all nodes");
+  await cluster.qnetd.start();
+  if (isReloadFirst) {
+    await untilCorosync(first, "the device votes", ({ members }) => members[0]?.qdevice?.startsWith("A,V") === true);
+    await stage.reload(reload);
+    await observe(stage);
+  }
+  for (const [index, node] of listed().slice(1).entries()) {
+    await node.corosync.start();
+    await untilMembers(node, index + 2);
+    if (mode.qdevice && !areQdevicesLast) await startQdevices([node]);
+  }
+  await observe(stage);
+  if (!isReloadFirst) await stage.reload(reload);
+  if (areQdevicesLast) {
+    await observe(stage);
+    await startQdevices(listed());
+  }
+  await observe(stage);
 }
 
 /** Whether a text has this warning, in a line that names an option of the mode. */

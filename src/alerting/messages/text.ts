@@ -2,7 +2,6 @@
 import { type TrackedProblem, type ProblemKind, problemKinds } from "../../api/messages.ts";
 import { type Group, groupBy } from "../../groups.ts";
 import { findingText } from "../../state/health/finding.ts";
-import { FORCED_QUORUM_STEPS } from "../../state/health/quorum-findings.ts";
 import { SPLIT_BRAIN_STEPS, splitBrainSentence } from "../../state/health/split-brain.ts";
 import { findingDefinitionOf } from "../../state/health/table.ts";
 import { hasFlag } from "../../state/quorum/flags.ts";
@@ -205,7 +204,7 @@ function problemDetailSentences(
       return [...(wereWatched ? [`This has lasted for at least ${duration}.`] : []), ...status];
     }
     case "forced":
-      return [view.forcedVotes ?? [], missing, FORCED_QUORUM_STEPS].flat();
+      return view.forcedVotes ? [...missing, findingText(view.forcedVotes)] : status;
     case "split-brain":
       return SPLIT_BRAIN_STEPS;
   }

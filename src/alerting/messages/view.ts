@@ -11,7 +11,8 @@ import { isHostReset, revealsClonedHost } from "../rules/rules.ts";
 import { nodeLabels } from "../rules/text.ts";
 import type { TrackedProblem, ProblemKind } from "../../api/messages.ts";
 import type { Instant } from "../../instant.ts";
-import { forcedVotesText } from "../../state/health/quorum-findings.ts";
+import type { Finding } from "../../state/health/finding.ts";
+import { detectForcedVotes } from "../../state/health/quorum-findings.ts";
 import { type PartitionIds, sidesText } from "../../state/health/split-brain.ts";
 import type { Change } from "../../state/quorum/change.ts";
 import { type CurrentQuorum, isMember } from "../../state/quorum/current.ts";
@@ -71,8 +72,8 @@ export interface ClusterView {
   readonly corosyncFailures?: number;
   /** Whether it has just turned out that the journal, and so the log of messages, is that of another node. */
   readonly isClone?: boolean;
-  /** How the votes are forced, in whole sentences. undefined unless this node has quorum with such votes. */
-  readonly forcedVotes?: string | undefined;
+  /** How the votes are forced, and what to do. undefined unless this node has quorum with such votes. */
+  readonly forcedVotes?: Pick<Finding, "message" | "nextSteps"> | undefined;
   /** The sides of a split brain, such as "node1, node2 / node3". It becomes a symptom only if it lasts. */
   readonly splitBrainSides?: string | undefined;
   readonly symptoms: readonly Symptom[];
@@ -130,7 +131,7 @@ export function buildClusterView(sources: ClusterViewSources): ClusterView | und
     absent: [...missing, ...(anyMemberLacksQdevice(state) ? [QDEVICE_SUBJECT] : [])].map(({ subject }) => subject),
     stopped: cleanlyStoppedNodeIds(ownId, sources).map((id) => nodeOf(id).subject),
     isClone: sources.changes.some(revealsClonedHost),
-    forcedVotes: quorum?.quorate === true ? forcedVotesText(state) : undefined,
+    forcedVotes: quorum?.quorate === true ? detectForcedVotes(state) : undefined,
     splitBrainSides: splitBrain && sidesText(splitBrain.sides, (nodeId) => nodeOf(nodeId).name),
   };
   const symptoms = alerts.filter(isOpen).flatMap((alert) => symptomsOf(alert, view, sources));

@@ -14,7 +14,7 @@ export interface Finding<Code extends string = string> {
 export const severities = ["critical", "warning", "info"] as const;
 export type Severity = (typeof severities)[number];
 
-export function findingText({ message, nextSteps }: Finding): string {
+export function findingText({ message, nextSteps }: Pick<Finding, "message" | "nextSteps">): string {
   return [message, ...nextSteps].join(" ");
 }
 

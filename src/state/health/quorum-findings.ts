@@ -2,14 +2,14 @@
 import { listText } from "../../text.ts";
 import type { ClusterConfig } from "../cmap/cluster-config.ts";
 import type { CmapStats } from "../cmap/cmap-stats.ts";
-import { mayVoteWithoutQnetd } from "../cmap/qdevice.ts";
+import { mayVoteWithoutQnetd, qdeviceAlgorithm } from "../cmap/qdevice.ts";
 import { type CurrentQuorum, isMember, lacksQdeviceVote } from "../quorum/current.ts";
 import type { Finding } from "./finding.ts";
 import { type MissingNodesReason, wasNodeStoppedCleanly } from "./redundancy-findings.ts";
 import { transportAdvice } from "./transport.ts";
 import { type DetectedFinding, type FindingCode, toFindings } from "./table.ts";
 import { hasFlag, isQdeviceVoting } from "../quorum/flags.ts";
-import { currentForcedVotes, typedExpectedVotes } from "../quorum/forced.ts";
+import { currentForcedVotes, type ForcedVotes, typedExpectedVotes } from "../quorum/forced.ts";
 import { configuredExpectedVotes, configuredVotes, nodeListVotes, trackedExpectedVotes } from "../quorum/margin.ts";
 import { displayName } from "../quorum/names.ts";
 import type { State } from "../quorum/state.ts";
@@ -29,12 +29,6 @@ type OptionalFinding = DetectedFinding | undefined;
 export const RELOAD_REFUSED_MESSAGE =
   'corosync refused the last reload of corosync.conf, and may not start with it: see "corosync -t" and its log.';
 
-/** A reload takes back both ways of forcing, but costs a minority its quorum. */
-export const FORCED_QUORUM_STEPS: readonly string[] = [
-  "Keep the missing nodes off until their network works.",
-  'When all nodes are members again, run "corosync-cfgtool -R".',
-];
-
 /** A scheduling pause of corosync within this time of a quorum loss is reported as the reason for the loss. */
 const PAUSE_NEAR_QUORUM_LOSS_MS = 60_000;
 const QNETD_PORT = 5403;
@@ -47,7 +41,7 @@ export function quorumFindings(facts: QuorumFacts): readonly Finding<FindingCode
     detectBoundToLoopback(facts),
     detectNeverJoinedNodes(facts),
     // Raised votes of a member raise the expected votes too, and corosync refuses to lower those first.
-    detectForcedVotes(facts) ?? detectExpectedVotesRaised(facts),
+    detectForcedVotes(facts.state) ?? detectExpectedVotesRaised(facts),
     detectExpectedVotesOverride(facts),
     detectTwoNodeMisuse(facts),
     detectQuorumAboveMajority(facts),
@@ -151,31 +145,40 @@ function votesNeededAfterStart(config: ClusterConfig, { flags, qdevice }: Curren
 }
 
 /** The code also stands for raised votes of a member, so that the rules of earlier releases raise their ticket. */
-function detectForcedVotes({ state }: QuorumFacts): OptionalFinding {
-  const description = forcedVotesText(state);
-  if (description === undefined) return undefined;
+export function detectForcedVotes(state: State): OptionalFinding {
+  const forced = currentForcedVotes(state);
+  if (forced === undefined) return undefined;
+  const { config } = state;
+  const { loweredExpected, raisedMembers } = forced;
+  const sentences = raisedMembers.map(
+    ({ nodeId, votes, configured }) =>
+      `The votes of ${displayName(config, nodeId)} are ${votes} instead of the ${configured} in corosync.conf, as after "corosync-quorumtool -v".`,
+  );
+  if (loweredExpected !== undefined) {
+    sentences.unshift(
+      `Expected votes are ${loweredExpected.votes} instead of the ${loweredExpected.configured} in corosync.conf, as after "corosync-quorumtool -e" or "pvecm expected".`,
+    );
+  }
   return {
     code: "expected-votes-lowered",
-    message: `${description} If other nodes run without a connection to this one, both sides can run the services.`,
-    nextSteps: FORCED_QUORUM_STEPS,
+    message: `${sentences.join(" ")} If other nodes run without a connection to this one, both sides can run the services.`,
+    nextSteps: ["Keep the missing nodes off until their network works.", ...restoreVotesSteps(forced, config)],
   };
 }
 
-/** Says in whole sentences how the votes are forced, or returns undefined if they are not. */
-export function forcedVotesText(state: State): string | undefined {
-  const forced = currentForcedVotes(state);
-  if (forced === undefined) return undefined;
-  const sentences = forced.raisedMembers.map(
-    ({ nodeId, votes, configured }) =>
-      `The votes of ${displayName(state.config, nodeId)} are ${votes} instead of the ${configured} in corosync.conf, as after "corosync-quorumtool -v".`,
-  );
-  if (forced.loweredExpected !== undefined) {
-    const { votes, configured } = forced.loweredExpected;
-    sentences.unshift(
-      `Expected votes are ${votes} instead of the ${configured} in corosync.conf, as after "corosync-quorumtool -e" or "pvecm expected".`,
-    );
-  }
-  return sentences.join(" ");
+/** A reload takes back both ways of forcing, so it has to wait until there is quorum without them. */
+function restoreVotesSteps({ raisedMembers }: ForcedVotes, config: ClusterConfig | undefined): readonly string[] {
+  const reload = 'When all nodes are members again, run "corosync-cfgtool -R".';
+  // With ffsplit, corosync-qdevice exits at a change of members unless each has one vote.
+  const endsQdevice =
+    raisedMembers.length > 0 && config?.hasQdevice === true && qdeviceAlgorithm(config.quorum) === "ffsplit";
+  if (!endsQdevice) return [reload];
+  if (config.nodes.length > 2) return [reload, "Then start corosync-qdevice on all nodes: it exits with such votes."];
+  // A reload lowers the votes before the expected votes, and in between two nodes are too few without the device.
+  return [
+    'When the quorum device votes again, run "corosync-cfgtool -R" before you start the other node.',
+    "Afterwards that would interrupt quorum for a moment, and corosync-qdevice would have to be started again.",
+  ];
 }
 
 /** Reports expected votes that no node and no quorum device can cast. corosync never lowers them by itself. */

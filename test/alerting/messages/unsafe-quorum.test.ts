@@ -21,7 +21,11 @@ const healthy: ClusterView = { ...working, quorum: currentQuorumState(healthySta
 const lost: Symptom = { ...healthy.self, kind: "no-quorum", firingSinceMs: 0 };
 const forced: Symptom = { subject: "votes", name: "quorum", kind: "forced", firingSinceMs: 0 };
 const withoutQuorum: ClusterView = { ...healthy, isWorking: false, isSteady: false, symptoms: [lost] };
-const withForcedQuorum: ClusterView = { ...healthy, forcedVotes: "Expected votes are 1.", symptoms: [forced] };
+const withForcedQuorum: ClusterView = {
+  ...healthy,
+  forcedVotes: { message: "Expected votes are 1.", nextSteps: [] },
+  symptoms: [forced],
+};
 
 function startPhone() {
   let log = emptyMessageLog;
