@@ -3,6 +3,7 @@ import { setTimeout as sleep } from "node:timers/promises";
 import type { Labels } from "../rules/alert.ts";
 import type { CauseExplainer } from "../rules/explainer.ts";
 import { markAlertAccepted, emptyEvaluation, evaluateAlerts } from "../rules/evaluation.ts";
+import type { RuleInput } from "../rules/rules.ts";
 import { mergeEvaluations, saveEvaluation } from "../rules/saved.ts";
 import { nodeLabels, testAlertText } from "../rules/text.ts";
 import type { ReceiverReport } from "../../api/messages.ts";
@@ -91,6 +92,9 @@ export interface Pager {
   readonly close: () => Promise<void>;
 }
 
+/** What one update is about. Its quorum is derived only once, because that is the most costly step of an idle poll. */
+type Observation = Pick<RuleInput, "changes" | "state" | "quorum" | "now">;
+
 const CLOSE_TIMEOUT_MS = 2_000;
 /** The heartbeat stops once all receivers have failed for this long, which is longer than the restart of one takes. */
 const STOP_HEARTBEAT_AFTER_MS = 1_200_000;
@@ -138,10 +142,10 @@ export function createPager(firstConfig: ReceiversConfig, deps: PagerDeps): Page
   function update(changes: readonly Change[], state: State): void {
     latestState = state;
     const before = evaluation;
+    const at = now();
+    const observed = { changes, state, quorum: currentQuorumState(state, at), now: at };
     const updated = evaluateAlerts(before, {
-      changes,
-      state,
-      now: now(),
+      ...observed,
       explainer,
       externalLabels,
       exporterUrl: deps.generatorUrl(),
@@ -153,9 +157,9 @@ export function createPager(firstConfig: ReceiversConfig, deps: PagerDeps): Page
     if (hasChanged) updateAlertmanagers();
     for (const each of ofKind("webhook")) each.update(alerts, routes, updated.resolved);
     running = { ...running, unlisted: queueResolvedMessages(running.unlisted, updated.resolved, evaluation) };
-    splitBrainWatch.update(quorum());
-    if (ofKind("notify").length > 0) updateMessages(changes, state);
-    if (needsPeers()) peerWatch.update(state.infos[0]?.nodeId, quorum());
+    splitBrainWatch.update(observed.quorum);
+    if (ofKind("notify").length > 0) updateMessages(observed);
+    if (needsPeers()) peerWatch.update(state.infos[0]?.nodeId, observed.quorum);
     for (const each of ofKind("heartbeat")) each.update();
     if (hasChanged) onChange();
   }
@@ -164,11 +168,15 @@ export function createPager(firstConfig: ReceiversConfig, deps: PagerDeps): Page
     for (const each of ofKind("alertmanager")) each.update(evaluation.alerts, evaluation.routes);
   }
 
-  function updateMessages(changes: readonly Change[], state: State): void {
-    const observed = { changes, state, quorum: quorum(), now: now(), splitBrain: splitBrainWatch.current() };
-    const view = buildClusterView({ ...evaluation, ...observed, externalLabels });
+  function updateMessages(observed: Observation): void {
+    const view = buildClusterView({
+      ...evaluation,
+      ...observed,
+      splitBrain: splitBrainWatch.current(),
+      externalLabels,
+    });
     if (view === undefined) return;
-    warnings = updateWarnings(warnings, state, view.quorum, now(), concerns);
+    warnings = updateWarnings(warnings, observed.state, view.quorum, observed.now, concerns);
     for (const each of ofKind("notify")) each.update(view, warnings.present);
   }
 

@@ -106,7 +106,7 @@ export type AlertCondition =
 
 /** Identifies an alert, such as "CorosyncQuorumLost" or "CorosyncPeerVanished/4/5". */
 export function alertKey({ name, peers }: AlertSubject): string {
-  return [name, ...peers.map(({ nodeId }) => nodeId)].join("/");
+  return peers.reduce<string>((key, { nodeId }) => `${key}/${nodeId}`, name);
 }
 
 /** The nodes of the alert that have not come back yet. */
@@ -161,7 +161,7 @@ export function nextPhase(
     case "recovering":
       return nextOpenPhase(phase, condition, resolveAfterMs, now);
     case "resolved":
-      return resolvedPhase(phase.endsAtMs, now);
+      return phase.endsAtMs > now.realtimeMs ? resolvedPhase(phase.endsAtMs, now) : phase;
   }
 }
 

@@ -2,7 +2,7 @@
 import { isDeepStrictEqual } from "node:util";
 import type { Change } from "../../state/quorum/change.ts";
 import type { Instant } from "../../instant.ts";
-import { currentQuorumState, isMember } from "../../state/quorum/current.ts";
+import { isMember } from "../../state/quorum/current.ts";
 import { type Alert, hasResolvedRecently, idleAlert, isOpen, alertKey, type Labels, nextPhase } from "./alert.ts";
 import { type NodeDepartures, updateDepartures, noDepartures } from "./departures.ts";
 import { updateAvailability, type ClusterAvailability, unknownAvailability } from "./availability.ts";
@@ -28,7 +28,7 @@ export interface AlertEvaluation {
   readonly availability: ClusterAvailability;
 }
 
-interface EvaluationInput extends Omit<AlertFacts, "quorum" | "corosyncFailures"> {
+interface EvaluationInput extends Omit<AlertFacts, "corosyncFailures"> {
   readonly changes: readonly Change[];
   readonly hasAlertmanagers: boolean;
 }
@@ -48,9 +48,8 @@ export const emptyEvaluation: AlertEvaluation = {
 };
 
 export function evaluateAlerts(before: AlertEvaluation, update: EvaluationInput): EvaluationResult {
-  const { changes, state, now } = update;
+  const { changes, state, quorum, now } = update;
   const { departures, vanished } = updateDepartures(before.departures, changes, state);
-  const quorum = currentQuorumState(state, now);
   const availability = updateAvailability(before.availability, state, quorum, now);
   // On a cloned host, drop the original's alerts and keep only those about this corosync process. cmap can reveal the
   // clone before votequorum is connected.
@@ -58,7 +57,6 @@ export function evaluateAlerts(before: AlertEvaluation, update: EvaluationInput)
     ? before.alerts.filter(({ life }) => life !== undefined && life === state.life)
     : before.alerts;
   const input = {
-    quorum,
     availability,
     corosyncFailures: availability.failures.inARow,
     vanished,
@@ -72,7 +70,7 @@ export function evaluateAlerts(before: AlertEvaluation, update: EvaluationInput)
     return { evaluation, resolved: [] };
   }
   const observed = observeAllRules(input).map((observation) => updateAlert(observation, input));
-  const alerts = isDeepStrictEqual(observed, before.alerts) ? before.alerts : observed;
+  const alerts = areSameAlerts(observed, before.alerts) ? before.alerts : observed;
   const routes = updateAlertRoutes(before.routes, alerts, input);
   const resolved = alerts.filter((alert) => {
     const previous = findPreviousAlert(alert, input);
@@ -104,6 +102,11 @@ function canSkipRules(input: RuleInput): boolean {
   );
 }
 
+/** At nearly every poll, each alert is the same object as before, which spares the costly deep comparison. */
+function areSameAlerts(a: readonly Alert[], b: readonly Alert[]): boolean {
+  return a.length === b.length && a.every((alert, index) => alert === b[index] || isDeepStrictEqual(alert, b[index]));
+}
+
 function updateAlert(observation: RuleObservation, input: RuleInput): Alert {
   const { beganAt, forMs = 0 } = observation;
   const { availability, now } = input;
@@ -116,7 +119,7 @@ function updateAlert(observation: RuleObservation, input: RuleInput): Alert {
   // Do not update the text of a resolved alert: it may not have been delivered yet, and has to describe the time at which
   // the alert ended.
   const isFinal = alert.phase.kind === "resolved" && alert.text !== undefined;
-  if (isFinal) return { ...alert, phase, condition };
+  if (isFinal) return phase === alert.phase && condition === alert.condition ? alert : { ...alert, phase, condition };
   const isQuiet = phase === known.phase && !isOpen(known) && phase.kind !== "resolved";
   if (isQuiet) return known;
   const next: Alert = {

@@ -6,6 +6,7 @@ import type { Alert } from "../../../src/alerting/rules/alert.ts";
 import { type AlertEvaluation, evaluateAlerts } from "../../../src/alerting/rules/evaluation.ts";
 import { mergeEvaluations, saveEvaluation } from "../../../src/alerting/rules/saved.ts";
 import { restorePager } from "../../../src/alerting/delivery/saved.ts";
+import { currentQuorumState } from "../../../src/state/quorum/current.ts";
 import { at, cmap, healthy, membership, run } from "../../state/quorum/events.ts";
 import { ALL, LOSS, scriptedNode, VANISHED } from "./scripted-node.ts";
 import { knowsNoCause } from "./explainers.ts";
@@ -32,6 +33,7 @@ function after(evaluation: AlertEvaluation, members: readonly number[], ms = NOW
   return evaluateAlerts(evaluation, {
     changes: [],
     state,
+    quorum: currentQuorumState(state, at(ms)),
     now: at(ms),
     explainer: knowsNoCause,
     externalLabels: {},

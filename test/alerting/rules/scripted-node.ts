@@ -9,6 +9,7 @@ import { applyCorosyncEvent } from "../../../src/state/quorum/apply.ts";
 import type { Change } from "../../../src/state/quorum/change.ts";
 import type { CorosyncEvent } from "../../../src/state/quorum/corosync-event.ts";
 import { resumeFromSavedState } from "../../../src/state/quorum/state.ts";
+import { currentQuorumState } from "../../../src/state/quorum/current.ts";
 import {
   at,
   cmap,
@@ -58,6 +59,7 @@ export function scriptedNode(initial: Setup = {}) {
       ...setup.facts,
       changes,
       state,
+      quorum: currentQuorumState(state, at(ms)),
       now: at(ms),
     });
     ({ evaluation } = result);
