@@ -54,7 +54,7 @@ export async function measureMinute(otherLauncher?: string): Promise<Section> {
   const contenders = contendersWith(otherLauncher);
   return {
     title: "A minute",
-    text: "CPU time in a quiet minute, with default timeouts and a scrape every 15 s. 600 ms are 1% of a core. 3 nodes have one link, 32 have two. Each exporter runs on a node of its own, and is measured with its child processes for 90 s after a warm-up. corosync's time is what its main thread uses more than without the exporter. Requests count on lasting connections only.",
+    text: "CPU time in a quiet minute, with default timeouts and a scrape every 15 s. 600 ms are 1% of a core. 3 nodes have one link, 32 have two. Each exporter runs on a node of its own, and is measured with its child processes for 90 s after a warm-up. corosync's time is what its main thread uses more than without the exporter, or 0 if that is lost in the noise. Requests count on lasting connections only.",
     table: [HEAD, ...(await measureCluster(3, contenders)), ...(await measureCluster(32, contenders))],
   };
 }
@@ -153,7 +153,8 @@ async function measureNode(
 
   const unwatched = perMinute(() => mainThreadMs(node.corosync));
   await sleep(UNWATCHED_MS);
-  return { ...costs, corosyncMs: watchedMs - unwatched() };
+  // corosync's own time varies by more than a few requests cost, and no exporter saves it any.
+  return { ...costs, corosyncMs: Math.max(0, watchedMs - unwatched()) };
 }
 
 /** Returns a function that tells how much `counter` has risen per minute since now. */
