@@ -5,6 +5,8 @@ import { type QueryResult, queryExporter, controlSocketTarget } from "../peers/a
 
 /** This timeout stays below the 10 s after which the exporter's server closes an idle connection. */
 const TIMEOUT_MS = 9_000;
+/** A reload goes on even if nobody waits for it, so only a stuck disk should leave its result unknown. */
+const RELOAD_TIMEOUT_MS = 120_000;
 
 export const NOT_RELOADED_WARNING =
   'The configuration file was changed, but not reloaded: run "systemctl reload votequorum-exporter".';
@@ -18,7 +20,7 @@ export function requestReload(env: Environment): Promise<QueryResult<ConfigRepor
     method: "POST",
     path: "/-/reload",
     schema: configReportSchema,
-    timeoutMs: TIMEOUT_MS,
+    timeoutMs: RELOAD_TIMEOUT_MS,
   });
 }
 

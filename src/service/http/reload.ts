@@ -9,7 +9,9 @@ export function addReloadRoutes(
   { reload, check }: Reloader,
 ): void {
   if (!isControl) return;
-  app.post("/-/reload", async (_request, response) => {
+  app.post("/-/reload", async (request, response) => {
+    // On a busy host a reload can outlast the idle timeout, and the caller has to learn its result.
+    request.setTimeout(0);
     response.json(await reload());
   });
   app.get("/-/config", async (_request, response) => {
