@@ -29,6 +29,8 @@ export interface DueMessage {
   readonly version?: string;
   /** What to add to the log once the message is delivered. */
   readonly entries: readonly SentMessage[];
+  /** The nodes that an all-clear names as still missing. */
+  readonly stillMissing?: ClusterView["nodes"];
 }
 
 /**
@@ -157,6 +159,7 @@ function allClearMessage(input: MessageInput): DueMessage | undefined {
     priority: "normal",
     notBeforeMs: earliestResendTimeMs("all-clear", own, log),
     entries: sentLogEntries("all-clear", over, input),
+    stillMissing: view.nodes.filter(({ isMember }) => !isMember),
   };
 }
 

@@ -22,6 +22,26 @@ export function updateProblems(
   return [...bySubject.values()].map((problem) => updateRecovery(recordCleanStops(problem, view), view, nowMs));
 }
 
+/**
+ * Whoever reads that a node is still missing has to hear of its return. A node that was stopped cleanly has no problem
+ * yet, so it gets one that is not firing.
+ */
+export function trackMissingNodes(
+  problems: readonly TrackedProblem[],
+  missing: ClusterView["nodes"],
+  onsets: FailureStartTimes,
+  nowMs: number,
+): readonly TrackedProblem[] {
+  const added = missing
+    .filter(({ subject }) => !problems.some((each) => each.subject === subject))
+    .map(({ subject, name }): TrackedProblem => {
+      const symptom: Symptom = { subject, name, kind: "absent", firingSinceMs: nowMs };
+      const problem = applySymptom(newProblem(symptom, nowMs), symptom, onsets, nowMs);
+      return { ...problem, phase: "unclear", wasAnnounced: true };
+    });
+  return [...problems, ...added];
+}
+
 /** Marks the phase of a problem as unclear, and an ongoing duration as unknown, after a time without observations. */
 export function afterObservationGap(problem: TrackedProblem, nowMs: number): TrackedProblem {
   if (problem.phase === "over") return problem;

@@ -18,6 +18,14 @@ const examples: Readonly<Record<string, Example>> = {
     history: historyOf(3, ["reset", [2, 3], 80, 200], ["reset", [1], 110, 1_000]),
     says: /Still missing: node1\.\nRun/,
   },
+  "another all-clear follows when a stopped node that was still missing is back": {
+    history: historyOf(5, ["cut", [3], 100, 115], ["reboot", [5], 130, 500]),
+    says: /Still missing: node5\.\nprod: all 5 nodes are back\nnode5 was away for 6 min/,
+  },
+  "a stopped node that was still missing is reported once more if it stays away": {
+    history: historyOf(5, ["cut", [3], 100, 115], ["reboot", [5], 130, 1_330]),
+    says: /Still missing: node5\.\nprod: node5 has not come back\n[^]*are back\nnode5 was away for 20 min/,
+  },
   "a freeze of corosync on all nodes is reported as no working corosync, not as stuck membership": {
     history: historyOf(3, ["freeze corosync", [1, 2, 3], 60, 480]),
     says: /^node1, node2 and node3 had no working corosync for 7 min\.$/m,

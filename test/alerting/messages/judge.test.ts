@@ -116,15 +116,6 @@ for (const [row, [history, forge]] of Object.entries(omissions)) {
   });
 }
 
-test("the judge takes an all-clear for the news that a node stays away only if it names that node as missing", async () => {
-  const history = historyOf(5, ["cut", [5], 100, 900], ["cut", [3], 105, 115]);
-  const owed = /is owed: "a node that vanished stays away" for node5/;
-  const dropFaults = drop(({ priority }) => priority === HIGH);
-  assert.doesNotMatch(await objections(history, dropFaults), owed);
-  const forget = replace("\nStill missing: node5.", "");
-  assert.match(await objections(history, (message) => dropFaults(message).flatMap(forget)), owed);
-});
-
 test("the judge objects if a phone that was unreachable throughout an incident gets no report afterwards", async () => {
   const history = historyOf(3, ["refuses", [1], 50, 500], ["cut", [3], 100, 200]);
   assert.match(await objections(history, drop(isAllClear)), /is owed/);

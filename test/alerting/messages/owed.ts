@@ -37,9 +37,7 @@ const rows: Readonly<Record<string, Row>> = {
   "a node vanishes": (played, phone, nodeId) =>
     unreported(played, phone, vanishings(played, phone, nodeId), TURN_MS, [absenceOf(nodeId), lossOf(nodeId)]),
   "a node that vanished stays away": (played, phone, nodeId) =>
-    unreported(played, phone, vanishings(played, phone, nodeId), 3 * MINUTE, [absenceOf(nodeId)]).filter(
-      (ms) => !isCalledStillMissing(played, nodeId, ms),
-    ),
+    unreported(played, phone, vanishings(played, phone, nodeId), 3 * MINUTE, [absenceOf(nodeId)]),
   "a node is away for 10 minutes": (played, phone, nodeId) =>
     unreported(played, phone, absences(played, phone, nodeId), ABSENT_MS, [absenceOf(nodeId), lossOf(nodeId)]),
   "the quorum device is away for 10 minutes": deadQdevice,
@@ -113,13 +111,6 @@ function unreported(
     .filter(({ fromMs, witness }) => !isWaitingForReceiver(recording, phone, witness, fromMs + withinMs - TURN_MS))
     .map(({ fromMs }) => fromMs + withinMs)
     .filter((ms) => !ids.some((id) => isTold(id, ms)));
-}
-
-/** An all-clear for other nodes can say it too: they have quorum, and this one stays away. */
-function isCalledStillMissing({ recording, messages }: Played, nodeId: number, ms: number): boolean {
-  const fromMs = incidentStartMs(recording, ms);
-  const latest = messages.findLast((each) => isAllClear(each) && each.ms >= fromMs && each.ms <= ms);
-  return nodesIn(/^Still missing.*/m.exec(latest?.body ?? "")?.[0] ?? "").includes(nodeId);
 }
 
 function deadQdevice(played: Played, phone: Told, witness: number): readonly number[] {
