@@ -43,7 +43,7 @@ test("status reports a cleanly stopped node and lowered expected votes, and doct
   await second.corosync.stop();
   await says(first, "status", /^VOTEQUORUM CRITICAL: no quorum/);
   await first.run("corosync-quorumtool -e 1");
-  await says(first, "status", /^VOTEQUORUM WARNING: quorate, 1 of 1 .*expected votes were lowered/);
+  await says(first, "status", /^VOTEQUORUM WARNING: quorate, 1 of 1 .*quorum is forced/);
 
   await second.corosync.start();
   await says(second, "status", /Expected votes are 2 instead of the 3/);
