@@ -8,7 +8,7 @@ import { type PeerStatusFetcher, sameReceiverOfPeer } from "./can-page.ts";
 
 /** The first check waits this long too, so that an exporter that is being restarted answers again. */
 const CHECK_INTERVAL_MS = 30_000;
-/** In effect at each poll. A webhook that comes back between a failure and the next check gets one page more. */
+/** In effect at each poll. A webhook that comes back before all nodes have had their turn gets one page more. */
 const FOLLOW_INTERVAL_MS = 500;
 /** A member that keeps retrying fails again within this time, even after a refusal. */
 const LONGEST_FOLLOW_MS = 65_000;

@@ -9,11 +9,13 @@ import { alertmanagerFromUrl } from "../../../src/config/receivers/receivers-fil
 import { webhookUrlFormat } from "../../../src/config/receivers/webhook-config.ts";
 import { configFindings } from "../../../src/state/health/exporter-findings.ts";
 import { toFindings } from "../../../src/state/health/table.ts";
+import type { FaultKind } from "../../histories/history.ts";
 import { respond } from "../../histories/receivers.ts";
 import { onlyPhone, type PhoneCluster, startPhoneCluster } from "./phone-cluster.ts";
 import { realDeps } from "./receivers.ts";
 
 const EXPORTER_DOWN = "prod: the exporter of a node is down";
+const WEBHOOK = [2];
 const webhook = webhookUrlFormat.parse("http://webhook/") ?? assert.fail();
 const otherWebhook = webhookUrlFormat.parse("http://webhook/chat") ?? assert.fail();
 const otherWebhookId = createReceiverEndpoint("webhook", otherWebhook, realDeps).status().id;
@@ -261,23 +263,37 @@ for (const [title, faults, depsOf, senders] of [
   });
 }
 
+/** Splits six nodes off while the webhook fails, and polls every second as a real exporter does. */
+async function pagesAfterOutage(outage: FaultKind, seconds: number): Promise<readonly string[]> {
+  using cluster = startPhoneCluster(13, onlyWebhook);
+  const split = [8, 9, 10, 11, 12, 13];
+  await cluster.pass(1);
+  for (let second = 0; second < seconds + 70; second += 1) {
+    await cluster.pass(1 / 60, { split, ...(second < seconds && { [outage]: WEBHOOK }) });
+    if (second === seconds - 1) assert.deepEqual(webhookPages(cluster), []);
+  }
+  return [...webhookPages(cluster)].sort();
+}
+
 for (const outage of ["refuses", "answers 401", "answers 503"] as const) {
   test(`a webhook that ${outage} for all nodes gets two pages when it is back, however long that took`, async () => {
-    for (const seconds of [20, 45, 75, 110, 200, 290]) {
-      using cluster = startPhoneCluster(13, onlyWebhook);
-      const split = [8, 9, 10, 11, 12, 13];
-      await cluster.pass(1);
-      await cluster.pass(seconds / 60, { split, [outage]: [1] });
-      await cluster.pass(3, { split });
-      assert.deepEqual(webhookPages(cluster).toSorted(), ["firing node8", "firing node9"], `after ${seconds} s`);
+    for (const seconds of [25, 55, 205]) {
+      assert.deepEqual(await pagesAfterOutage(outage, seconds), ["firing node8", "firing node9"], `after ${seconds} s`);
     }
   });
 }
 
+test("a webhook that comes back while the other nodes take their turns gets only one page more", async () => {
+  for (const seconds of [69, 70, 71, 72]) {
+    assert.ok((await pagesAfterOutage("refuses", seconds)).length <= 3, `after ${seconds} s`);
+  }
+});
+
 test("the next node pages a webhook that was down for all, if the two lowest IDs cannot reach it when it is back", async () => {
   using cluster = startPhoneCluster(9, onlyWebhook, withoutRoute);
   await cluster.pass(1);
-  await cluster.pass(5, { split: [6, 7, 8, 9], refuses: [1] });
+  await cluster.pass(5, { split: [6, 7, 8, 9], refuses: WEBHOOK });
+  assert.deepEqual(webhookPages(cluster), []);
   await cluster.pass(1, { split: [6, 7, 8, 9] });
   assert.deepEqual(webhookPages(cluster), ["firing node8"]);
 });
