@@ -713,19 +713,14 @@ spec:
               votequorum_up{cluster_name!=""} == 0
               unless on (instance, cluster_name, node_name) instance:votequorum_silence:seconds > 0
             )
-            or max by (cluster_name, node_name) (
-              label_replace(
-                5 * group by (cluster_name, peer_name) (path:votequorum_excluded:count)
-                or 5 - 3 * max by (cluster_name, peer_name) (
-                  votequorum_node_state{cluster_name!="", state="member"}
-                  unless on (instance, cluster_name, node_name) instance:votequorum_silence:seconds > 0
-                ),
-                "node_name", "$1", "peer_name", "(.+)"
-              )
+            or 5 * group by (cluster_name, node_name) (
+              label_replace(group by (cluster_name, peer_name) (path:votequorum_excluded:count), "node_name", "$1", "peer_name", "(.+)")
             )
             or 3 * group by (cluster_name, node_name) (
-              node:votequorum_state:code and on (cluster_name) cluster:votequorum_state:code == 9
+              node:votequorum_state:code and on (cluster_name) cluster:votequorum_state:code >= 9
             )
+            or 5 * group by (cluster_name, node_name) (ALERTS{alertname="CorosyncNodeLost"})
+            or 2 * group by (cluster_name, node_name) (ALERTS{alertname="VotequorumExporterDown"})
     - name: corosync-qnetd
       interval: 70s
       rules:

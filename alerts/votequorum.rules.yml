@@ -874,7 +874,8 @@ groups:
       #   9 split brain           7 no quorum                 5 down: not a member  3 no response    1 quorum
       #   8 membership is stuck   6 corosync does not answer  4 quorum is forced    2 not monitored
       #
-      # The last line remembers the nodes of a cluster in which none answers.
+      # It reads its own last value to remember the nodes of a cluster in which none answers. The two alerts count while they
+      # are pending too, which spares reading what each node says about every other once more.
       - record: node:votequorum_state:code
         expr: |
           9 * group by (cluster_name, node_name) (
@@ -892,16 +893,11 @@ groups:
             votequorum_up{cluster_name!=""} == 0
             unless on (instance, cluster_name, node_name) instance:votequorum_silence:seconds > 0
           )
-          or max by (cluster_name, node_name) (
-            label_replace(
-              5 * group by (cluster_name, peer_name) (path:votequorum_excluded:count)
-              or 5 - 3 * max by (cluster_name, peer_name) (
-                votequorum_node_state{cluster_name!="", state="member"}
-                unless on (instance, cluster_name, node_name) instance:votequorum_silence:seconds > 0
-              ),
-              "node_name", "$1", "peer_name", "(.+)"
-            )
+          or 5 * group by (cluster_name, node_name) (
+            label_replace(group by (cluster_name, peer_name) (path:votequorum_excluded:count), "node_name", "$1", "peer_name", "(.+)")
           )
           or 3 * group by (cluster_name, node_name) (
-            node:votequorum_state:code and on (cluster_name) cluster:votequorum_state:code == 9
+            node:votequorum_state:code and on (cluster_name) cluster:votequorum_state:code >= 9
           )
+          or 5 * group by (cluster_name, node_name) (ALERTS{alertname="CorosyncNodeLost"})
+          or 2 * group by (cluster_name, node_name) (ALERTS{alertname="VotequorumExporterDown"})

@@ -112,7 +112,7 @@ const missingNodes = table({
   moreRows: [
     textRow("peer_name", "Quorum device", `group(${inMainPartition(LACKS_DEVICE)})`),
     textRow("peer_name", "None", `max(${inMainPartition(`votequorum_missing_voters{${THIS_CLUSTER}}`)}) == 0`),
-    textRow("peer_name", "Unknown: no node responds", `absent${QUORATE}`),
+    textRow("peer_name", "No node responds", `absent${QUORATE}`),
   ],
   sortBy: "Node",
 });

@@ -153,16 +153,14 @@ function mark(name: string, event: string, iconColor: string): PrometheusAnnotat
   };
 }
 
-const VOTE_CHANGES = "votequorum_expected_votes_changes_total";
-
-/** The exporter has no time for this event. The mark is at the last scrape before it, so that it precedes its effects. */
+/** The exporter has no time for this event. The mark is a scrape interval early, so that it precedes its effects. */
 const expectedVotesMark: PrometheusAnnotation = {
   name: "Expected votes changed",
   datasource,
   enable: true,
   hide: true,
   iconColor: colours.warning,
-  expr: `min by (direction) (timestamp(${VOTE_CHANGES}{${THIS_CLUSTER}}) and ${rose(VOTE_CHANGES)}) * 1000`,
+  expr: `group by (direction) (${rose("votequorum_expected_votes_changes_total")}) * (time() - 15) * 1000`,
   useValueForTime: true,
   titleFormat: "Expected votes changed: {{direction}}",
   step: "15s",

@@ -5,7 +5,7 @@ import { colours } from "./fields.ts";
 import { timeline } from "./panels.ts";
 import { count, counted, current, KNOWN_NODES, ofPeers, THIS_CLUSTER } from "./queries.ts";
 import { CLUSTER, NODE, WORST_RECORDED_IN_STEP } from "./states.ts";
-import { highestInStep, IN_RANGE, lowestInStep } from "./steps.ts";
+import { highestInStep, IN_ALL_STEPS, IN_RANGE, lowestInStep } from "./steps.ts";
 import { matrix, table } from "./tables.ts";
 
 const members = matrix({
@@ -56,7 +56,7 @@ const links = timeline({
   ],
   by: "peer_name, link",
   maxRows: MAX_LINKS,
-  rank: `-avg by (peer_name, link) (avg_over_time(${CONNECTED}${IN_RANGE}))`,
+  rank: `-avg by (peer_name, link) (avg_over_time(${CONNECTED}${IN_ALL_STEPS}))`,
   others: { legend: "Other links", worst: "min" },
   whyEmpty: {
     legend: "All links",
@@ -93,7 +93,7 @@ const quorumDevice = timeline({
   ],
   by: "node_name",
   maxRows: MAX_DEVICE_ROWS,
-  rank: `-avg by (node_name) (avg_over_time(votequorum_qdevice_cast_vote{${THIS_CLUSTER}}${IN_RANGE}))`,
+  rank: `-avg by (node_name) (avg_over_time(votequorum_qdevice_cast_vote{${THIS_CLUSTER}}${IN_ALL_STEPS}))`,
   others: { legend: "Other nodes", worst: "min" },
   whyEmpty: {
     legend: "All nodes",

@@ -2,7 +2,7 @@
 // none, the queries show what the metrics say by themselves, and never call that healthy.
 import { colours, type State } from "./fields.ts";
 import { current, knownClusters, THIS_CLUSTER } from "./queries.ts";
-import { highestInStep, IN_RANGE, lowestInStep, rose } from "./steps.ts";
+import { highestInStep, IN_ALL_STEPS, lowestInStep, rose } from "./steps.ts";
 
 /** The values of cluster:votequorum_state:code, and `quorate` for a cluster without it. */
 export const CLUSTER = {
@@ -107,6 +107,6 @@ export const NODE_STATE_IN_STEP = `max by (node_name) (
 
 /** Higher for a node with longer or worse faults in the time range. */
 export const NODE_RANK = `max by (node_name) (
-  avg_over_time(${RECORDED_NODE_STATE}${IN_RANGE})
-  or -avg_over_time(votequorum_quorate{${THIS_CLUSTER}}${IN_RANGE})
+  avg_over_time(${RECORDED_NODE_STATE}${IN_ALL_STEPS})
+  or -avg_over_time(votequorum_quorate{${THIS_CLUSTER}}${IN_ALL_STEPS})
 )`;

@@ -11,6 +11,9 @@ const IN_STEP = "[$__interval] offset -$__interval";
 /** The whole time range, which is the same at every point. */
 export const IN_RANGE = "[$__range] @ end()";
 
+/** The same, up to the end of the last step. */
+export const IN_ALL_STEPS = `${IN_RANGE} offset -$__interval`;
+
 /** Absent in a step without a scrape. */
 export function lowestInStep(metric: string, matchers = THIS_CLUSTER): string {
   return `min_over_time(${metric}{${matchers}}${IN_STEP})`;

@@ -83,7 +83,7 @@ function sees(node: string, peer: string): string {
 }
 
 const rowsOfMissingNodes = `group by (peer_name) (${seriesShownIn(cluster, "Missing nodes")})`;
-const NO_NODE_RESPONDS = { '{peer_name="Unknown: no node responds"}': 1 };
+const NO_NODE_RESPONDS = { '{peer_name="No node responds"}': 1 };
 
 test("a missing node is listed with the last time that the nodes with quorum saw it, more exactly than a step", () => {
   assertQuery(
@@ -173,6 +173,21 @@ test("the dashboard shows a split brain even if its alert does not fire", () => 
     },
     { '{cluster_name="shop"}': stateOf("Quorum", "Split brain") },
     [rulesFile(({ record }) => record !== undefined)],
+  );
+});
+
+test("the nodes of a cluster that dies during a split brain keep their rows", () => {
+  const nodeOf = (node: string, peer: string) => ({
+    [`up{instance="${node}"}`]: "1x9 0x10",
+    [of(node, "votequorum_up")]: "1x9 stale",
+    [of(node, "votequorum_quorate")]: "1x9 stale",
+    [sees(node, peer)]: "0x9 stale",
+  });
+  const unreachable = stateOf("Quorum on each node", "unreachable");
+  assertQuery(
+    queryOf(cluster, "Quorum on each node"),
+    { ...nodeOf("n1", "n2"), ...nodeOf("n2", "n1") },
+    { '{node_name="n1"}': unreachable, '{node_name="n2"}': unreachable },
   );
 });
 

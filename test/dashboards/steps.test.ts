@@ -12,7 +12,9 @@ const SCRAPE_SECONDS = [15, 60];
 const STEP_SECONDS = [15, 600, 1800];
 
 /** The other rules only take time. */
-const STATE_RULES = rulesFile(({ record = "" }) => /:(live|code)$|_cluster:last|_finding|_excluded/.test(record));
+const STATE_RULES = rulesFile(({ alert = "", record = alert }) =>
+  /:(live|code)$|_cluster:last|_finding|_excluded|NodeLost|ExporterDown/.test(record),
+);
 
 const QUORUM = "Quorum on each node";
 const DEVICE = "Vote of the quorum device";

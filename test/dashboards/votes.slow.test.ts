@@ -201,8 +201,8 @@ test("forced quorum is a state of the headline and of the timeline, and has a ma
         `group by (severity) ((${queryOf(cluster, "Firing alerts")}) and on (alertname) ALERTS{alertname="CorosyncQuorumForced"})`,
         { '{severity="warning (pending)"}': 1 },
       ],
-      // The first scrape is the last before the change.
-      [`max_over_time((${mark.expr})[10m:1m])`, { '{direction="down"}': 0 }],
+      // The change came after the first scrape, which is at 0.
+      [`max_over_time((${mark.expr})[10m:1m])`, { '{direction="down"}': -15_000 }],
       ...totals({ Nodes: 3, "Clusters that need attention now": 1, "Clusters with a warning": 0 }),
     ],
   );
@@ -253,11 +253,7 @@ test("votes that do not fit the configuration are no plain yes, unless they are 
 test("without quorum, wait_for_all needs all votes, and without any node the votes are unknown", withPrometheus, () => {
   const waiting = { members: [1, 2], more: { votequorum_quorate: 0, 'votequorum_flag flag="wait_for_all"': 1 } };
   assertShown(3, [waiting], headline("No quorum", [2, 3, 3], ["n3"]));
-  assertShown(
-    2,
-    [],
-    [...headline("Unresponsive", [], ["Unknown: no node responds"]), ...totals({ Clusters: 1, Nodes: 2 })],
-  );
+  assertShown(2, [], [...headline("Unresponsive", [], ["No node responds"]), ...totals({ Clusters: 1, Nodes: 2 })]);
 });
 
 test(
@@ -307,7 +303,7 @@ test("without the rules for states, quorum and votes are shown, and nothing is c
       ],
       [[{ members: [1] }], [...headline("No quorum", [1, 2, 3], ["n2", "n3"]), timeline({ n1: "NO QUORUM" })]],
       [[forcedAlone], [...headline("Forced quorum", [1, 1, 1, 3], ["n2", "n3"]), timeline({ n1: "FORCED QUORUM" })]],
-      [[], headline("Unresponsive", [], ["Unknown: no node responds"])],
+      [[], headline("Unresponsive", [], ["No node responds"])],
     ];
     for (const [partitions, checks] of cases) assertShown(3, partitions, checks, ruleFiles);
   }

@@ -459,7 +459,8 @@ export const incidents: readonly Incident[] = [
     name: "forced-quorum",
     what: "two of three nodes are shut down, quorum is forced for 13 min, and they boot again",
     cluster: { nodes: 3 },
-    steps: ["shutdown 2 3", "lost 1", "wait 120", "expected 1 1", untilLasting, "boot 2 3", untilTicket],
+    // CorosyncClusterDown pages up to 140 s after the loss, and not at all if quorum is back before that.
+    steps: ["shutdown 2 3", "lost 1", "wait 180", "expected 1 1", untilLasting, "boot 2 3", untilTicket],
     // The node's quorum loss, and the cluster's.
     pages: 2,
     resolved: 2,
