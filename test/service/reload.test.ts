@@ -20,17 +20,17 @@ async function start(t: TestContext, text: string) {
   const applied: string[] = [];
   const kept: string[] = [];
   const errors: unknown[] = [];
-  const noteIn = (list: string[]) => (next: Config) => {
-    list.push(next.webhooks.map(({ name }) => name).join());
-    return Promise.resolve();
-  };
+  const namesIn = ({ webhooks }: Config) => webhooks.map(({ name }) => name).join();
   const ignore = () => undefined;
   const reloader = createReloader(
     { config },
     {
       read: () => onDisk,
-      apply: noteIn(applied),
-      keep: noteIn(kept),
+      apply: (next) => void applied.push(namesIn(next)),
+      keep(next) {
+        kept.push(namesIn(next));
+        return Promise.resolve();
+      },
       log: { debug: ignore, info: ignore, warn: ignore, error: (line: unknown) => void errors.push(line) },
     },
   );

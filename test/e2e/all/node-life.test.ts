@@ -49,7 +49,7 @@ test("status reports a cleanly stopped node and lowered expected votes, and doct
   await says(second, "status", /Expected votes are 2 instead of the 3/);
   await edit([first, second], (conf) => conf.replace("config_version: 1", "config_version: 2"));
   await first.run("corosync-cfgtool -R");
-  await says(first, "status", /^VOTEQUORUM WARNING: quorate, 2 of 3 (?!.*lowered)/);
+  await says(first, "status", /^VOTEQUORUM WARNING: quorate, 2 of 3 (?!.*forced)/);
 
   await offExporter.service.start();
   await says(off, "doctor", /FAIL \S+ has config_version 1, but corosync runs with 2 on node1 and node2/);
