@@ -38,7 +38,7 @@ export const thoroughFiles: readonly RegExp[] = [
   /^test\/journal\/journal\.test/,
   /^test\/native\/lifecycle\.test/,
   /^test\/peers\/peers\.test/,
-  /^test\/service\/(config-source|http\/auth|http\/tls|pages\/status-page|parts\/standby)\.test/,
+  /^test\/service\/(config-source|http\/auth|http\/tls|pages\/status-page|parts\/first-receiver|own-code)\.test/,
   /^test\/state\/ring\/link-quality\.test/,
   /^test\/why\/(clocks|command|pacemaker|properties|recorded)\.test/,
 ];
