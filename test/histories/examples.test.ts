@@ -96,6 +96,16 @@ const examples: Readonly<Record<string, History>> = {
     ["cut", [3], 10, 60],
     ["restarts", RECEIVERS, 200, 1_200],
   ),
+  "a resolved alert that is resent just after the clock was corrected does not page": historyOf(
+    2,
+    ["clock ahead", [1, 2], 1, 106],
+    ["cut", [1], 16, 23],
+    ["stop exporter", [1], 53, 54],
+    ["stop exporter", [1], 113, 114],
+    ["clock ahead", [1, 2], 166, 271],
+    ["reboot", [1], 213, 215],
+    ["restarts", RECEIVERS, 255, 256],
+  ),
   "after the clock was set back, a quorum loss that is already over does not page": historyOf(
     3,
     ["refuses", RECEIVERS, 20, 638],

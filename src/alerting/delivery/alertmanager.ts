@@ -1,5 +1,5 @@
 // Keeps one Alertmanager up to date, by sending the alerts that alertmanager-record.ts finds due.
-import type { Alert, Labels, Notification } from "../rules/alert.ts";
+import { type Alert, type Labels, type Notification, pastEndTimeMs } from "../rules/alert.ts";
 import type { AlertRoutes } from "../rules/routes.ts";
 import type { AlertmanagerStatus } from "../../api/status.ts";
 import type { AlertmanagerConfig } from "../../config/receivers/receivers-file.ts";
@@ -97,8 +97,10 @@ export function startAlertmanager(config: AlertmanagerConfig, deps: Alertmanager
   }
 
   async function post(version: AlertVersion): Promise<AcceptedState> {
-    await api.post(version);
-    if (version.endsAtMs !== undefined) return { kind: "resolved", processName: await api.processName() };
+    // The clock can have been set back since the rules were last evaluated.
+    const endsAtMs = version.endsAtMs && pastEndTimeMs(version.endsAtMs, now());
+    await api.post({ ...version, endsAtMs });
+    if (endsAtMs !== undefined) return { kind: "resolved", processName: await api.processName() };
     await assertNotDropped(version);
     return { kind: "open" };
   }

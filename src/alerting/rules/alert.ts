@@ -182,13 +182,16 @@ function nextOpenPhase(
   }
 }
 
+function resolvedPhase(ms: number, now: Instant): AlertPhase {
+  return { kind: "resolved", endsAtMs: pastEndTimeMs(ms, now) };
+}
+
 /**
  * Moves an end time that is in the future, as after the clock was set back, into the past. Otherwise Alertmanager would
  * keep the alert firing until then.
  */
-function resolvedPhase(ms: number, { realtimeMs }: Instant): AlertPhase {
-  const endsAtMs = ms > realtimeMs ? realtimeMs - RESOLVE_AFTER_MS : ms;
-  return { kind: "resolved", endsAtMs };
+export function pastEndTimeMs(ms: number, { realtimeMs }: Instant): number {
+  return ms > realtimeMs ? realtimeMs - RESOLVE_AFTER_MS : ms;
 }
 
 function toCurrentRealtimeMs({ monotonicMs }: Instant, now: Instant): number {
