@@ -3,7 +3,7 @@
 import { isAbsent, type ClusterView } from "./view.ts";
 
 /**
- * The start of each subject's failure, on the monotonic clock. A subject is a node, the quorum device or the membership.
+ * The start of each subject's failure, on the monotonic clock. A subject is a node or the quorum device.
  * The value is "none" while it is healthy, and missing if this node did not see the failure begin.
  */
 export type FailureStartTimes = ReadonlyMap<string, number | "none">;
@@ -18,7 +18,8 @@ export function updateFailureStartTimes(
   const onsets = new Map<string, number | "none">();
   const nodes = view.nodes.map(({ subject }) => subject);
   const isCurrent = view.isWorking && view.hasJustResumed !== true;
-  for (const subject of [...nodes, "membership", "qdevice"]) {
+  // Stuck membership gets no duration, because it counts as over only when the members have settled, which can be much later.
+  for (const subject of [...nodes, "qdevice"]) {
     const onset = before.get(subject);
     const sight = observedHealthOf(subject, view);
     // Start tracking only once the member list is current. After a hang, corosync shows its old members at first.
