@@ -14,7 +14,7 @@ interface SendLockTiming {
   readonly stepMs: number;
   readonly maxSteps: number;
   readonly answerMs: number;
-  /** The timeout for asking a node with a higher ID again whether it still intends to send. */
+  /** The timeout for asking again. It is short, because the other node may have given up, and nobody has paged yet. */
   readonly followUpAnswerMs: number;
   /** How long to wait for another node that is sending, before sending anyway. */
   readonly giveWayMs: number;
@@ -95,26 +95,43 @@ export function createSendLock({ ask, isDue, nowMs }: SendLockDeps): SendLock {
     const deadlineMs = nowMs() + giveWayMs;
     const isAhead = ({ nodeId }: ClusterViewNode) => nodeId < self.nodeId;
 
-    async function isSending(peer: ClusterViewNode, timeoutMs: number) {
-      const answer = await Promise.race([ask(peer.nodeId), sleep(timeoutMs)]);
-      if (answer?.includes(topic) !== true) return false;
-      // A peer with a lower ID waits until this node stops listing the topic, so remove it now, before slower peers
-      // answer.
-      if (isAhead(peer)) claims.delete(topic);
-      return true;
+    /**
+     * Resolves with the peers that are sending. It does so at once for one with a lower ID, because that waits until this
+     * node stops listing the topic.
+     */
+    function findRivals(asked: readonly ClusterViewNode[], timeoutMs: number): Promise<readonly ClusterViewNode[]> {
+      return new Promise((resolve, reject) => {
+        const answers = asked.map(async (peer) => {
+          const answer = await Promise.race([ask(peer.nodeId), sleep(timeoutMs)]);
+          if (answer?.includes(topic) !== true) return [];
+          if (isAhead(peer)) resolve([peer]);
+          return [peer];
+        });
+        Promise.all(answers).then((rivals) => resolve(rivals.flat()), reject);
+      });
+    }
+
+    const mayWait = () => isDue(topic) && nowMs() < deadlineMs;
+
+    /** Stays withdrawn while that node is sending, because another claim would hold it up. */
+    async function giveWayTo(rival: ClusterViewNode): Promise<void> {
+      claims.delete(topic);
+      do await sleep(ASK_LOWER_ID_AGAIN_MS);
+      while (mayWait() && (await findRivals([rival], answerMs)).length > 0);
     }
 
     let asked: readonly ClusterViewNode[] = peers;
-    while (isDue(topic) && nowMs() < deadlineMs) {
+    let timeoutMs = answerMs;
+    while (mayWait()) {
       claims.set(topic, Infinity);
       const askedAtMs = nowMs();
-      const timeoutMs = asked === peers ? answerMs : followUpAnswerMs;
-      const answers = await Promise.all(asked.map((peer) => isSending(peer, timeoutMs)));
-      const rivals = asked.filter((_, index) => answers[index]);
+      const rivals = await findRivals(asked, timeoutMs);
       if (rivals.length === 0) return;
-      if (rivals.some(isAhead)) {
+      timeoutMs = followUpAnswerMs;
+      const ahead = rivals.find(isAhead);
+      if (ahead !== undefined) {
         asked = peers;
-        await sleep(ASK_LOWER_ID_AGAIN_MS);
+        await giveWayTo(ahead);
       } else {
         asked = rivals;
         await sleep(Math.max(0, askedAtMs + ASK_HIGHER_ID_AGAIN_MS - nowMs()));

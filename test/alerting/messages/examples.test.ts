@@ -112,6 +112,21 @@ const examples: Readonly<Record<string, Example>> = {
     ),
     says: /was stuck 2 times/,
   },
+  "stuck membership gets no duration, which would include the restarts that kept the members from settling": {
+    history: historyOf(
+      2,
+      ["hang in sync", [1], 1, 25],
+      ["stop corosync", [1], 36, 37],
+      ["hang in sync", [1], 46, 47],
+      ["stop corosync", [1], 47, 48],
+    ),
+    says: /^Cluster membership was stuck\.$/m,
+  },
+  "a page is in time if the node to which it gave way stops, and a third exporter does not answer": {
+    history: historyOf(3, ["reboot", [2], 33, 1_400], ["cut", [1], 35, 42], ["stop corosync", [1], 42, 492]),
+    route: "management network",
+    says: /node3 has lost quorum/,
+  },
   "with two_node, no all-clear is sent until the split has ended": {
     history: { ...historyOf(2, ["reset", [1, 2], 60, 90], ["cut", [1], 130, 600]), mode: "two_node" },
     says: /both nodes are back/,
