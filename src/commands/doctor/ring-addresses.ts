@@ -5,6 +5,7 @@ import { ownNodeId, withoutDomain } from "../../api/node-names.ts";
 import type { StatusDocument } from "../../api/status.ts";
 import { COROSYNC_CONF } from "../../corosync/installation.ts";
 import { type NodeStatus, type NodeView, availableNodeViews } from "../cluster/compare.ts";
+import { detectSplitBrain } from "../cluster/split-brain.ts";
 import { memberIds } from "../../api/members.ts";
 import { type CheckResult, failed, warning } from "./check.ts";
 import { parseCorosyncConf } from "./corosync-conf.ts";
@@ -17,7 +18,8 @@ export async function checkRingAddresses(
 ): Promise<readonly CheckResult[]> {
   if (!status?.quorum || status.config === null) return checkAddressesInConfFile(host);
   const listed = status.config.nodes;
-  if (listed.length < 2) return [];
+  // Each of these checks advises a repair of the ring, which has to wait in a split brain.
+  if (listed.length < 2 || detectSplitBrain(nodes) !== undefined) return [];
   const addressesOf = (id: number | undefined) => listed.find(({ nodeId }) => nodeId === id)?.addresses ?? [];
   const ownId = ownNodeId(status);
   const peers = availableNodeViews(nodes).filter(({ nodeId }) => nodeId !== ownId);

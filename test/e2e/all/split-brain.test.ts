@@ -40,7 +40,7 @@ test("a split brain is urgent on the phone, and has the advice of its runbook ev
     }
     for (const text of texts.map((each) => each.replace(/\s+/g, " "))) {
       assert.ok(text.includes(SIDES) && text.includes(FIRST_ADVICE), text);
-      assert.doesNotMatch(text, /ring network, and|network card|Check the network|cfgtool -R/);
+      assert.doesNotMatch(text, /ring network, and|network card|Check the (network|cable)|cfgtool -R/);
     }
   }
   await says(cluster.node(1), "status", /^VOTEQUORUM CRITICAL: .* 2$/);
