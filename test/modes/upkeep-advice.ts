@@ -178,10 +178,10 @@ export const upkeepAdviceRows: readonly Row[] = [
     async play(stage) {
       const { listed, first, cluster } = stage;
       const last = listed().at(-1) ?? assert.fail();
-      await stage.exporterOf(last);
       await keepingQuorum([first, cluster.node(2)], async () => {
         await stage.change({ replace: [`nodeid: ${listed().length}\n`, "nodeid: 9\n"] });
-        await says(last, "status", /If the ID was changed, move this node's services away and restart corosync/);
+        // The reload can cut that node off before its own corosync hears of it, so only the others always know.
+        await says(first, "status", /If a node ID was changed, move that node's services away and restart corosync/);
         await stage.stop([last]);
         await stage.start([last], listed().length);
       });
