@@ -61,7 +61,9 @@ test("status 403 is reported and retried once a minute, so that the page is not 
   assert.match(status()?.error ?? "", /403 Forbidden/);
   await cluster.play("receiver up", "wait 60");
   assert.deepEqual(cluster.lines, [FIRING]);
-  assert.deepEqual(status(), { kind: "webhook", name: "http://webhook", error: null, pending: 0, sent: 1, failed: 2 });
+  const { id, ...rest } = status() ?? assert.fail();
+  assert.doesNotMatch(id ?? assert.fail(), /secret/);
+  assert.deepEqual(rest, { kind: "webhook", name: "http://webhook", error: null, pending: 0, sent: 1, failed: 2 });
 });
 
 test("a page does not wait for a hanging request about another alert", async () => {
