@@ -117,7 +117,7 @@ export function createSendLock({ ask, isDue, nowMs }: SendLockDeps): SendLock {
     async function giveWayTo(rival: ClusterViewNode): Promise<void> {
       claims.delete(topic);
       do await sleep(ASK_LOWER_ID_AGAIN_MS);
-      while (mayWait() && (await findRivals([rival], answerMs)).length > 0);
+      while (mayWait() && (await findRivals([rival], followUpAnswerMs)).length > 0);
     }
 
     let asked: readonly ClusterViewNode[] = peers;

@@ -123,7 +123,7 @@ const examples: Readonly<Record<string, Example>> = {
     says: /^Cluster membership was stuck\.$/m,
   },
   "a page is in time if the node to which it gave way stops, and a third exporter does not answer": {
-    history: historyOf(3, ["reboot", [2], 33, 1_400], ["cut", [1], 35, 42], ["stop corosync", [1], 42, 492]),
+    history: historyOf(3, ["reboot", [2], 33, 1_400], ["cut", [1], 35, 42], ["reboot", [1], 42, 492]),
     route: "management network",
     says: /node3 has lost quorum/,
   },
