@@ -87,8 +87,8 @@ test("the page works without JavaScript and is reloaded by the browser", async (
   const page = await open(port, { javaScriptEnabled: false });
   await page.getByText("Missing: pve3, pve4, pve5").waitFor();
   status = noCorosync;
-  await page.getByRole("heading", { name: "quorum unknown" }).waitFor();
-  await page.getByText("corosync refuses").waitFor();
+  await page.getByRole("heading", { name: "corosync refuses the exporter" }).waitFor();
+  await page.getByText("corosync refuses user ID").waitFor();
 });
 
 test("an update keeps the chosen range, an opened incident and selected text", async (t) => {
