@@ -51,7 +51,8 @@ export function createSplitBrainWatch({ askStatus, nowMs, onAnswered, onError }:
   return {
     update(quorum) {
       const missing = quorum?.quorate === true ? quorum.nodes.filter((node) => !isMember(node)) : [];
-      // A side that is only blocked for a moment does not restart the time, or a flapping node would hide the split brain.
+      // The time restarts only when all nodes are back or quorum is lost. If it also did while this side is blocked for a
+      // moment, a flapping node would hide the split brain.
       if (missing.length === 0) sinceMs = undefined;
       if (quorum === undefined || missing.length === 0 || outageFindings(quorum).length > 0) {
         ownSide = undefined;

@@ -2,7 +2,7 @@
 import { type TrackedProblem, type ProblemKind, problemKinds } from "../../api/messages.ts";
 import { type Group, groupBy } from "../../groups.ts";
 import { findingText } from "../../state/health/finding.ts";
-import { SPLIT_BRAIN_STEPS, splitBrainSentence } from "../../state/health/split-brain.ts";
+import { SPLIT_BRAIN_ADVICE, splitBrainSentence } from "../../state/health/split-brain.ts";
 import { findingDefinitionOf } from "../../state/health/table.ts";
 import { hasFlag } from "../../state/quorum/flags.ts";
 import { durationText, listNames, listText, printable } from "../../text.ts";
@@ -77,7 +77,7 @@ export function problemText(first: TrackedProblem, alike: readonly TrackedProble
     // In a split brain every message has its advice, and none says that the cluster has quorum.
     ...(view.splitBrainSides === undefined
       ? [problemDetailSentences(first, problems, view).join(" ")]
-      : [splitBrainSentence(view.splitBrainSides), SPLIT_BRAIN_STEPS.join(" ")]),
+      : [splitBrainSentence(view.splitBrainSides), SPLIT_BRAIN_ADVICE]),
     kind === "qdevice" ? RUN_DOCTOR_ADVICE : RUN_WHY_ADVICE,
   ]);
 }
@@ -206,7 +206,7 @@ function problemDetailSentences(
     case "forced":
       return view.forcedVotes ? [...missing, findingText(view.forcedVotes)] : status;
     case "split-brain":
-      return SPLIT_BRAIN_STEPS;
+      return [SPLIT_BRAIN_ADVICE];
   }
 }
 

@@ -1,9 +1,9 @@
 // Decides whether nodes may be stopped. YES needs proof: whatever no exporter can confirm counts against it.
 import { hasWorkingQuorum } from "../../api/health.ts";
-import { SPLIT_BRAIN_ADVICE } from "./split-brain.ts";
 import { findNodesByName, type NamedNode } from "../../api/node-names.ts";
 import type { StatusDocument } from "../../api/status.ts";
 import { listNames } from "../../text.ts";
+import { SPLIT_BRAIN_ADVICE } from "../../state/health/split-brain.ts";
 import { hasCode, needsAttention, findingDefinitionOf } from "../../state/health/table.ts";
 import { availableNodeViews } from "./compare.ts";
 import { formatFindingNotes } from "./findings.ts";

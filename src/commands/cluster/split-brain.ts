@@ -1,11 +1,9 @@
 // Finds a split brain in the status of several nodes.
 import { hasWorkingQuorum } from "../../api/health.ts";
 import { memberIds } from "../../api/members.ts";
-import { findSplitBrainSides, sidesText, SPLIT_BRAIN_STEPS } from "../../state/health/split-brain.ts";
+import { findSplitBrainSides, sidesText, SPLIT_BRAIN_ADVICE } from "../../state/health/split-brain.ts";
 import { hasCode } from "../../state/health/table.ts";
 import { availableNodeViews, type Conclusion, type NodeStatus } from "./compare.ts";
-
-export const SPLIT_BRAIN_ADVICE = SPLIT_BRAIN_STEPS.join(" ");
 
 export function detectSplitBrain(nodes: readonly NodeStatus[]): Conclusion<"split-brain"> | undefined {
   const working = availableNodeViews(nodes).filter(({ status }) => hasWorkingQuorum(status));

@@ -3,11 +3,13 @@ import type { Finding } from "./finding.ts";
 import { type FindingCode, toFindings } from "./table.ts";
 
 /** The first words of docs/runbooks/CorosyncSplitBrain.md. A repair of the network would merge diverged data. */
-export const SPLIT_BRAIN_STEPS: readonly string[] = [
+const SPLIT_BRAIN_STEPS: readonly string[] = [
   "Do not reconnect the partitions yet.",
   "Decide which partition has the better data, stop the services in the other one, and power its nodes off.",
   "Only then repair the network.",
 ];
+
+export const SPLIT_BRAIN_ADVICE = SPLIT_BRAIN_STEPS.join(" ");
 
 /** The IDs of the members of one partition. */
 export type PartitionIds = readonly number[];
