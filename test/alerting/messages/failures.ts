@@ -34,9 +34,8 @@ export function hasOccurred(recording: Recording, claim: Claim, window: Period):
     const nodeId = typeof subject === "number" ? subject : witness;
     const fails = (moment: Moment) => holds(recording, failure, moment, nodeId, witness);
     const isAmbiguous = (moment: Moment) => isQuorumUndecided(moment, nodeId);
-    const slackMs = failure === "stuck" ? SETTLES_MS + POLL_MS : DECISION_MS;
     const gapsMs = failure === "stuck" ? [0, ...shortPausesMs(when(fails))] : [0];
-    if (gapsMs.some((gapMs) => addUpTo(when(fails, gapMs), count, span, slackMs))) return true;
+    if (gapsMs.some((gapMs) => addUpTo(when(fails, gapMs), count, span))) return true;
     // Where it is open whether a node was stuck or without quorum, there are only upper limits.
     const ambiguous = when(isAmbiguous);
     const possible = when((moment) => fails(moment) || isAmbiguous(moment), SETTLES_MS);
@@ -90,7 +89,7 @@ function holds(recording: Recording, failure: Failure, moment: Moment, nodeId: n
 }
 
 /** Whether `count` of the periods add up to the span. A short or planned one need not be among them. */
-function addUpTo(all: readonly Period[], count: number, { minMs, maxMs }: Span, slackEachMs: number): boolean {
+function addUpTo(all: readonly Period[], count: number, { minMs, maxMs }: Span): boolean {
   const seconds = (ms: number) => Math.round(ms / 1_000);
   /** The sums that each number of periods can have. */
   let sums = [new Set([0])];
@@ -98,6 +97,6 @@ function addUpTo(all: readonly Period[], count: number, { minMs, maxMs }: Span, 
     const longer = sums.map((each) => [...each].map((sum) => sum + seconds(untilMs - fromMs)));
     sums = [[], ...longer].map((each, index) => new Set([...each, ...(sums[index] ?? [])])).slice(0, count + 1);
   }
-  const slackMs = count * slackEachMs;
+  const slackMs = count * DECISION_MS;
   return [...(sums[count] ?? [])].some((sum) => sum >= seconds(minMs - slackMs) && sum <= seconds(maxMs + slackMs));
 }
