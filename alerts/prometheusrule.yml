@@ -233,19 +233,21 @@ spec:
         - alert: CorosyncNodeLost
           expr: |
             label_replace(
-              max by (cluster_name, peer_name) (
-                votequorum_node_state{state="member"}
-                unless on (instance, cluster_name, node_name) instance:votequorum_silence:seconds > 0
-              )
-              or 0 * group by (cluster_name, peer_name) (
-                ALERTS{alertname="CorosyncNodeLost", alertstate="firing"}
-                and on (cluster_name, peer_name) last_over_time(path:votequorum_excluded:count[3m])
-              )
-              or 0 * group by (cluster_name, peer_name) (
-                ALERTS{alertname="CorosyncNodeLost", alertstate="firing"} and on (cluster_name) ALERTS{alertname="CorosyncClusterDown"}
-              ),
+              (
+                max by (cluster_name, peer_name) (
+                  votequorum_node_state{state="member"}
+                  unless on (instance, cluster_name, node_name) instance:votequorum_silence:seconds > 0
+                )
+                or 0 * group by (cluster_name, peer_name) (
+                  ALERTS{alertname="CorosyncNodeLost", alertstate="firing"}
+                  and on (cluster_name, peer_name) last_over_time(path:votequorum_excluded:count[3m])
+                )
+                or 0 * group by (cluster_name, peer_name) (
+                  ALERTS{alertname="CorosyncNodeLost", alertstate="firing"} and on (cluster_name) ALERTS{alertname="CorosyncClusterDown"}
+                )
+              ) == 0,
               "node_name", "$1", "peer_name", "(.+)"
-            ) == 0
+            )
           for: 10m
           labels:
             severity: warning
