@@ -19,8 +19,9 @@ export const downHeadlines: Readonly<Record<DownCode, string>> = {
   error: "no answer from corosync",
 };
 
+// "crm cluster start" alone is not enough. Pacemaker outlives a crash of corosync, and crm then takes both for started.
 const START_STEP =
-  'start it with "systemctl start corosync", or under Pacemaker with "pcs cluster start" or "crm cluster start"';
+  'start it with "systemctl start corosync"; under Pacemaker, also run "pcs cluster start" or "crm cluster start"';
 const LOG_STEP = `see "journalctl -u corosync", then ${START_STEP}`;
 
 /** @param uid the user as whom the exporter connects */

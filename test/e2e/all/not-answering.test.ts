@@ -47,7 +47,9 @@ test("a corosync that was stopped, has crashed, or was not started after a boot"
   await node.corosync.start();
   await exporter.shows("corosync answers", (scrape) => scrape.value("votequorum_up") === 1);
   await node.corosync.kill();
-  await allSay(node, exporter, "crashed", /crashed or was killed at .*journalctl/);
+  const advice = await allSay(node, exporter, "crashed", /crashed or was killed at .*journalctl/);
+  // After a crash, "crm cluster start" does nothing, so it must not be offered in place of systemctl.
+  assert.match(advice, /"systemctl start corosync"; under Pacemaker, also run/);
 
   await node.powerOff();
   await node.reset();
