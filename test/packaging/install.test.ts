@@ -292,6 +292,24 @@ test("the service regains access to corosync after corosync restarts", async () 
   await debian.run("votequorum-exporter doctor");
 });
 
+test("the service has access to corosync after more starts than systemd allows by default", async () => {
+  // Each start of the service starts this unit. A slow host could not restart the service itself often enough.
+  await debian.run(`
+    systemctl stop corosync
+    for start in $(seq 20); do systemctl start votequorum-exporter-uidgid; done
+    systemctl start corosync`);
+  await showsQuorum();
+});
+
+test("the service has access to corosync if one command starts or restarts both, in either order", async () => {
+  for (const units of ["votequorum-exporter corosync", "corosync votequorum-exporter"]) {
+    await debian.run(`systemctl stop ${units}; systemctl reset-failed; systemctl start ${units}`);
+    await showsQuorum();
+    await debian.run(`systemctl restart ${units}`);
+    await showsQuorum();
+  }
+});
+
 test("inside its sandbox, the service sees that corosync is not running, and the command that it prints starts it", async () => {
   await debian.run("systemctl stop corosync; systemctl restart votequorum-exporter");
   const command = await until("status says how to start corosync", async () => {
@@ -366,8 +384,6 @@ test("a slowly starting exporter does not keep corosync from starting, and is no
   await debian.run(`
     systemctl stop corosync
     systemctl start --no-block votequorum-exporter
-    # While this still runs for the exporter, systemd would not run it again for corosync.
-    systemctl start votequorum-exporter-uidgid
     systemctl start corosync`);
   await removeFault();
   await showsQuorum();
