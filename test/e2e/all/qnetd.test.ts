@@ -44,6 +44,7 @@ test("a qnetd failure raises one ticket for all its clusters, a disconnected clu
   await exporter.stop();
   await exporter.start();
   await shows(device, undefined);
+  await until("a ticket", () => tickets(device).length > 0);
   await qnetd.start();
   await shows(device, healthy);
   assert.deepEqual(tickets(device), ["CorosyncQnetdDown"]);
