@@ -35,8 +35,17 @@ export function clusterDashboard(): Dashboard {
         { panel: failuresTolerated, width: 5 },
         { panel: lastLoss, width: 5 },
       ),
-      row(7, { panel: nodes, width: 17 }, { panel: missingNodes, width: 7 }),
-      row(6, { panel: votes, width: 9 }, { panel: firingAlerts(THIS_CLUSTER), width: 15 }),
+      row(
+        13,
+        { panel: nodes, width: 10 },
+        {
+          rows: [
+            row(7, { panel: missingNodes, width: 7 }, { panel: votes, width: 7 }),
+            row(6, { panel: firingAlerts(THIS_CLUSTER), width: 14 }),
+          ],
+          width: 14,
+        },
+      ),
     ],
     sections: [...networkSections, ...setupSections],
   };
@@ -135,7 +144,8 @@ const lastLoss = stat({
   noValue: "Unknown",
 });
 
-const MAX_NODES = 8;
+/** With the row of the other nodes, 32 rows fit the panel. */
+const MAX_NODES = 31;
 
 const nodes = timeline({
   title: "Quorum on each node",

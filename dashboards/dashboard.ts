@@ -36,14 +36,17 @@ export interface Section {
 }
 
 /** Panels side by side, each with its width. A row has 24 columns. */
-export function row(height: number, ...panels: Row["panels"]): Row {
-  return { height, panels };
+export function row(height: number, ...cells: readonly Cell[]): Row {
+  return { height, cells };
 }
 
 interface Row {
   readonly height: number;
-  readonly panels: readonly { readonly panel: Panel; readonly width: number }[];
+  readonly cells: readonly Cell[];
 }
+
+/** One panel, or lower rows that are stacked beside a tall panel. */
+type Cell = { readonly width: number } & ({ readonly panel: Panel } | { readonly rows: readonly Row[] });
 
 const TAG = "corosync";
 const RUNBOOKS = "https://github.com/votequorum-exporter/votequorum-exporter/blob/main/docs/runbooks/";
@@ -172,13 +175,14 @@ function place({ rows, sections }: Dashboard): (Panel | RowPanel)[] {
     id += 1;
     return { id, gridPos };
   }
-  function placeRows(stacked: readonly Row[], top: number): Panel[] {
-    return stacked.flatMap(({ height, panels }, index) => {
+  function placeRows(stacked: readonly Row[], top: number, left = 0): Panel[] {
+    return stacked.flatMap(({ height, cells }, index) => {
       const y = top + heightOf(stacked.slice(0, index));
-      let x = 0;
-      return panels.map(({ panel, width }) => {
-        const placed = { ...at({ x, y, w: width, h: height }), ...panel };
-        x += width;
+      let x = left;
+      return cells.flatMap((cell) => {
+        const placed =
+          "rows" in cell ? placeRows(cell.rows, y, x) : { ...at({ x, y, w: cell.width, h: height }), ...cell.panel };
+        x += cell.width;
         return placed;
       });
     });

@@ -25,7 +25,7 @@ const members = matrix({
 const RESPONDS = `${current("votequorum_up", THIS_CLUSTER)} == 1`;
 
 const LINK = { down: 0, partlyDown: 1, up: 2, unavailable: 3, unknown: 4 } as const;
-const MAX_LINKS = 16;
+const MAX_LINKS = 31;
 
 const CONNECTED = `corosync_knet_link_connected{${THIS_CLUSTER}}`;
 const ALWAYS_CONNECTED = lowestInStep("corosync_knet_link_connected");
@@ -146,7 +146,7 @@ export const networkSections: readonly Section[] = [
   {
     title: "Links and early warnings",
     rows: [
-      row(9, { panel: links, width: 24 }),
+      row(13, { panel: links, width: 24 }),
       row(9, { panel: tokenHeadroom, width: 8 }, { panel: packetLoss, width: 8 }, { panel: latency, width: 8 }),
     ],
   },

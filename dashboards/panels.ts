@@ -140,7 +140,7 @@ export function timeline(options: TimelineOptions): Panel {
   return {
     ...panel("state-timeline", options),
     // By default a step is one pixel wide, in which a short outage is easy to overlook.
-    maxDataPoints: 300,
+    maxDataPoints: 200,
     ...(minStep !== undefined && { interval: minStep }),
     targets: targetsOf(queries, { range: true }),
     fieldConfig: {

@@ -123,7 +123,9 @@ function rowsOfMany(title: string, usual: string, states: Readonly<Record<string
   const [expr, expected] = rows(title, states);
   return [
     [`(${expr}) != ${stateOf(title, usual)}`, expected],
-    [`count(${expr})`, { "{}": title === LINKS ? 17 : 9 }],
+    [`count(${expr})`, { "{}": 32 }],
+    // The row that the others share has no name.
+    [`count((${expr}) and on (node_name, peer_name) vector(1))`, { "{}": 1 }],
   ];
 }
 
@@ -136,7 +138,7 @@ function totals(counts: Readonly<Record<string, number>>): readonly Check[] {
   return Object.entries(counts).map(([title, count]) => [queryOf(fleet, title), { "{}": count }]);
 }
 
-test("a healthy cluster says yes, and has a row for each of 2 nodes but not for each of 32", withPrometheus, () => {
+test("a healthy cluster says yes, and has a row for each of 2 nodes, and a shared row with 32", withPrometheus, () => {
   assertShown(
     2,
     [{ members: [1, 2] }],
@@ -260,11 +262,11 @@ test(
   "a large cluster has a row for a member without an exporter, and no more rows than usual if none responds",
   withPrometheus,
   () => {
-    const input_series = seriesOf(12, [{ members: upTo(12) }]).filter(
-      ({ series }) => !series.includes('instance="n12"'),
+    const input_series = seriesOf(32, [{ members: upTo(32) }]).filter(
+      ({ series }) => !series.includes('instance="n32"'),
     );
-    assertAnswers(input_series, rowsOfMany(TIMELINE, "quorum", { n12: "unmonitored" }));
-    assertShown(12, [], rowsOfMany(TIMELINE, "unreachable"));
+    assertAnswers(input_series, rowsOfMany(TIMELINE, "quorum", { n32: "unmonitored" }));
+    assertShown(32, [], rowsOfMany(TIMELINE, "unreachable"));
   },
 );
 
