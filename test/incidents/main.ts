@@ -1,4 +1,5 @@
 // `npm run incidents`: see the help below.
+import { setTimeout as sleep } from "node:timers/promises";
 import { parseArgs } from "node:util";
 import { playWithNtfy } from "../alerting/messages/play.ts";
 import { messageIncidents } from "../alerting/messages/rows.ts";
@@ -23,6 +24,12 @@ ${Object.entries(SETUPS)
 Rows:
 ${incidents.map(({ name, what }) => `  ${name.padEnd(20)} ${what}`).join("\n")}
 `;
+
+/**
+ * A row needs the CPUs while its cluster starts and for its first fault, and then mostly waits. Rows that start together
+ * hold up each other's nodes for seconds, which is another incident than the one that they expect.
+ */
+const BETWEEN_STARTS_MS = 30_000;
 
 interface Result {
   readonly isRight: boolean;
@@ -53,9 +60,13 @@ async function main(argv: readonly string[]): Promise<number> {
     .filter(({ name }) => names.length === 0 || names.includes(name))
     .sort((a, b) => secondsOf(b) - secondsOf(a));
   const results = new Map<string, Result>();
+  let nextTurn = Promise.resolve();
   async function playNext(): Promise<void> {
     const incident = waiting.shift();
     if (incident === undefined) return;
+    const turn = nextTurn;
+    nextTurn = turn.then(() => sleep(BETWEEN_STARTS_MS));
+    await turn;
     results.set(incident.name, await playAndPrint(incident, setups));
     await playNext();
   }
