@@ -6,9 +6,13 @@ import { connect } from "node:net";
 import { Readable } from "node:stream";
 import type { Cluster, ClusterNode } from "./cluster.ts";
 import { launchCommand, type LaunchOptions } from "./launcher.ts";
+import { BOOT_ID } from "./machine.ts";
 import { parseSamples, type Scrape } from "./samples.ts";
 import { createService, type Service } from "./service.ts";
 import { until } from "./until.ts";
+
+/** On the disk of the node, so that it survives `powerOff()`. */
+const JOURNAL = "/var/lib/corosync/journal.jsonl";
 
 /** Port, address, TLS and login say how the lab reaches the exporter. Its flags have to match. */
 export interface ExporterOptions extends LaunchOptions {
@@ -41,11 +45,9 @@ export async function startExporter(
   const url = `${tls === undefined ? "http" : "https"}://${address}:${port}`;
   const get = (path: string) => request(`${url}${path}`, options);
 
-  // On the disk of the node, so that it survives `powerOff()`.
-  const journal = "--journal.path=/var/lib/corosync/journal.jsonl";
   const service = createService(
     node,
-    [...launchCommand(options), journal, ...flags],
+    [...launchCommand(options), `--journal.path=${JOURNAL}`, ...flags],
     async () => (options.waitFor === "port" ? accepts(address, port) : (await get("/-/healthy")).ok),
     "votequorum-exporter",
   );
@@ -81,6 +83,11 @@ export async function startExporters(
 /** An exporter shows quorum before it has read names and settings from cmap. */
 export async function untilConfigured({ shows }: Exporter): Promise<void> {
   await shows("the configuration", (scrape) => scrape.value("corosync_config_hash") !== undefined);
+}
+
+/** An exporter answers before its first write to the journal, without which the next one cannot know of a reset. */
+export async function untilBootIsRecorded(node: ClusterNode): Promise<void> {
+  await until(`the journal of ${node.name} has its boot ID`, () => node.run(`grep -Ff ${BOOT_ID} ${JOURNAL}`));
 }
 
 async function accepts(host: string, port: number): Promise<true> {

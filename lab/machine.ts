@@ -5,7 +5,7 @@ import { mkdir, writeFile } from "node:fs/promises";
 import { dirname } from "node:path";
 import { collect, kill, run, spawn } from "./process.ts";
 
-const BOOT_ID = "/proc/sys/kernel/random/boot_id";
+export const BOOT_ID = "/proc/sys/kernel/random/boot_id";
 
 // For the exporter's control socket. On a real host, systemd creates it.
 const CREATE_RUNTIME_FOLDER = "mkdir --mode=777 /run/votequorum-exporter";

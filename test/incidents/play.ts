@@ -1,7 +1,7 @@
 // Simulates one incident on a separate cluster, and checks the notifications.
 import { setTimeout as sleep } from "node:timers/promises";
 import { type Cluster, type ClusterOptions, startCluster } from "../../lab/cluster.ts";
-import { startExporters } from "../../lab/exporter.ts";
+import { startExporters, untilBootIsRecorded } from "../../lab/exporter.ts";
 import { startMonitoring, type Webhook } from "../../lab/monitoring.ts";
 import { until } from "../../lab/until.ts";
 import { startRecorder } from "../alerting/delivery/recorder.ts";
@@ -81,6 +81,7 @@ async function withWebhook(incident: WebhookIncident, cluster: Cluster): Promise
   using receiver = await startRecorder(cluster.hostAddress);
   const exporters = await startExporters(cluster, [`--webhook.url=${receiver.url}`, `--heartbeat.url=${receiver.url}`]);
   await until("a heartbeat of each node", () => receiver.requests.length >= incident.nodes);
+  await Promise.all(cluster.nodes.map(untilBootIsRecorded));
   const stage = { cluster, exporters, monitoring: undefined, receiver };
   const times = await playSteps(stage, incident.steps);
   return judgeMessages(incident, { notifications: receiver.messages(), ...times });
