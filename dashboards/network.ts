@@ -25,6 +25,7 @@ const members = matrix({
 const RESPONDS = `${current("votequorum_up", THIS_CLUSTER)} == 1`;
 
 const LINK = { down: 0, partlyDown: 1, up: 2, unavailable: 3, unknown: 4 } as const;
+/** With the row of the other links, 32 rows fit the panel. */
 const MAX_LINKS = 31;
 
 const CONNECTED = `corosync_knet_link_connected{${THIS_CLUSTER}}`;

@@ -86,8 +86,8 @@ export async function untilConfigured({ shows }: Exporter): Promise<void> {
 }
 
 /** An exporter answers before its first write to the journal, without which the next one cannot know of a reset. */
-export async function untilBootIsRecorded(node: ClusterNode): Promise<void> {
-  await until(`the journal of ${node.name} has its boot ID`, () => node.run(`grep -Ff ${BOOT_ID} ${JOURNAL}`));
+export async function untilBootIsRecorded(node: ClusterNode, journal = JOURNAL): Promise<void> {
+  await until(`the journal of ${node.name} has its boot ID`, () => node.run(`grep -Ff ${BOOT_ID} ${journal}`));
 }
 
 async function accepts(host: string, port: number): Promise<true> {

@@ -81,7 +81,7 @@ async function withWebhook(incident: WebhookIncident, cluster: Cluster): Promise
   using receiver = await startRecorder(cluster.hostAddress);
   const exporters = await startExporters(cluster, [`--webhook.url=${receiver.url}`, `--heartbeat.url=${receiver.url}`]);
   await until("a heartbeat of each node", () => receiver.requests.length >= incident.nodes);
-  await Promise.all(cluster.nodes.map(untilBootIsRecorded));
+  await Promise.all(cluster.nodes.map((node) => untilBootIsRecorded(node)));
   const stage = { cluster, exporters, monitoring: undefined, receiver };
   const times = await playSteps(stage, incident.steps);
   return judgeMessages(incident, { notifications: receiver.messages(), ...times });

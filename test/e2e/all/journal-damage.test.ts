@@ -4,7 +4,7 @@ import { readFileSync } from "node:fs";
 import { after, before, test } from "node:test";
 import fc from "fast-check";
 import { type Cluster, type ClusterNode, startCluster } from "../../../lab/cluster.ts";
-import { type Exporter, startExporter } from "../../../lab/exporter.ts";
+import { type Exporter, startExporter, untilBootIsRecorded } from "../../../lab/exporter.ts";
 import { startAlertmanager } from "../../../lab/monitoring.ts";
 import { until } from "../../../lab/until.ts";
 
@@ -46,11 +46,10 @@ async function changeBootId(node: ClusterNode): Promise<void> {
 test("a clean reboot with a full disk does not raise CorosyncNodeReset, but an unclean one does once there is space again", async () => {
   const node = cluster.node(1);
   await node.run("mkdir /run/disk && mount -t tmpfs -o size=64k tmpfs /run/disk");
-  const flags = ["--journal.path=/run/disk/journal", `--alertmanager.url=${alertmanagerUrl}`];
+  const journal = "/run/disk/journal";
+  const flags = [`--journal.path=${journal}`, `--alertmanager.url=${alertmanagerUrl}`];
   const exporter = await startExporter(node, flags);
-  const untilSaved = () =>
-    until("the journal has this boot", () => node.run("grep -qf /proc/sys/kernel/random/boot_id /run/disk/journal"));
-  await untilSaved();
+  await untilBootIsRecorded(node, journal);
   await node.run("cat /dev/zero >/run/disk/filler || true");
   await until("a write has failed", async () => {
     await node.run("corosync-quorumtool -e 4 && corosync-quorumtool -e 3");
@@ -66,7 +65,7 @@ test("a clean reboot with a full disk does not raise CorosyncNodeReset, but an u
 
   await node.run("rm /run/disk/filler");
   await exporter.service.start();
-  await untilSaved();
+  await untilBootIsRecorded(node, journal);
   await exporter.service.kill();
   await changeBootId(node);
   await exporter.service.start();
