@@ -18,9 +18,15 @@ const routeSchema = v.object({
 });
 const neighbourSchema = v.object({ lladdr: v.optional(v.string()) });
 const forwardingSchema = v.object({ mac: v.string(), ifname: v.optional(v.string(), "") });
-const linkSchema = v.object({ link_netnsid: v.optional(v.number()) });
+const linkSchema = v.object({
+  /** The device under a VLAN, or the other end of a veth pair. */
+  link: v.nullish(v.string()),
+  link_netnsid: v.optional(v.number()),
+  linkinfo: v.optional(v.object({ info_kind: v.optional(v.string()) })),
+});
 
 type Route = v.InferOutput<typeof routeSchema>;
+type Link = v.InferOutput<typeof linkSchema>;
 
 /** Where qnetd is, as seen from this host. */
 type QnetdPlace =
@@ -101,6 +107,7 @@ async function locateQnetd(host: HostAccess, qnetd: string): Promise<QnetdPlace>
   if (GUEST_PORT.test(route.dev)) return inGuest(route, route.dev);
   const ports = await bridgePortsTo(host, route);
   if (ports.error !== undefined) return { kind: "unknown", reason: ports.error };
+  if (ports.entries.length === 0) return placeWithoutPort(host, route.dev);
   for (const port of ports.entries) {
     const place = await placeBehindPort(host, route, port);
     if (place.kind !== "elsewhere") return place;
@@ -108,7 +115,7 @@ async function locateQnetd(host: HostAccess, qnetd: string): Promise<QnetdPlace>
   return { kind: "elsewhere" };
 }
 
-/** The ports behind which the next hop is. The kernel knows them, because corosync-qdevice sends heartbeats. */
+/** The ports behind which the next hop is. The kernel learns them from the heartbeats of corosync-qdevice. */
 async function bridgePortsTo(host: HostAccess, { dst, dev, gateway }: Route): Promise<Listing<string>> {
   const nextHop = gateway ?? dst;
   if (nextHop === undefined) return { entries: [] };
@@ -122,14 +129,31 @@ async function bridgePortsTo(host: HostAccess, { dst, dev, gateway }: Route): Pr
   return { entries: table.entries.filter(({ mac }) => mac === address).map(({ ifname }) => ifname) };
 }
 
+/**
+ * A missing port is an answer only if the route has no bridge. The kernel can forget a bridge's neighbours between two
+ * heartbeats, for example when a new port changes the bridge's address.
+ */
+async function placeWithoutPort(host: HostAccess, device: string): Promise<QnetdPlace> {
+  const { entries, error } = await describeLink(host, device);
+  if (error !== undefined) return { kind: "unknown", reason: error };
+  const { link: parent, linkinfo } = entries[0] ?? {};
+  if (linkinfo?.info_kind === "vlan" && parent) return placeWithoutPort(host, parent);
+  if (linkinfo?.info_kind !== "bridge") return { kind: "elsewhere" };
+  return { kind: "unknown", reason: `the bridge ${device} does not know the port to it at the moment` };
+}
+
 async function placeBehindPort(host: HostAccess, route: Route, port: string): Promise<QnetdPlace> {
   if (GUEST_PORT.test(port)) return inGuest(route, port);
   if (port.startsWith("tap")) return { kind: "unknown", reason: `its port ${port} can belong to a guest or to a VPN` };
   if (!port.startsWith("veth")) return { kind: "elsewhere" };
   // The other end is in a container if it is in another network namespace. Otherwise the pair joins two bridges.
-  const { entries, error } = await listEntries(host, "ip", ["link", "show", "dev", port], linkSchema);
+  const { entries, error } = await describeLink(host, port);
   if (error !== undefined) return { kind: "unknown", reason: error };
   return entries[0]?.link_netnsid === undefined ? { kind: "elsewhere" } : inGuest(route, port);
+}
+
+function describeLink(host: HostAccess, device: string): Promise<Listing<Link>> {
+  return listEntries(host, "ip", ["-details", "link", "show", "dev", device], linkSchema);
 }
 
 function inGuest({ gateway }: Route, port: string): QnetdPlace {

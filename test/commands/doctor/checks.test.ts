@@ -48,6 +48,11 @@ function withTools(t: TestContext, host: HostAccess, tools: Texts): HostAccess {
   return { ...host, run: createHostAccess({ PATH: folder }, []).run };
 }
 
+/** Returns a shell command that prints these entries as the programs of iproute2 do. */
+function prints(...entries: readonly object[]): string {
+  return `echo '${JSON.stringify(entries)}'`;
+}
+
 function textOf(checks: readonly CheckResult[]): string {
   return checks.map(({ outcome, text }) => `${outcome}: ${text}`).join("\n");
 }
@@ -281,7 +286,6 @@ test("doctor warns if qnetd runs on this node or in one of its guests, but not b
   const status = withConfig(seenBy(1), { quorum: { "quorum.device.net.host": "10.0.0.9" } });
   const mac = "bc:24:11:00:00:09";
   async function said(route: object, port: string, tools: Texts = {}, link: object = {}): Promise<string> {
-    const prints = (entry: object) => `echo '${JSON.stringify([entry])}'`;
     const toQnetd = prints({ dst: "10.0.0.9", dev: "vmbr0", ...route });
     const host = withTools(t, hostWith({}), {
       ip: `case "$*" in *neigh*) ${prints({ lladdr: mac })} ;; *link*) ${prints(link)} ;; *10.0.0.9) ${toQnetd} ;; esac`,
@@ -304,6 +308,32 @@ test("doctor warns if qnetd runs on this node or in one of its guests, but not b
   ] as const)
     assert.match(await said({}, "eno1", tools), reason);
   assert.match(textOf(await checkQnetdRoute(withTools(t, hostWith({}), {}), status)), /because ip is not installed/);
+});
+
+test("doctor says that it cannot place qnetd if a bridge does not know its port, but not if the route has no bridge", async (t) => {
+  const status = withConfig(seenBy(1), { quorum: { "quorum.device.net.host": "10.0.0.9" } });
+  const links = {
+    vmbr0: { linkinfo: { info_kind: "bridge" } },
+    "vmbr0.7": { link: "vmbr0", linkinfo: { info_kind: "vlan" } },
+    eno1: {},
+    "eno1.7": { link: "eno1", linkinfo: { info_kind: "vlan" } },
+    wg0: { linkinfo: { info_kind: "wireguard" } },
+    tun0: { link: null, linkinfo: { info_kind: "tun" } },
+  };
+  const linkCases = Object.entries(links).map(([name, link]) => `*link*" ${name}") ${prints(link)} ;;`);
+  async function said(dev: string, neighbour: string): Promise<string> {
+    const toQnetd = prints({ dst: "10.0.0.9", dev });
+    const host = withTools(t, hostWith({}), {
+      ip: `case "$*" in *neigh*) ${neighbour} ;; ${linkCases.join(" ")} *10.0.0.9) ${toQnetd} ;; esac`,
+      bridge: prints({ mac: "bc:24:11:00:00:01", ifname: "tap100i0" }),
+    });
+    return textOf(await checkQnetdRoute(host, status));
+  }
+  for (const neighbour of [prints(), prints({ state: ["FAILED"] }), prints({ lladdr: "bc:24:11:00:00:09" })]) {
+    for (const dev of ["vmbr0", "vmbr0.7"])
+      assert.match(await said(dev, neighbour), /^warning: It was not checked .* the bridge vmbr0 does not know/);
+    for (const dev of ["eno1", "eno1.7", "wg0", "tun0"]) assert.equal(await said(dev, neighbour), "");
+  }
 });
 
 test("a program is found in the system's folders although the PATH lacks them, as that of cron does", async (t) => {
