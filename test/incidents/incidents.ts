@@ -342,8 +342,10 @@ export const incidents: readonly Incident[] = [
   },
   {
     name: "only-link-flapping",
-    what: "the only link of a node goes down for half a second again and again",
-    steps: [...flappingLink("ring0", 20, { down: 0.4, up: 15 }), "wait 120"],
+    what: "the only link of a node goes down for 2 s again and again",
+    // Each flap costs the token. With the lab's short timers, a command that starts late can also cost quorum.
+    cluster: { nodes: 5, timers: "default" },
+    steps: [...flappingLink("ring0", 20, { down: 2, up: 13 }), "wait 120"],
     pages: 0,
     tickets: 1,
   },
