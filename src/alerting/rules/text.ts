@@ -182,7 +182,10 @@ function describeQuorumLoss(
   const areVotesOutdated = (state.polledAt?.monotonicMs ?? 0) < beganAt.monotonicMs;
   if (phase.kind === "firing" && areVotesOutdated) return `${self} has lost quorum.`;
   const absent = nonMemberNames(quorum);
-  const sentences = [`${self}: ${quorumSummaryText(quorum)}.`];
+  // After a short loss, Alertmanager may send its first notification only when quorum is back.
+  const isBack = phase.kind === "recovering" && quorum.quorate;
+  const subject = isBack ? `${self} was without quorum, and has it again` : self;
+  const sentences = [`${subject}: ${quorumSummaryText(quorum)}.`];
   if (!quorum.quorate) sentences.push("Its services are blocked, and it may be fenced.");
   if (absent.length > 0) sentences.push(`Missing: ${nodeListText(absent, state)}.`);
   return [

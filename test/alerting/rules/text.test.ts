@@ -63,6 +63,19 @@ test("a quorum alert names votes only after the next poll, and its description n
   assert.match(node.description(LOSS), /: quorate, 3 of 3 votes[^.]*\.$/);
 });
 
+test("a quorum alert that still fires after quorum has returned says so, and a node that never lost it does not", () => {
+  const node = scriptedNode();
+  assert.doesNotMatch(node.description(LOSS), /again/);
+  node.cutTo([1]);
+  node.form(ALL);
+  node.wait(1);
+  assert.equal(node.alert(LOSS).phase.kind, "recovering");
+  assert.match(
+    node.description(LOSS),
+    /^Node node1 of cluster prod was without quorum, and has it again: quorate, 3 of 3/,
+  );
+});
+
 test("the text of a page says whether corosync has crashed, hangs, was stopped after the alert began, or keeps failing", () => {
   for (const [condition, expected] of [
     ["crashed", /corosync has crashed\..* fenced\.$/],
