@@ -10,7 +10,8 @@ route:
     - matchers: ['alertname=~"(Corosync|Votequorum).+"']
       receiver: tickets
       group_by: [cluster_name, alertname]
-      group_wait: 1m
+      # Nodes are scraped at different times, so their alerts for one fault can begin an evaluation apart, which is 70s.
+      group_wait: 80s
       group_interval: 5m
       repeat_interval: 4d
       routes:

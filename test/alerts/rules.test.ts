@@ -17,6 +17,8 @@ const REPOSITORY = "https://github.com/votequorum-exporter/votequorum-exporter";
 const groups = WITH_PUSH_RULES.flatMap(groupsIn);
 const alerts = rules.filter((rule) => rule.alert !== undefined);
 
+const secondsOf = (duration: string) => parseInt(duration) * (duration.endsWith("m") ? 60 : 1);
+
 test("promtool accepts the rules and their tests", needs("prometheus"), () => {
   run("promtool", "check", "rules", "--lint-fatal", ...WITH_PUSH_RULES);
   run("promtool", "test", "rules", RULE_TESTS);
@@ -102,6 +104,12 @@ test("an alert inhibits only those of its own severity, so that a ticket never s
   for (const { equal } of inhibit_rules) assert.ok(equal.includes("severity"), equal.join());
 });
 
+test("a ticket waits for the next evaluation, so that a fault on nodes that are scraped apart is one notification", () => {
+  const example = readYaml(EXAMPLE) as { route: { routes: readonly [{ group_wait: string }] } };
+  const [tickets] = example.route.routes;
+  for (const { name, interval } of groups) assert.ok(secondsOf(tickets.group_wait) > secondsOf(interval), name);
+});
+
 test("no group has more rules than Mimir accepts by default", () => {
   for (const group of groups) assert.ok(group.rules.length <= 20);
 });
@@ -114,7 +122,6 @@ test("each group has an interval that Grafana-managed alerting accepts: a multip
 // Prometheus sends a firing alert again once more than a minute has passed, and lets it expire after four intervals or
 // minutes. A restart begins with two evaluations that restore `for`, but only one of 10 minutes or more.
 test("after a restart of Prometheus that takes a minute, each alert fires again before it has expired", () => {
-  const secondsOf = (duration: string) => parseInt(duration) * (duration.endsWith("m") ? 60 : 1);
   for (const group of groups) {
     const interval = secondsOf(group.interval);
     const inEvaluations = (seconds: number) => Math.ceil(seconds / interval) * interval;

@@ -38,10 +38,10 @@ const restart = ["kill alertmanagers", "wait 3", "start alertmanagers"];
 const untilTicket = "wait 390";
 
 /** Early warnings need 11 bad minutes, then an evaluation and group_wait. A second ticket would follow soon after. */
-const untilEarlyWarning = "wait 960";
+const untilEarlyWarning = "wait 980";
 
 /** A `for` of 10 minutes takes 9 evaluations of 70 s. Before it come a scrape and two evaluations, and then group_wait. */
-const untilLasting = "wait 810";
+const untilLasting = "wait 830";
 
 /** The token timeout is 3.65 s. */
 const defaultTimers: ClusterOptions = { nodes: 3, timers: "default" };
