@@ -6,7 +6,7 @@ import { test } from "node:test";
 import * as v from "valibot";
 import { parse } from "yaml";
 import { assertRuleTests, type InputSeries, type RuleTest, WITHOUT_PUSH_RULES } from "./promtool.ts";
-import { groupsIn } from "./shipped.ts";
+import { groupsIn, secondsOf } from "./shipped.ts";
 
 const caseSchema = v.object({
   interval: v.string(),
@@ -68,9 +68,4 @@ function expand(term: string): readonly string[] {
   if (start === undefined) return [term];
   if (start === "_") return Array<string>(Number(times)).fill("_");
   return Array.from({ length: Number(times) + 1 }, (_, index) => String(Number(start) + index * Number(step)));
-}
-
-function secondsOf(duration: string): number {
-  const [, hours = 0, minutes = 0, seconds = 0] = /^(?:(\d+)h)?(?:(\d+)m)?(?:(\d+)s)?$/.exec(duration) ?? [];
-  return (Number(hours) * 60 + Number(minutes)) * 60 + Number(seconds);
 }

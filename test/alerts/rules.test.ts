@@ -9,15 +9,13 @@ import { metricSections } from "../../src/metrics/metrics.ts";
 import { needs } from "../needs.ts";
 import { chainsOf } from "./clauses.ts";
 import { assertRuleTests, WITH_PUSH_RULES } from "./promtool.ts";
-import { groupsIn, rules } from "./shipped.ts";
+import { groupsIn, rules, secondsOf } from "./shipped.ts";
 
 const RULE_TESTS = "test/alerts/rules.test.yml";
 const REPOSITORY = "https://github.com/votequorum-exporter/votequorum-exporter";
 
 const groups = WITH_PUSH_RULES.flatMap(groupsIn);
 const alerts = rules.filter((rule) => rule.alert !== undefined);
-
-const secondsOf = (duration: string) => parseInt(duration) * (duration.endsWith("m") ? 60 : 1);
 
 test("promtool accepts the rules and their tests", needs("prometheus"), () => {
   run("promtool", "check", "rules", "--lint-fatal", ...WITH_PUSH_RULES);

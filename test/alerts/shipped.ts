@@ -26,3 +26,8 @@ export function groupsIn(file: string): readonly RuleGroup[] {
   const schema = v.object({ groups: v.array(groupSchema) });
   return v.parse(schema, parse(readFileSync(file, "utf8"))).groups;
 }
+
+export function secondsOf(duration: string): number {
+  const [, hours = 0, minutes = 0, seconds = 0] = /^(?:(\d+)h)?(?:(\d+)m)?(?:(\d+)s)?$/.exec(duration) ?? [];
+  return (Number(hours) * 60 + Number(minutes)) * 60 + Number(seconds);
+}
