@@ -11,6 +11,7 @@ import {
   VariableRefresh,
   VariableSort,
 } from "@grafana/schema";
+import { RUNBOOKS_URL } from "../scripts/homepage.ts";
 import { colours } from "./fields.ts";
 import { datasource } from "./panels.ts";
 import { THIS_CLUSTER } from "./queries.ts";
@@ -49,10 +50,9 @@ interface Row {
 type Cell = { readonly width: number } & ({ readonly panel: Panel } | { readonly rows: readonly Row[] });
 
 const TAG = "corosync";
-const RUNBOOKS = "https://github.com/votequorum-exporter/votequorum-exporter/blob/main/docs/runbooks/";
 
 /** For a column with names of alerts. */
-export const runbookLink = { title: "Open the runbook", url: `${RUNBOOKS}\${__value.text}.md` };
+export const runbookLink = { title: "Open the runbook", url: `${RUNBOOKS_URL}/\${__value.text}.md` };
 
 export const clusterColumn: Column = {
   heading: "Cluster",
@@ -78,7 +78,14 @@ export function dashboardJson(dashboard: Dashboard): GrafanaDashboard {
     graphTooltip: DashboardCursorSync.Crosshair,
     links: [
       { ...plainLink, type: "dashboards", title: "Corosync", tags: [TAG], includeVars: true, keepTime: true },
-      { ...plainLink, type: "link", title: "Runbooks", icon: "doc", url: `${RUNBOOKS}README.md`, targetBlank: true },
+      {
+        ...plainLink,
+        type: "link",
+        title: "Runbooks",
+        icon: "doc",
+        url: `${RUNBOOKS_URL}/README.md`,
+        targetBlank: true,
+      },
     ],
     templating: { list: [datasourceVariable, ...(isOfOneCluster ? [clusterVariable] : [])] },
     annotations: {

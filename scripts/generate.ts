@@ -1,4 +1,4 @@
-// Generates pages and dashboards from source code. With --check, only reports outdated files.
+// Generates pages, dashboards and links to the runbooks. With --check, only reports outdated files.
 import { readFileSync, writeFileSync } from "node:fs";
 import { format, resolveConfig } from "prettier";
 import { clusterDashboard } from "../dashboards/cluster.ts";
@@ -7,17 +7,22 @@ import { fleetDashboard } from "../dashboards/fleet.ts";
 import { referencePage } from "../src/commands/help/markdown.ts";
 import { metricSections } from "../src/metrics/metrics.ts";
 import type { MetricDefinition } from "../src/metrics/section.ts";
+import { RUNBOOKS_URL, withRunbookUrls } from "./homepage.ts";
 import { openapiDocument } from "./openapi.ts";
 import { prometheusRule } from "./prometheus-rule.ts";
 import { runbookIndex } from "./runbook-index.ts";
 
 const NOTE = '<!-- Written by "npm run generate" (scripts/generate.ts); do not edit. -->';
 
-const pages: Readonly<Record<string, () => string>> = {
+const pages: Readonly<Record<string, (path: string) => string>> = {
   "docs/reference/commands.md": () => `${NOTE}\n\n${referencePage()}`,
   "docs/openapi.yaml": openapiDocument,
   "docs/reference/metrics.md": metricsPage,
   "docs/runbooks/README.md": () => `${NOTE}\n\n${runbookIndex()}`,
+  "src/alerting/rules/runbooks-url.ts": runbooksUrlModule,
+  // The rule files come before the resources that are made from them.
+  "alerts/votequorum.rules.yml": ruleFile,
+  "alerts/qnetd.rules.yml": ruleFile,
   "alerts/prometheusrule.yml": () => prometheusRule("votequorum-exporter", ["votequorum", "qnetd"]),
   "alerts/prometheusrule-push.yml": () => prometheusRule("votequorum-exporter-push", ["push"]),
   "dashboards/votequorum-cluster.json": () => JSON.stringify(dashboardJson(clusterDashboard())),
@@ -26,13 +31,23 @@ const pages: Readonly<Record<string, () => string>> = {
 
 const isCheck = process.argv.includes("--check");
 for (const [path, page] of Object.entries(pages)) {
-  const text = await format(page(), { ...(await resolveConfig(path)), filepath: path });
+  const text = await format(page(path), { ...(await resolveConfig(path)), filepath: path });
   if (!isCheck) {
     writeFileSync(path, text);
   } else if (readFileSync(path, "utf8") !== text) {
     process.stderr.write(`${path} is out of date: run npm run generate\n`);
     process.exitCode = 1;
   }
+}
+
+function runbooksUrlModule(): string {
+  return `// Written by "npm run generate" from "homepage" in package.json; do not edit.
+export const RUNBOOKS_URL = ${JSON.stringify(RUNBOOKS_URL)};`;
+}
+
+/** A rule file is written by hand, except for the address in its links. */
+function ruleFile(path: string): string {
+  return withRunbookUrls(readFileSync(path, "utf8"));
 }
 
 function metricsPage(): string {

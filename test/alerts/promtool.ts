@@ -1,9 +1,10 @@
 // Runs generated unit tests of the shipped rules in promtool.
 import assert from "node:assert/strict";
 import { spawnSync } from "node:child_process";
-import { mkdtempSync, rmSync, writeFileSync } from "node:fs";
+import { mkdtempSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join, resolve } from "node:path";
+import { withRunbookUrls } from "../../scripts/homepage.ts";
 import { groupsIn } from "./shipped.ts";
 
 export interface InputSeries {
@@ -33,8 +34,6 @@ export function assertRuleTests(
   evaluationInterval = "1m",
   ruleFiles: readonly string[] = WITHOUT_PUSH_RULES,
 ): void {
-  const directory = mkdtempSync(join(tmpdir(), "rule-tests-"));
-  const path = join(directory, "test.yml");
   const content = {
     rule_files: ruleFiles.map((file) => resolve(file)),
     evaluation_interval: evaluationInterval,
@@ -42,9 +41,21 @@ export function assertRuleTests(
     group_eval_order: ruleFiles.flatMap(groupsIn).map(({ name }) => name),
     tests,
   };
+  // JSON is YAML.
+  assertPromtoolPasses(JSON.stringify(content));
+}
+
+/** Runs a file of tests in which each `runbook_url` is only the name of a file. promtool compares the whole link. */
+export function assertRuleTestFile(path: string): void {
+  const yaml = withRunbookUrls(readFileSync(path, "utf8"));
+  assertPromtoolPasses(yaml.replaceAll("../../alerts/", `${resolve("alerts")}/`));
+}
+
+function assertPromtoolPasses(yaml: string): void {
+  const directory = mkdtempSync(join(tmpdir(), "rule-tests-"));
+  const path = join(directory, "test.yml");
   try {
-    // JSON is YAML.
-    writeFileSync(path, JSON.stringify(content));
+    writeFileSync(path, yaml);
     const { status, stdout, stderr } = spawnSync("promtool", ["test", "rules", path], { encoding: "utf8" });
     assert.equal(status, 0, `${stdout}${stderr}`);
   } finally {

@@ -3,11 +3,12 @@ import { execFileSync } from "node:child_process";
 import { readFileSync } from "node:fs";
 import { test } from "node:test";
 import { parse } from "yaml";
+import { assertRuleTestFile } from "./promtool.ts";
 
 test("a dead qnetd host or a cluster that is disconnected from it raises one ticket, without further tickets for the nodes", () => {
   const rules = "alerts/qnetd.rules.yml";
   execFileSync("promtool", ["check", "rules", "--lint-fatal", rules]);
-  execFileSync("promtool", ["test", "rules", "test/alerts/qnetd.test.yml"]);
+  assertRuleTestFile("test/alerts/qnetd.test.yml");
 });
 
 test("each alert about a quorum device links to its runbook, and the links in the rules of 0.1.0 still lead to a section", () => {

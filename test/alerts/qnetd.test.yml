@@ -1,5 +1,5 @@
 # For each alert about a quorum device: what fires it, and beside it what looks alike and must not.
-# promtool test rules test/alerts/qnetd.test.yml
+# `npm test -- test/alerts/qnetd.slow.test.ts` puts the address before each runbook_url, and runs this file in promtool.
 rule_files: [../../alerts/qnetd.rules.yml, ../../alerts/votequorum.rules.yml]
 evaluation_interval: 15s
 tests:
@@ -53,12 +53,12 @@ tests:
             exp_annotations:
               summary: A quorum device is down or unreachable.
               description: "corosync-qnetd is not responding to its exporter at dead. Clusters that use this quorum device: 3."
-              runbook_url: https://github.com/votequorum-exporter/votequorum-exporter/blob/main/docs/runbooks/CorosyncQnetdDown.md
+              runbook_url: CorosyncQnetdDown.md
           - exp_labels: { severity: warning, job: q, instance: "off" }
             exp_annotations:
               summary: A quorum device is down or unreachable.
               description: "The quorum device at off does not respond. corosync-qnetd, its host, the network or only the exporter is down. Clusters that use this quorum device: 1."
-              runbook_url: https://github.com/votequorum-exporter/votequorum-exporter/blob/main/docs/runbooks/CorosyncQnetdDown.md
+              runbook_url: CorosyncQnetdDown.md
       - { <<: *down, eval_time: 8h }
       - eval_time: 15m
         alertname: CorosyncQnetdClusterDisconnected
@@ -123,7 +123,7 @@ tests:
             exp_annotations:
               summary: A cluster is no longer connected to its quorum device.
               description: "No node of cluster cut is connected to the quorum device at d1."
-              runbook_url: https://github.com/votequorum-exporter/votequorum-exporter/blob/main/docs/runbooks/CorosyncQnetdClusterDisconnected.md
+              runbook_url: CorosyncQnetdClusterDisconnected.md
       - { eval_time: 20m, alertname: CorosyncQnetdDown, exp_alerts: [] }
       # The quorum device cannot know why a single node has no vote: that one is for its cluster.
       - eval_time: 20m
@@ -133,12 +133,12 @@ tests:
             exp_annotations:
               summary: A cluster's quorum device is not voting.
               description: "The quorum device of cluster half is not voting for 1 of its nodes."
-              runbook_url: https://github.com/votequorum-exporter/votequorum-exporter/blob/main/docs/runbooks/CorosyncQdeviceNotVoting.md
+              runbook_url: CorosyncQdeviceNotVoting.md
           - exp_labels: { severity: warning, cluster_name: moved }
             exp_annotations:
               summary: A cluster's quorum device is not voting.
               description: "The quorum device of cluster moved is not voting for 1 of its nodes."
-              runbook_url: https://github.com/votequorum-exporter/votequorum-exporter/blob/main/docs/runbooks/CorosyncQdeviceNotVoting.md
+              runbook_url: CorosyncQdeviceNotVoting.md
 
   - name: the exporter has never reached corosync-qnetd, and that of another host is down
     interval: 15s

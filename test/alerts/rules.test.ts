@@ -8,18 +8,17 @@ import { parse } from "yaml";
 import { metricSections } from "../../src/metrics/metrics.ts";
 import { needs } from "../needs.ts";
 import { chainsOf } from "./clauses.ts";
-import { assertRuleTests, WITH_PUSH_RULES } from "./promtool.ts";
+import { assertRuleTestFile, assertRuleTests, WITH_PUSH_RULES } from "./promtool.ts";
 import { groupsIn, rules, secondsOf } from "./shipped.ts";
 
 const RULE_TESTS = "test/alerts/rules.test.yml";
-const REPOSITORY = "https://github.com/votequorum-exporter/votequorum-exporter";
 
 const groups = WITH_PUSH_RULES.flatMap(groupsIn);
 const alerts = rules.filter((rule) => rule.alert !== undefined);
 
 test("promtool accepts the rules and their tests", needs("prometheus"), () => {
   run("promtool", "check", "rules", "--lint-fatal", ...WITH_PUSH_RULES);
-  run("promtool", "test", "rules", RULE_TESTS);
+  assertRuleTestFile(RULE_TESTS);
 });
 
 // Not in rules.test.yml, where eight hours of evaluations every 15 s would take most of the time.
@@ -189,7 +188,8 @@ test("rules use existing metrics", () => {
 });
 
 test("each alert links to its runbook", () => {
-  const url = (name: string) => `${REPOSITORY}/blob/main/docs/runbooks/${name}.md`;
+  const { homepage } = readYaml("package.json") as { homepage: string };
+  const url = (name: string) => `${homepage}/blob/main/docs/runbooks/${name}.md`;
   for (const { alert = "", annotations } of alerts) {
     assert.equal(annotations?.["runbook_url"], url(alert));
   }

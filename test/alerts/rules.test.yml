@@ -1,5 +1,5 @@
 # For each alert: what fires it, and beside it what looks alike and must not.
-# promtool test rules test/alerts/rules.test.yml
+# `npm test -- test/alerts/rules.test.ts` puts the address before each runbook_url, and runs this file in promtool.
 rule_files: [../../alerts/votequorum.rules.yml]
 evaluation_interval: 15s
 tests:
@@ -36,14 +36,14 @@ tests:
             exp_annotations:
               summary: A whole cluster is down, or Prometheus cannot reach it.
               description: "No node of cluster off reports quorum. Either the cluster has lost power, its network or its quorum, or only its connection to Prometheus is down."
-              runbook_url: https://github.com/votequorum-exporter/votequorum-exporter/blob/main/docs/runbooks/CorosyncClusterDown.md
+              runbook_url: CorosyncClusterDown.md
           - exp_labels:
               severity: critical
               cluster_name: cut
             exp_annotations:
               summary: A whole cluster is down, or Prometheus cannot reach it.
               description: "No reachable node of cluster cut reports quorum. Any node that Prometheus cannot reach may still have it. Check corosync and the network between the nodes."
-              runbook_url: https://github.com/votequorum-exporter/votequorum-exporter/blob/main/docs/runbooks/CorosyncClusterDown.md
+              runbook_url: CorosyncClusterDown.md
       - { <<: *clusterDown, eval_time: 20m }
 
   - name: after planned downtime, a node that boots minutes later fires neither CorosyncClusterDown nor CorosyncQuorumAtRisk
@@ -86,7 +86,7 @@ tests:
             exp_annotations:
               summary: A cluster node has no quorum.
               description: "Node alone of cluster c has no quorum: its services are blocked, and it may be fenced."
-              runbook_url: https://github.com/votequorum-exporter/votequorum-exporter/blob/main/docs/runbooks/CorosyncQuorumLost.md
+              runbook_url: CorosyncQuorumLost.md
 
   - name: CorosyncQuorumAtRisk fires if two of five nodes die, but not for one of three or for a two-node cluster
     interval: 15s
@@ -120,7 +120,7 @@ tests:
             exp_annotations:
               summary: A cluster is one failure away from losing quorum.
               description: "Cluster five has quorum, but 2 of its voters (nodes or the quorum device) are missing. One more failure stops the cluster."
-              runbook_url: https://github.com/votequorum-exporter/votequorum-exporter/blob/main/docs/runbooks/CorosyncQuorumAtRisk.md
+              runbook_url: CorosyncQuorumAtRisk.md
 
   - name: CorosyncSplitBrain fires if both halves have quorum, but not if one has none or two clusters share a name
     interval: 15s
@@ -178,7 +178,7 @@ tests:
             exp_annotations:
               summary: Two partitions of one cluster have quorum.
               description: "Do not reconnect the partitions yet. Two partitions of cluster split have quorum at the same time. Both may be running the same services and writing to the same data."
-              runbook_url: https://github.com/votequorum-exporter/votequorum-exporter/blob/main/docs/runbooks/CorosyncSplitBrain.md
+              runbook_url: CorosyncSplitBrain.md
 
   - name: CorosyncMembershipStuck fires for stuck membership, but not for a slow membership change
     interval: 15s
@@ -200,7 +200,7 @@ tests:
             exp_annotations:
               summary: Cluster membership is stuck.
               description: "Membership has been stuck for 45s on node n1 of cluster c. Everything that depends on the cluster is blocked, even if corosync reports quorum, and nodes may be reset."
-              runbook_url: https://github.com/votequorum-exporter/votequorum-exporter/blob/main/docs/runbooks/CorosyncMembershipStuck.md
+              runbook_url: CorosyncMembershipStuck.md
 
   - name: CorosyncNodeLost fires for a node that is off, but not for one that is cut off and still runs
     interval: 15s
@@ -228,7 +228,7 @@ tests:
             exp_annotations:
               summary: A cluster node is down.
               description: "Node n2 of cluster c is down or cut off, or corosync is not running on it."
-              runbook_url: https://github.com/votequorum-exporter/votequorum-exporter/blob/main/docs/runbooks/CorosyncNodeLost.md
+              runbook_url: CorosyncNodeLost.md
 
   - name: CorosyncQuorumLostUnnoticed fires for a node that was fenced before it could alert, unless a rule reported it
     interval: 15s
@@ -256,7 +256,7 @@ tests:
             exp_annotations:
               summary: A cluster node lost quorum and could not send an alert in time.
               description: "Node n1 of cluster c lost quorum in the last hour, and regained it before any Alertmanager accepted its alert."
-              runbook_url: https://github.com/votequorum-exporter/votequorum-exporter/blob/main/docs/runbooks/CorosyncQuorumLostUnnoticed.md
+              runbook_url: CorosyncQuorumLostUnnoticed.md
       - { <<: *unnoticed, eval_time: 20m }
       - { eval_time: 90m, alertname: CorosyncQuorumLostUnnoticed, exp_alerts: [] }
 
@@ -292,7 +292,7 @@ tests:
             exp_annotations:
               summary: A cluster's quorum device is not voting.
               description: "The quorum device of cluster c is not voting for 2 of its nodes."
-              runbook_url: https://github.com/votequorum-exporter/votequorum-exporter/blob/main/docs/runbooks/CorosyncQdeviceNotVoting.md
+              runbook_url: CorosyncQdeviceNotVoting.md
 
   - name: CorosyncLinkDown fires for one dead link, but not for a node that is off or cut off, or a link that flaps
     interval: 15s
@@ -346,7 +346,7 @@ tests:
             exp_annotations:
               summary: A link to a cluster node is down.
               description: "No other node can reach node n2 of cluster c over link 1."
-              runbook_url: https://github.com/votequorum-exporter/votequorum-exporter/blob/main/docs/runbooks/CorosyncLinkDown.md
+              runbook_url: CorosyncLinkDown.md
 
   - name: CorosyncLinkFlapping fires once for a flapping link, and not for a node that was rebooted three times
     interval: 15s
@@ -377,7 +377,7 @@ tests:
             exp_annotations:
               summary: A link to a cluster node is flapping.
               description: "Link 0 of node n2 of cluster c went down at least 5 times in 15 minutes, as seen by 2 of its peers."
-              runbook_url: https://github.com/votequorum-exporter/votequorum-exporter/blob/main/docs/runbooks/CorosyncLinkFlapping.md
+              runbook_url: CorosyncLinkFlapping.md
 
   - name: CorosyncConfigMismatch fires if a configuration reached only one node, but not if all reload within a minute
     interval: 15s
@@ -401,7 +401,7 @@ tests:
             exp_annotations:
               summary: The nodes of a cluster are running with different configurations.
               description: "The nodes of cluster c differ in config_version, node list or expected votes, so they may disagree about quorum. Or two clusters share the name, so that one can hide a fault of the other."
-              runbook_url: https://github.com/votequorum-exporter/votequorum-exporter/blob/main/docs/runbooks/CorosyncConfigMismatch.md
+              runbook_url: CorosyncConfigMismatch.md
 
   - name: CorosyncReloadFailed fires for a node that refuses its new configuration
     interval: 15s
@@ -422,7 +422,7 @@ tests:
             exp_annotations:
               summary: A cluster node rejected its new configuration.
               description: "Node n1 of cluster c is still running with its old configuration, and corosync may fail to start with the new one."
-              runbook_url: https://github.com/votequorum-exporter/votequorum-exporter/blob/main/docs/runbooks/CorosyncReloadFailed.md
+              runbook_url: CorosyncReloadFailed.md
 
   - name: CorosyncNotScheduled fires for three scheduling pauses within an hour, but not for one
     interval: 15s
@@ -443,7 +443,7 @@ tests:
             exp_annotations:
               summary: Corosync is repeatedly starved of CPU time.
               description: "Corosync on node n1 of cluster c got no CPU time for most of a token timeout, several times in the last hour."
-              runbook_url: https://github.com/votequorum-exporter/votequorum-exporter/blob/main/docs/runbooks/CorosyncNotScheduled.md
+              runbook_url: CorosyncNotScheduled.md
 
   - name: VotequorumExporterDown fires for a member whose exporter is missing or refused, but not for a node that is off
     interval: 15s
@@ -473,7 +473,7 @@ tests:
             exp_annotations:
               summary: A cluster node is not monitored.
               description: "Node refused of cluster c is running, but there is no data from its exporter. A quorum loss there may go unnoticed."
-              runbook_url: https://github.com/votequorum-exporter/votequorum-exporter/blob/main/docs/runbooks/VotequorumExporterDown.md
+              runbook_url: VotequorumExporterDown.md
           - exp_labels:
               severity: warning
               cluster_name: c
@@ -482,7 +482,7 @@ tests:
             exp_annotations:
               summary: A cluster node is not monitored.
               description: "Node without of cluster c is running, but there is no data from its exporter. A quorum loss there may go unnoticed."
-              runbook_url: https://github.com/votequorum-exporter/votequorum-exporter/blob/main/docs/runbooks/VotequorumExporterDown.md
+              runbook_url: VotequorumExporterDown.md
 
   - name: VotequorumClusterUnknown fires if corosync has always refused an exporter, but not just after its start
     interval: 15s
@@ -504,7 +504,7 @@ tests:
             exp_annotations:
               summary: An exporter does not know its cluster's name.
               description: "The exporter at refused:10064 has never reached corosync, or totem.cluster_name is not set. The alerting rules do not cover this node."
-              runbook_url: https://github.com/votequorum-exporter/votequorum-exporter/blob/main/docs/runbooks/VotequorumClusterUnknown.md
+              runbook_url: VotequorumClusterUnknown.md
 
   - name: VotequorumAlertsNotDelivered fires if Alertmanager keeps refusing an alert, but not if a retry succeeds
     interval: 15s
@@ -526,7 +526,7 @@ tests:
             exp_annotations:
               summary: A cluster node cannot reach an Alertmanager.
               description: "Node n1 of cluster c cannot send alerts to http://am1:9093. A quorum loss may not page anyone."
-              runbook_url: https://github.com/votequorum-exporter/votequorum-exporter/blob/main/docs/runbooks/VotequorumAlertsNotDelivered.md
+              runbook_url: VotequorumAlertsNotDelivered.md
 
   - name: VotequorumJournalFailing fires for a full disk, but not for one failed write
     interval: 15s
@@ -547,7 +547,7 @@ tests:
             exp_annotations:
               summary: An exporter cannot write its journal.
               description: "The exporter on node n1 of cluster c cannot write its journal. Counters and firing alerts would not survive a restart."
-              runbook_url: https://github.com/votequorum-exporter/votequorum-exporter/blob/main/docs/runbooks/VotequorumJournalFailing.md
+              runbook_url: VotequorumJournalFailing.md
 
   - name: CorosyncLinkDegraded fires for a link that loses pings, and for one that becomes slow
     interval: 15s
@@ -574,7 +574,7 @@ tests:
             exp_annotations:
               summary: A link to a cluster node is losing packets or is slow.
               description: "Link 0 of node n2 of cluster c has been degraded for 10 minutes or more. It lost up to 10% of its pings."
-              runbook_url: https://github.com/votequorum-exporter/votequorum-exporter/blob/main/docs/runbooks/CorosyncLinkDegraded.md
+              runbook_url: CorosyncLinkDegraded.md
           - exp_labels:
               severity: warning
               cluster_name: c
@@ -584,7 +584,7 @@ tests:
             exp_annotations:
               summary: A link to a cluster node is losing packets or is slow.
               description: "Link 1 of node n2 of cluster c has been degraded for 10 minutes or more. Its round-trip time rose to 20 ms."
-              runbook_url: https://github.com/votequorum-exporter/votequorum-exporter/blob/main/docs/runbooks/CorosyncLinkDegraded.md
+              runbook_url: CorosyncLinkDegraded.md
 
   - name: CorosyncRetransmitting fires for constant retransmits, but not if the exporter is too old to count messages
     interval: 15s
@@ -606,7 +606,7 @@ tests:
             exp_annotations:
               summary: A cluster is constantly retransmitting messages.
               description: "Cluster c has been retransmitting up to 10% of its messages for 10 minutes or more. Packets between its nodes are being lost."
-              runbook_url: https://github.com/votequorum-exporter/votequorum-exporter/blob/main/docs/runbooks/CorosyncRetransmitting.md
+              runbook_url: CorosyncRetransmitting.md
 
   - name: CorosyncTokenLate fires if the token is late three times, or lost once
     interval: 15s
@@ -634,14 +634,14 @@ tests:
             exp_annotations:
               summary: A cluster stalled and came close to losing a node.
               description: "The token of cluster late was late several times in the last hour. The longest stall took 75% of the token timeout. A longer one can get a node fenced."
-              runbook_url: https://github.com/votequorum-exporter/votequorum-exporter/blob/main/docs/runbooks/CorosyncTokenLate.md
+              runbook_url: CorosyncTokenLate.md
           - exp_labels:
               severity: warning
               cluster_name: lost
             exp_annotations:
               summary: A cluster stalled and came close to losing a node.
               description: "Cluster lost lost its token in the last hour, and re-formed with the same members. The longest stall took 125% of the token timeout. A longer one can get a node fenced."
-              runbook_url: https://github.com/votequorum-exporter/votequorum-exporter/blob/main/docs/runbooks/CorosyncTokenLate.md
+              runbook_url: CorosyncTokenLate.md
 
   - name: CorosyncRingFaulty fires for a ring of corosync 2 that stays faulty, but not for one that recovers
     interval: 15s
@@ -664,7 +664,7 @@ tests:
             exp_annotations:
               summary: A redundant ring of a cluster is faulty.
               description: "Corosync has marked ring 1 of cluster c as faulty. The cluster now depends on its other ring."
-              runbook_url: https://github.com/votequorum-exporter/votequorum-exporter/blob/main/docs/runbooks/CorosyncRingFaulty.md
+              runbook_url: CorosyncRingFaulty.md
 
   - name: VotequorumWebhookFailing fires for a webhook that keeps failing, but not for one failure or an Alertmanager
     interval: 15s
@@ -689,7 +689,7 @@ tests:
             exp_annotations:
               summary: A cluster node cannot reach a webhook or heartbeat URL.
               description: "The last request from node n1 of cluster c to the webhook URL at https://ntfy failed."
-              runbook_url: https://github.com/votequorum-exporter/votequorum-exporter/blob/main/docs/runbooks/VotequorumWebhookFailing.md
+              runbook_url: VotequorumWebhookFailing.md
 
   - name: VotequorumScrapesTooRare fires for scrapes every 2 minutes, but not every minute
     interval: 1m
@@ -709,7 +709,7 @@ tests:
             exp_annotations:
               summary: A cluster is scraped too rarely for its alerts to work.
               description: "The nodes of cluster rare are scraped less than once a minute, so the rules can page falsely or miss a quorum loss. Set scrape_interval to 60s or less."
-              runbook_url: https://github.com/votequorum-exporter/votequorum-exporter/blob/main/docs/runbooks/VotequorumScrapesTooRare.md
+              runbook_url: VotequorumScrapesTooRare.md
 
   - name: VotequorumConfigInvalid fires for an invalid receiver or web configuration, but not if fixed after 5 minutes
     interval: 15s
@@ -734,7 +734,7 @@ tests:
             exp_annotations:
               summary: An exporter cannot load its configuration.
               description: "A configuration file of the exporter on node n1 of cluster c is invalid or unreadable. The exporter runs on an older one, or lacks receivers."
-              runbook_url: https://github.com/votequorum-exporter/votequorum-exporter/blob/main/docs/runbooks/VotequorumConfigInvalid.md
+              runbook_url: VotequorumConfigInvalid.md
           - exp_labels:
               severity: warning
               cluster_name: c
@@ -742,7 +742,7 @@ tests:
             exp_annotations:
               summary: An exporter cannot load its configuration.
               description: "A configuration file of the exporter on node n2 of cluster c is invalid or unreadable. The exporter runs on an older one, or lacks receivers."
-              runbook_url: https://github.com/votequorum-exporter/votequorum-exporter/blob/main/docs/runbooks/VotequorumConfigInvalid.md
+              runbook_url: VotequorumConfigInvalid.md
 
   - name: VotequorumCertificateExpiring fires with 13 days of a year or 1 of 6 days left, but not with 15 or 2
     interval: 15s
@@ -776,7 +776,7 @@ tests:
             exp_annotations:
               summary: A certificate of an exporter needs to be renewed.
               description: "The server certificate on node n1 of cluster c expires within two weeks, or has expired."
-              runbook_url: https://github.com/votequorum-exporter/votequorum-exporter/blob/main/docs/runbooks/VotequorumCertificateExpiring.md
+              runbook_url: VotequorumCertificateExpiring.md
           - exp_labels:
               severity: warning
               cluster_name: c
@@ -785,7 +785,7 @@ tests:
             exp_annotations:
               summary: A certificate of an exporter needs to be renewed.
               description: "The server certificate on node n3 of cluster c expires within two weeks, or has expired."
-              runbook_url: https://github.com/votequorum-exporter/votequorum-exporter/blob/main/docs/runbooks/VotequorumCertificateExpiring.md
+              runbook_url: VotequorumCertificateExpiring.md
 
   - name: CorosyncQuorumForced fires once for a cluster, but not if the nodes are back after 5 minutes
     interval: 1m
@@ -805,7 +805,7 @@ tests:
             exp_annotations:
               summary: A cluster's quorum was forced by hand.
               description: "The votes or expected votes of cluster c were changed by hand, so a minority can have quorum. If the missing nodes run without a connection to the others, both sides can run the services."
-              runbook_url: https://github.com/votequorum-exporter/votequorum-exporter/blob/main/docs/runbooks/CorosyncQuorumForced.md
+              runbook_url: CorosyncQuorumForced.md
 
   - name: CorosyncExpectedVotesTooHigh fires for raised votes, but not for a missing node that is known
     interval: 1m
@@ -825,7 +825,7 @@ tests:
             exp_annotations:
               summary: A cluster expects more votes than its nodes have.
               description: "Cluster c expects votes that belong to none of its known nodes, so it can lose quorum sooner than it should, possibly with the next reboot."
-              runbook_url: https://github.com/votequorum-exporter/votequorum-exporter/blob/main/docs/runbooks/CorosyncExpectedVotesTooHigh.md
+              runbook_url: CorosyncExpectedVotesTooHigh.md
 
   - name: CorosyncSplitBrainPossible names the setting, and ignores an expected_votes that is harmless
     interval: 1m
@@ -845,12 +845,12 @@ tests:
             exp_annotations:
               summary: A cluster's configuration allows a split brain.
               description: "In corosync.conf of cluster low, expected_votes is too low for the node list. Two partitions can have quorum at the same time."
-              runbook_url: https://github.com/votequorum-exporter/votequorum-exporter/blob/main/docs/runbooks/CorosyncSplitBrainPossible.md
+              runbook_url: CorosyncSplitBrainPossible.md
           - exp_labels: { severity: warning, cluster_name: grown, code: two-node-misused }
             exp_annotations:
               summary: A cluster's configuration allows a split brain.
               description: "In corosync.conf of cluster grown, two_node is set for more than two nodes. Two partitions can have quorum at the same time."
-              runbook_url: https://github.com/votequorum-exporter/votequorum-exporter/blob/main/docs/runbooks/CorosyncSplitBrainPossible.md
+              runbook_url: CorosyncSplitBrainPossible.md
 
   - name: CorosyncPathDown fires for a link that stays down, but not if it is back after 5 minutes
     interval: 1m
@@ -868,7 +868,7 @@ tests:
             exp_annotations:
               summary: A link is down between some nodes of a cluster.
               description: "Node n1 of cluster c cannot reach another member over a link that works between other nodes."
-              runbook_url: https://github.com/votequorum-exporter/votequorum-exporter/blob/main/docs/runbooks/CorosyncPathDown.md
+              runbook_url: CorosyncPathDown.md
 
   - name: VotequorumAlertingFailing fires for errors that go on, but not for a single one
     interval: 1m
@@ -886,7 +886,7 @@ tests:
             exp_annotations:
               summary: An exporter's alerting keeps failing.
               description: "Alerting in the exporter on node n1 of cluster c keeps failing with an internal error. The node may not report a quorum loss itself."
-              runbook_url: https://github.com/votequorum-exporter/votequorum-exporter/blob/main/docs/runbooks/VotequorumAlertingFailing.md
+              runbook_url: VotequorumAlertingFailing.md
 
   - name: VotequorumListenAddressMissing fires for an address that stays away, but not for one that comes late
     interval: 1m
@@ -904,7 +904,7 @@ tests:
             exp_annotations:
               summary: An exporter cannot listen on one of its addresses.
               description: "The exporter on node n1 of cluster c is configured to listen on an address that the host does not have."
-              runbook_url: https://github.com/votequorum-exporter/votequorum-exporter/blob/main/docs/runbooks/VotequorumListenAddressMissing.md
+              runbook_url: VotequorumListenAddressMissing.md
 
   - name: CorosyncManyClustersDown fires for five clusters that go down together, but not for one that follows later
     interval: 1m
@@ -932,24 +932,24 @@ tests:
             exp_annotations:
               summary: Many clusters are down at once, or Prometheus cannot reach them.
               description: "Cluster a is one of five or more that stopped reporting quorum at the same time."
-              runbook_url: https://github.com/votequorum-exporter/votequorum-exporter/blob/main/docs/runbooks/CorosyncManyClustersDown.md
+              runbook_url: CorosyncManyClustersDown.md
           - exp_labels: { severity: critical, cluster_name: b }
             exp_annotations:
               summary: Many clusters are down at once, or Prometheus cannot reach them.
               description: "Cluster b is one of five or more that stopped reporting quorum at the same time."
-              runbook_url: https://github.com/votequorum-exporter/votequorum-exporter/blob/main/docs/runbooks/CorosyncManyClustersDown.md
+              runbook_url: CorosyncManyClustersDown.md
           - exp_labels: { severity: critical, cluster_name: c }
             exp_annotations:
               summary: Many clusters are down at once, or Prometheus cannot reach them.
               description: "Cluster c is one of five or more that stopped reporting quorum at the same time."
-              runbook_url: https://github.com/votequorum-exporter/votequorum-exporter/blob/main/docs/runbooks/CorosyncManyClustersDown.md
+              runbook_url: CorosyncManyClustersDown.md
           - exp_labels: { severity: critical, cluster_name: d }
             exp_annotations:
               summary: Many clusters are down at once, or Prometheus cannot reach them.
               description: "Cluster d is one of five or more that stopped reporting quorum at the same time."
-              runbook_url: https://github.com/votequorum-exporter/votequorum-exporter/blob/main/docs/runbooks/CorosyncManyClustersDown.md
+              runbook_url: CorosyncManyClustersDown.md
           - exp_labels: { severity: critical, cluster_name: e }
             exp_annotations:
               summary: Many clusters are down at once, or Prometheus cannot reach them.
               description: "Cluster e is one of five or more that stopped reporting quorum at the same time."
-              runbook_url: https://github.com/votequorum-exporter/votequorum-exporter/blob/main/docs/runbooks/CorosyncManyClustersDown.md
+              runbook_url: CorosyncManyClustersDown.md

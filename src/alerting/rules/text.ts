@@ -13,6 +13,7 @@ import type { CauseExplainer } from "./explainer.ts";
 import { hasCorosyncFailed } from "./corosync-failures.ts";
 import { isFlapping } from "./flapping.ts";
 import { membersWithoutQdeviceVote } from "./qdevice.ts";
+import { RUNBOOKS_URL } from "./runbooks-url.ts";
 
 /** What the text of an alert is derived from. */
 export interface AlertFacts {
@@ -71,8 +72,6 @@ const alertTemplates: Readonly<Record<AlertName, AlertTemplate>> = {
     describe: describeQdevice,
   },
 };
-
-const RUNBOOKS_URL = "https://github.com/votequorum-exporter/votequorum-exporter/blob/main/docs/runbooks";
 
 export function isCriticalAlert(name: AlertName): boolean {
   return alertTemplates[name].severity === "critical";
