@@ -1,4 +1,5 @@
 // Converts the status of an older exporter to the current form. Fields that cannot be derived stay absent.
+import { isQdeviceConfigured } from "../state/cmap/qdevice.ts";
 import { exitCodeOf } from "../state/health/down-reason.ts";
 import type { Finding } from "../state/health/finding.ts";
 import { membershipStuckFinding, noQuorumFinding } from "../state/health/outages.ts";
@@ -13,6 +14,7 @@ import {
   sortFindingsWorstFirst,
 } from "../state/health/table.ts";
 import { displayName } from "../state/quorum/names.ts";
+import { countsAsQdevice } from "../state/quorum/qdevice.ts";
 import type { ReceivedStatus, StatusDocument, StatusQuorum } from "./status.ts";
 
 const qdeviceNotVotingFinding: DetectedFinding = {
@@ -31,9 +33,18 @@ const equivalentFindingCodes: Partial<Record<FindingCode, FindingCode>> = {
 
 /** Leaves a status of this version as it is. */
 export function upgradeStatus(received: ReceivedStatus): StatusDocument {
-  const { quorum } = received;
-  const status = addMissingFields(received);
+  const status = withoutLeftoverQdevice(addMissingFields(received));
+  const { quorum } = status;
   return quorum === null ? addMissingDownReason(status) : { ...status, findings: addMissingFindings(status, quorum) };
+}
+
+/** Versions up to 0.7.0 report every registration as a quorum device. */
+function withoutLeftoverQdevice(status: StatusDocument): StatusDocument {
+  const { quorum, config } = status;
+  if (!quorum?.qdevice || !quorum.flags.includes("qdevice_registered")) return status;
+  const isConfigured = isQdeviceConfigured(config?.quorum ?? {});
+  if (countsAsQdevice({ isConfigured, isRegistered: true, votes: quorum.qdevice.votes })) return status;
+  return { ...status, quorum: { ...quorum, qdevice: null } };
 }
 
 /** Version 0.6.0 has a code only for an exit that it saw. */

@@ -112,6 +112,6 @@ function countMissingVoters({ quorum, state }: ScrapeSnapshot): number | undefin
   const missingNodes = quorum.nodes.filter(
     (node) => !isMember(node) && (node.votes ?? configured.get(node.nodeId)) !== 0,
   );
-  const isQdeviceMissing = state.config?.hasQdevice === true && !quorum.qdevice.castsVote;
+  const isQdeviceMissing = quorum.hasQdevice && !quorum.qdevice.castsVote;
   return missingNodes.length + quorum.unknownVotes + Number(isQdeviceMissing);
 }

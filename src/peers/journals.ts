@@ -69,12 +69,13 @@ export async function fetchClusterJournals(
   }
   const configs = reached.flatMap(({ status }) => status.config ?? []);
   const withQdevice = configs.find(({ quorum }) => isQdeviceConfigured(quorum));
+  const hasQdevice = withQdevice !== undefined || reached.some(({ status }) => status.quorum?.qdevice);
   const cluster = {
     nodeIds: answers.map(({ nodeId }) => nodeId),
     records,
     totem: configs.find(({ totem }) => totem)?.totem ?? undefined,
     isTwoNode: configs.some(({ quorum }) => isTwoNode(quorum)),
-    hasQdevice: configs.some(({ quorum }) => "quorum.provider" in quorum) ? withQdevice !== undefined : undefined,
+    hasQdevice: configs.some(({ quorum }) => "quorum.provider" in quorum) ? hasQdevice : undefined,
     syncTimeoutMs: qdeviceSyncTimeoutMs(withQdevice?.quorum),
     nowMs,
   };

@@ -116,8 +116,7 @@ function statusQuorum(
   found: readonly Finding[],
   absences: readonly MissingNodesReason[],
 ): StatusQuorum {
-  const { qdevice, ringNodeId, flags } = quorum;
-  const hasQdevice = qdevice.isRegistered || state.config?.hasQdevice === true;
+  const { hasQdevice, qdevice, ringNodeId, flags } = quorum;
   return {
     quorate: quorum.quorate,
     expectedVotes: quorum.expectedVotes,
@@ -125,7 +124,8 @@ function statusQuorum(
     quorumVotes: quorum.neededVotes,
     nodeFailuresTolerated: quorum.nodeFailuresTolerated,
     missing: nonMemberNames(quorum),
-    causes: found.map(findingText),
+    // Commands of version 0.1.0 recognize a refused reload by its exact message.
+    causes: found.map((finding) => (hasCode(finding, "reload-refused") ? finding.message : findingText(finding))),
     flags: (Object.keys(flagBits) as VotequorumFlag[]).filter((flag) => hasFlag(flags, flag)),
     qdevice: hasQdevice ? { votes: qdevice.votes, voting: qdevice.castsVote } : null,
     ringRepresentative: ringNodeId === undefined ? null : nodeName(state.config, ringNodeId),

@@ -6,6 +6,7 @@ import { eventsOfCurrentIdentity } from "../state/history/identity.ts";
 import { totemSettings } from "../state/cmap/cluster-config.ts";
 import { qdeviceSyncTimeoutMs } from "../state/cmap/qdevice.ts";
 import { displayName } from "../state/quorum/names.ts";
+import { clusterHasQdevice } from "../state/quorum/qdevice.ts";
 import type { State } from "../state/quorum/state.ts";
 import type { Fault } from "./causes/fault.ts";
 import { findFaults } from "./causes/faults.ts";
@@ -114,7 +115,7 @@ function localAnalysisInput(state: State, events: NodeJournal, limit: number): L
     records: new Map([[ownId, record]]),
     totem: totemSettings(config),
     nowMs: now.realtimeMs,
-    hasQdevice: config?.hasQdevice,
+    hasQdevice: config && clusterHasQdevice(state),
     syncTimeoutMs: qdeviceSyncTimeoutMs(config?.quorum),
     isTwoNode: isTwoNode(config?.quorum ?? {}),
   };
@@ -123,11 +124,12 @@ function localAnalysisInput(state: State, events: NodeJournal, limit: number): L
   return { cluster, nameOf: createNodeNameLookup([self, ...named], cluster) };
 }
 
-function currentView({ connection, known, config, stats }: State): CurrentNodeView | undefined {
+function currentView(state: State): CurrentNodeView | undefined {
+  const { connection, known, stats } = state;
   if (connection.kind !== "answering") return undefined;
   return {
     isQuorate: known.quorate === true,
-    lacksQdeviceVote: config?.hasQdevice === true && known.isQdeviceVoting !== true,
+    lacksQdeviceVote: clusterHasQdevice(state) && known.isQdeviceVoting !== true,
     members: known.members ?? [],
     links: stats?.links ?? [],
   };

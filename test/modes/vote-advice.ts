@@ -30,6 +30,27 @@ export const voteAdviceRows: readonly Row[] = [
     },
   },
   {
+    name: "end-forced-votes-without-qdevice",
+    appliesTo: ({ nodes, qdevice }) => nodes === 2 && qdevice === "ffsplit",
+    async play(stage) {
+      const { first, cluster, listed } = stage;
+      await leaveWithoutQuorum(stage);
+      await forceQuorum(stage);
+      await stage.stopQdevices(listed());
+      await observe(stage);
+      const steps = await until("the finding announces the loss of quorum", async () => {
+        const text = (await stage.status(first)).findings.map(findingText).join(" ");
+        return /restart corosync-qdevice.*Quorum is lost in between/.test(text) && text;
+      });
+      await cluster.qnetd.start();
+      await stage.reload(commandIn(steps, "corosync-cfgtool"));
+      await stage.startQdevices([first]);
+      await untilCorosync(first, "quorum", ({ quorate }) => quorate);
+      await stage.start(listed().slice(1), 2);
+      return assertNormal(stage);
+    },
+  },
+  {
     name: "cancel-wait-for-all",
     appliesTo: ({ name }) => ["two_node", "wait_for_all"].includes(name),
     async play(stage) {

@@ -327,7 +327,7 @@ function isNodeProblem({ subject }: TrackedProblem): boolean {
 }
 
 function isRemovedFromConfig(problem: TrackedProblem, { nodes, quorum }: ClusterView): boolean {
-  if (problem.kind === "qdevice") return quorum?.qdevice.isRegistered === false;
+  if (problem.kind === "qdevice") return quorum?.hasQdevice === false;
   return isNodeProblem(problem) && !nodes.some(({ subject }) => subject === problem.subject);
 }
 

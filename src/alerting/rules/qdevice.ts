@@ -1,6 +1,7 @@
 import { MEMBER } from "../../state/quorum/corosync-event.ts";
 import { isQdeviceVoting } from "../../state/quorum/flags.ts";
 import { nodeName } from "../../state/quorum/names.ts";
+import { clusterHasQdevice } from "../../state/quorum/qdevice.ts";
 import type { State } from "../../state/quorum/state.ts";
 
 /** Names of the members that lack the vote of the quorum device. Each has its own connection to it. */
@@ -11,7 +12,7 @@ export function membersWithoutQdeviceVote({ infos, config }: State): readonly st
 }
 
 export function anyMemberLacksQdevice(state: State): boolean {
-  return state.config?.hasQdevice === true && membersWithoutQdeviceVote(state).length > 0;
+  return clusterHasQdevice(state) && membersWithoutQdeviceVote(state).length > 0;
 }
 
 export function anyPeerHasQdeviceVote({ infos: [, ...peers] }: State): boolean {

@@ -263,7 +263,7 @@ function observeQdeviceNotVoting(input: RuleInput): RuleObservation {
 
 function qdeviceAbsenceCondition({ state, quorum }: RuleInput): AlertCondition {
   if (quorum === undefined || state.config === undefined) return "unknown";
-  if (!state.config.hasQdevice) return "gone";
+  if (!quorum.hasQdevice) return "gone";
   // The device is supposed to refuse its vote to the losing partition.
   if (!quorum.quorate) return "unclear";
   return anyMemberLacksQdevice(state) ? "present" : "gone";

@@ -12,6 +12,7 @@ import { type Alert, type AlertName, peersStillAway, type Labels } from "./alert
 import type { CauseExplainer } from "./explainer.ts";
 import { hasCorosyncFailed } from "./corosync-failures.ts";
 import { isFlapping } from "./flapping.ts";
+import { clusterHasQdevice } from "../../state/quorum/qdevice.ts";
 import { membersWithoutQdeviceVote } from "./qdevice.ts";
 import { RUNBOOKS_URL } from "./runbooks-url.ts";
 
@@ -249,7 +250,7 @@ function describeReturnedPeers({ peers }: Alert, names: DescriptionNames, quorum
 
 function describeQdevice(alert: Alert, { self }: DescriptionNames, { state, quorum }: AlertFacts): string {
   if (isRecoveringOrResolved(alert)) {
-    const news = state.config?.hasQdevice ? "is voting again" : "was removed";
+    const news = clusterHasQdevice(state) ? "is voting again" : "was removed";
     return `${self}: the quorum device ${news}. ${statusSentence(quorum)}`;
   }
   const members = nodeListText(membersWithoutQdeviceVote(state), state);

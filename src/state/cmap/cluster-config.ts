@@ -39,6 +39,7 @@ export interface ClusterConfig {
   readonly nodes: readonly ConfiguredNode[];
   /** Only if `nodes` is empty: the nodes that corosync has seen since its start, sorted by ID. */
   readonly discoveredNodes?: readonly DiscoveredNode[] | undefined;
+  /** Whether the configuration names a quorum device. `clusterHasQdevice()` decides whether the cluster has one. */
   readonly hasQdevice: boolean;
   /** Whether there is no quorum until all nodes have been members at the same time. */
   readonly isWaitingForAll?: boolean | undefined;

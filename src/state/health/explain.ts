@@ -82,7 +82,7 @@ function collectRedundancyFacts(state: State, quorum: CurrentQuorum, now: Instan
   return {
     quorate: quorum.quorate,
     nodeFailuresTolerated: quorum.nodeFailuresTolerated,
-    isQdeviceMissing: config?.hasQdevice === true && quorum.nodes.some(lacksQdeviceVote),
+    isQdeviceMissing: quorum.hasQdevice && quorum.nodes.some(lacksQdeviceVote),
     nodes: quorum.nodes.map((node) => ({
       nodeId: node.nodeId,
       name: displayName(config, node.nodeId),

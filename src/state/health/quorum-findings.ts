@@ -4,6 +4,7 @@ import type { ClusterConfig } from "../cmap/cluster-config.ts";
 import type { CmapStats } from "../cmap/cmap-stats.ts";
 import { mayVoteWithoutQnetd, qdeviceAlgorithm } from "../cmap/qdevice.ts";
 import { type CurrentQuorum, isMember, lacksQdeviceVote } from "../quorum/current.ts";
+import { PROXMOX_EDIT_ADVICE } from "./conf-advice.ts";
 import type { Finding } from "./finding.ts";
 import { type MissingNodesReason, wasNodeStoppedCleanly } from "./redundancy-findings.ts";
 import { transportAdvice } from "./transport.ts";
@@ -74,7 +75,11 @@ function detectOwnNodeUnlisted({ state }: QuorumFacts): OptionalFinding {
 
 function detectReloadRefused({ config }: QuorumFacts): OptionalFinding {
   if (config?.isReloadFailed !== true) return undefined;
-  return { code: "reload-refused", message: RELOAD_REFUSED_MESSAGE, nextSteps: [] };
+  return {
+    code: "reload-refused",
+    message: RELOAD_REFUSED_MESSAGE,
+    nextSteps: ["Correct the file.", PROXMOX_EDIT_ADVICE],
+  };
 }
 
 function detectBoundToLoopback({ config, quorum }: QuorumFacts): OptionalFinding {
@@ -162,22 +167,28 @@ export function detectForcedVotes(state: State): OptionalFinding {
   return {
     code: "expected-votes-lowered",
     message: `${sentences.join(" ")} If other nodes run without a connection to this one, both sides can run the services.`,
-    nextSteps: ["Keep the missing nodes off until their network works.", ...restoreVotesSteps(forced, config)],
+    nextSteps: ["Keep the missing nodes off until their network works.", ...restoreVotesSteps(forced, state)],
   };
 }
 
 /** A reload takes back both ways of forcing, so it has to wait until there is quorum without them. */
-function restoreVotesSteps({ raisedMembers }: ForcedVotes, config: ClusterConfig | undefined): readonly string[] {
+function restoreVotesSteps({ raisedMembers }: ForcedVotes, { config, infos: [own] }: State): readonly string[] {
   const reload = 'When all nodes are members again, run "corosync-cfgtool -R".';
   // With ffsplit, corosync-qdevice exits at a change of members unless each has one vote.
   const endsQdevice =
     raisedMembers.length > 0 && config?.hasQdevice === true && qdeviceAlgorithm(config.quorum) === "ffsplit";
   if (!endsQdevice) return [reload];
   if (config.nodes.length > 2) return [reload, "Then start corosync-qdevice on all nodes: it exits with such votes."];
+  if (own !== undefined && !(hasFlag(own.flags, "qdevice_registered") && hasFlag(own.flags, "qdevice_alive"))) {
+    return [
+      "corosync-qdevice is not running on this node, and cannot start with these votes.",
+      'When corosync-qnetd is reachable, run "corosync-cfgtool -R", and at once "systemctl restart corosync-qdevice". Quorum is lost in between, which can stop the services.',
+    ];
+  }
   // A reload lowers the votes before the expected votes, and in between two nodes are too few without the device.
   return [
     'When the quorum device votes again, run "corosync-cfgtool -R" before you start the other node.',
-    "Afterwards that would interrupt quorum for a moment, and corosync-qdevice would have to be started again.",
+    "If the other node joins first, corosync-qdevice exits and has to be started again, and the reload interrupts quorum for a moment.",
   ];
 }
 
@@ -200,14 +211,14 @@ function detectExpectedVotesRaised({ state, config, quorum }: QuorumFacts): Opti
 function lowerExpectedVotesAdvice(config: ClusterConfig, configured: number): string {
   // A node that restarts alone adopts the old number from the others, and tracks it again.
   if ((trackedExpectedVotes(config) ?? 0) > configured) {
-    return 'corosync tracks them in a file, so lowering them takes a downtime: stop corosync on all nodes, run "rm /var/lib/corosync/ev_tracking" on each, and start them again.';
+    return 'corosync tracks them in a file, so lowering them takes a downtime: stop corosync on all nodes, run "rm /var/lib/corosync/ev_tracking" on each, and start them again. Under Pacemaker, stop and start the whole cluster with pcs or crm.';
   }
   if (configuredExpectedVotes(config) > configured) return removeOptionAdvice("expected_votes");
   return `If corosync.conf is the same on all nodes, run "corosync-quorumtool -e ${configured}".`;
 }
 
 function removeOptionAdvice(option: string): string {
-  return `While all nodes are members, remove ${option} from corosync.conf on all nodes, then run "corosync-cfgtool -R".`;
+  return `While all nodes are members, remove ${option} from corosync.conf on all nodes, then run "corosync-cfgtool -R". ${PROXMOX_EDIT_ADVICE}`;
 }
 
 function detectTwoNodeMisuse({ config, quorum }: QuorumFacts): OptionalFinding {
@@ -266,8 +277,8 @@ function detectWaitingForAll({ quorum }: QuorumFacts): OptionalFinding {
  * A quorum device that is configured but not registered means that corosync-qdevice is not running, because it registers
  * at its start. This misses a killed corosync-qdevice, which stays registered.
  */
-function detectQdeviceNotRunning({ config, quorum: { qdevice } }: QuorumFacts): OptionalFinding {
-  if (config?.hasQdevice !== true || qdevice.isRegistered) return undefined;
+function detectQdeviceNotRunning({ config, quorum: { hasQdevice, qdevice } }: QuorumFacts): OptionalFinding {
+  if (config === undefined || !hasQdevice || qdevice.isRegistered) return undefined;
   return {
     code: "qdevice-not-running",
     message: "The quorum device does not vote: corosync-qdevice is not running on this node.",
@@ -275,8 +286,8 @@ function detectQdeviceNotRunning({ config, quorum: { qdevice } }: QuorumFacts): 
   };
 }
 
-function detectQdeviceNotVoting({ config, quorum: { qdevice } }: QuorumFacts): OptionalFinding {
-  if (config?.hasQdevice !== true || qdevice.castsVote) return undefined;
+function detectQdeviceNotVoting({ config, quorum: { hasQdevice, qdevice } }: QuorumFacts): OptionalFinding {
+  if (config === undefined || !hasQdevice || qdevice.castsVote) return undefined;
   const host = config.quorum["quorum.device.net.host"] ?? "its host";
   const port = config.quorum["quorum.device.net.port"] ?? QNETD_PORT;
   const otherReason = qdevice.isAlive ? "qnetd withholds the vote from this partition" : "it has crashed or hangs";
@@ -292,7 +303,7 @@ function detectQdeviceNotVoting({ config, quorum: { qdevice } }: QuorumFacts): O
 
 /** Reports members that lack the quorum device's vote, except during a sync, when nodes get that vote one by one. */
 function detectPeersWithoutQdeviceVote({ state, quorum }: QuorumFacts): OptionalFinding {
-  if (!isQdeviceVoting(quorum.flags) || quorum.isSyncing) return undefined;
+  if (!quorum.hasQdevice || !isQdeviceVoting(quorum.flags) || quorum.isSyncing) return undefined;
   const peers = quorum.nodes.filter(lacksQdeviceVote);
   if (peers.length === 0) return undefined;
   const names = listText(peers.map(({ nodeId }) => displayName(state.config, nodeId)));

@@ -7,6 +7,7 @@ import { hasFlag, isQdeviceVoting, mayHaveEnoughVotes } from "./flags.ts";
 import { nodeFailuresTolerated } from "./margin.ts";
 import { membershipStuckSince, isMembershipChanging } from "./member-change.ts";
 import { displayName, nodeName } from "./names.ts";
+import { clusterHasQdevice } from "./qdevice.ts";
 import type { State } from "./state.ts";
 import { type CurrentToken, describeToken } from "../ring/token.ts";
 
@@ -30,6 +31,8 @@ export interface CurrentQuorum {
   readonly nodeFailuresTolerated: number;
   /** Bits `VOTEQUORUM_INFO_*`, see flags.ts. */
   readonly flags: number;
+  readonly hasQdevice: boolean;
+  /** What corosync reports, which can be left over from a device that was removed. */
   readonly qdevice: {
     readonly isRegistered: boolean;
     readonly isAlive: boolean;
@@ -90,6 +93,7 @@ export function currentQuorumState(state: State, now: Instant): CurrentQuorum | 
     neededVotes: !quorate && hasFlag(own.flags, "wait_for_all") ? own.expectedVotes : own.quorum,
     nodeFailuresTolerated: nodeFailuresTolerated([own, ...others], quorate, state.config),
     flags: own.flags,
+    hasQdevice: clusterHasQdevice(state),
     qdevice: {
       isRegistered: hasFlag(own.flags, "qdevice_registered"),
       isAlive: hasFlag(own.flags, "qdevice_alive"),

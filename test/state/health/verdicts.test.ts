@@ -56,12 +56,12 @@ const cases: Readonly<Record<string, Case>> = {
   "a quorum device that is not running": { results: "WARNING WARNING failed warning", config: { hasQdevice: true } },
   "a quorum device that does not vote": {
     results: "WARNING WARNING failed warning",
-    config: { hasQdevice: true },
+    config: { hasQdevice: true, quorum: { "quorum.device.model": "net" } },
     own: { flags: flagBits.quorate | flagBits.qdevice_registered },
   },
   "a qnetd that votes only for this node": {
     results: "WARNING WARNING failed warning",
-    config: { hasQdevice: true },
+    config: { hasQdevice: true, quorum: { "quorum.device.model": "net" } },
     own: { flags: flagBits.quorate | flagBits.qdevice_registered | flagBits.qdevice_cast_vote },
   },
   "a dead redundant link": { results: "WARNING WARNING warning warning", link: (link) => ({ connected: link === 0 }) },

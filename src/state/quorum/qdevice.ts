@@ -1,0 +1,25 @@
+// Whether the cluster has a quorum device. Findings, alerts, messages and commands all take their answer from here.
+import { hasFlag } from "./flags.ts";
+import type { State } from "./state.ts";
+
+interface QdeviceEvidence {
+  readonly isConfigured: boolean;
+  readonly isRegistered: boolean;
+  readonly votes: number;
+}
+
+/**
+ * A registration alone is no device: after "pvecm qdevice remove", one without votes stays until corosync restarts. A
+ * registration with votes counts, because cmap may be unreadable, or may have lost its keys in a refused reload.
+ */
+export function countsAsQdevice({ isConfigured, isRegistered, votes }: QdeviceEvidence): boolean {
+  return isConfigured || (isRegistered && votes > 0);
+}
+
+export function clusterHasQdevice({ config, infos: [own] }: State): boolean {
+  return countsAsQdevice({
+    isConfigured: config?.hasQdevice === true,
+    isRegistered: hasFlag(own?.flags ?? 0, "qdevice_registered"),
+    votes: own?.qdeviceVotes ?? 0,
+  });
+}
