@@ -10,6 +10,7 @@ export function needs(...all: readonly Need[]): TestOptions {
 /** Such as "needs root", or undefined if nothing is missing. */
 export function skipReason(all: readonly Need[]): string | undefined {
   const isUnitRun = process.env["TEST_UNIT"] === "1";
-  const missing = isUnitRun && all.length > 0 ? "more than Node.js" : lacks(all);
+  const needsMore = all.some((need) => need !== process.env["TEST_UNIT_ALLOWS"]);
+  const missing = isUnitRun && needsMore ? "more than Node.js" : lacks(all);
   return missing === undefined ? undefined : `needs ${missing}`;
 }

@@ -11,8 +11,7 @@ const ESBUILD_VERSION = "0.28.2";
 const TOOLS = `build/stryker-${VERSION}`;
 const STRYKER = `${TOOLS}/node_modules/.bin/stryker`;
 
-/** Each change starts the tests anew, and a bundle starts in a third of the time that tsx needs. */
-const BUNDLE = `${resolve(TOOLS)}/node_modules/.bin/esbuild --bundle --packages=external --platform=node --target=node20 --format=esm --outbase=test --outdir=test`;
+const BUNDLE = `node --import tsx test/runner/bundle.ts ${resolve(TOOLS)}/node_modules/esbuild`;
 
 const USAGE = `Usage: npm run mutate -- FOLDER [TEST…] [--OPTION=VALUE…]
   FOLDER  a folder or file in src/, such as src/metrics
@@ -71,8 +70,9 @@ function strykerConfig(sources: string, tests: readonly string[], output: string
 }
 
 function run(command: string, ...args: readonly string[]): number {
-  // Single tests that need more than Node.js are skipped, as in `npm run test:unit`.
-  const env = { ...process.env, TEST_UNIT: "1" };
+  // Single tests that need more than Node.js are skipped, as in `npm run test:unit`. Those that need only openssl
+  // run, because they are quick, and every change of the TLS settings would survive without them.
+  const env = { ...process.env, TEST_UNIT: "1", TEST_UNIT_ALLOWS: "openssl" };
   return spawnSync(command, args, { stdio: "inherit", env }).status ?? 1;
 }
 
