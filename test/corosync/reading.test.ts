@@ -179,7 +179,116 @@ test("a sync is detected only if totem's membership count rises above a count ta
     syncStateAfterMembershipCount(syncStateAfterMembershipCount(sync, 4, countedMs), memberships).kind;
   assert.equal(kindAfter(ended, 1_001, 5), "running");
   assert.equal(kindAfter(ended, 999, 5), "ended");
+  assert.equal(kindAfter(ended, 1_000, 5), "ended");
+  // A sample of the token does not say when it was counted, so it can be from before the end of the sync.
+  assert.deepEqual(syncStateAfterMembershipCount(ended, 4), ended);
   // The statistics were cleared.
   assert.equal(kindAfter(ended, 1_001, 0), "ended");
   assert.equal(kindAfter({ kind: "unknown" }, 1_001, 5), "unknown");
+});
+
+/** Records the keys of each request in `requests`, and fails the request with the index `failing`. */
+function recording(cmap: () => Values, requests: (readonly string[])[], failing = -1): CmapKeyReader {
+  return (map, names) => (requests.push(names) - 1 === failing ? Promise.resolve(undefined) : asking(cmap)(map, names));
+}
+
+test("whichever request for the configuration fails, no part of it is reported, and corosync is not asked further", async () => {
+  const values = cmapOf(3);
+  const all: (readonly string[])[] = [];
+  const last = await readCmapConfig(
+    recording(() => values, all),
+    undefined,
+    false,
+  );
+  // Changes, settings, two batches of node IDs, nodes, links, and changes again.
+  assert.equal(all.length, 7);
+  values[RELOADS] = 1;
+  for (const failing of all.keys()) {
+    const requests: (readonly string[])[] = [];
+    assert.equal(
+      await readCmapConfig(
+        recording(() => values, requests, failing),
+        last,
+        false,
+      ),
+      undefined,
+    );
+    assert.equal(requests.length, failing + 1);
+  }
+});
+
+test("a failed request for statistics yields none, except that a failed check of the links leads to a full read", async () => {
+  const values = cmapOf(32);
+  const last = await statsOf(values);
+  values["stats.schedmiss.0.timestamp"] = 1;
+  const [check, counters, pauses] = await Promise.all(
+    [0, 1, 2].map((failing) =>
+      readCmapStats(
+        recording(() => values, [], failing),
+        values,
+        last,
+      ),
+    ),
+  );
+  assert.deepEqual([check?.stats.links.length, check?.stats.areLinksReused], [62, undefined]);
+  assert.deepEqual([counters, pauses], [undefined, undefined]);
+});
+
+test("while nothing changes, the statistics of a large cluster cost one key for each link and seven for totem", async () => {
+  const values = { ...cmapOf(32), "stats.schedmiss.0.timestamp": 1 };
+  const requests: (readonly string[])[] = [];
+  await readCmapStats(
+    recording(() => values, requests),
+    values,
+    await statsOf(values),
+  );
+  assert.equal(requests.flat().length, 31 * 2 + 7);
+});
+
+test("a configuration that keeps changing is read five times at most", async () => {
+  const requests: (readonly string[])[] = [];
+  await readCmapConfig(
+    recording(() => ({ [RELOADS]: requests.length }), requests),
+    undefined,
+    true,
+  );
+  assert.equal(requests.filter((names) => names.includes("totem.cluster_name")).length, 5);
+});
+
+test("an endless node list is read up to position 1,023", async () => {
+  const values = Object.fromEntries(Array.from({ length: 1_100 }, (_, id) => [`nodelist.node.${id}.nodeid`, id + 1]));
+  assert.equal((await configOf(() => values)).nodes.length, 1_024);
+});
+
+test("the ten minutes count from the last complete read, and a confirmed configuration has the time of the check", async () => {
+  const values = cmapOf(3);
+  const first = await configOf(() => values, undefined, 900_000);
+  const second = await configOf(() => values, first, 905_000);
+  assert.equal(second.values, first.values);
+  assert.deepEqual(second.at, at(905_000));
+});
+
+test("with a node list, only this node's bound addresses are read, and knet is probed for links only after a refused reload", async () => {
+  async function askedWith(settings: Values, pattern: RegExp): Promise<readonly string[]> {
+    const values = { ...cmapOf(2), ...settings };
+    const requests: (readonly string[])[] = [];
+    await readCmapConfig(
+      recording(() => values, requests),
+      undefined,
+      true,
+      [1, 3],
+    );
+    return requests.flat().flatMap((key) => pattern.exec(key)?.[1] ?? []);
+  }
+  assert.deepEqual(await askedWith({}, /members\.(.+)\.ip/), ["1"]);
+  const probe = /node(.+)\.link0\.enabled/;
+  const refused = { "config.reload_status": 7 };
+  assert.deepEqual(await askedWith(refused, probe), ["1", "2", "3"]);
+  assert.deepEqual(await askedWith({}, probe), []);
+  assert.deepEqual(await askedWith({ ...refused, "totem.transport": "udpu" }, probe), []);
+});
+
+test("the links of a node list without node IDs are those of its first node", async () => {
+  const { links } = await configOf(() => ({ "nodelist.node.0.ring0_addr": "a", "nodelist.node.0.ring1_addr": "b" }));
+  assert.deepEqual(links, [0, 1]);
 });
