@@ -24,7 +24,9 @@ function parseCertificate(item: YamlItem, text: string): X509Certificate {
 }
 
 /** Before versions 20.18 and 22.9, Node.js trusts only root CAs, unlike Go. */
-const runtimeTrustsOnlyRootCas = /^(?:1\d|20\.(?:\d|1[0-7])|21|22\.[0-8])\./.test(process.versions.node);
+function runtimeTrustsOnlyRootCas(): boolean {
+  return /^(?:1\d|20\.(?:\d|1[0-7])|21|22\.[0-8])\./.test(process.versions.node);
+}
 
 /**
  * Reads and validates CA certificates.
@@ -44,7 +46,7 @@ export async function readCaCertificates(
     return certificate.checkIssued(certificate);
   };
   const all = text.match(/-----BEGIN [^-]*CERT[^]+?-----END .*/g) ?? [];
-  if (isNeeded && runtimeTrustsOnlyRootCas && !all.some(isRoot)) {
+  if (isNeeded && runtimeTrustsOnlyRootCas() && !all.some(isRoot)) {
     const { version } = process;
     throw invalidItemError(item, `the root certificate, which Node.js ${version} needs`);
   }

@@ -1,8 +1,12 @@
 // The expected words are what systemd 257 passed to a service with each file.
 import assert from "node:assert/strict";
+import { readFileSync } from "node:fs";
 import { test } from "node:test";
 import {
   environmentFileMistakes,
+  explainCommentInArgs,
+  nodeUnit,
+  qnetdUnit,
   parseEnvironmentFile,
   splitWords,
 } from "../../../src/config/flags/environment-file.ts";
@@ -34,4 +38,30 @@ test("a file is a mistake if systemd reads ARGS otherwise than a shell would, or
   assert.match(mistakes('ARGS="--a"\nARGS="--b"\n'), /^FILE sets ARGS 2 times/);
   for (const file of ['ARGS=""\nARGS="--a"\n', `ARGS="--a='x #y'"\n`, "ARGS=--a=x#y\n", '# ARGS="--a" # no\n'])
     assert.equal(mistakes(file), "", file);
+});
+
+test("each mistake is found among correct lines, and other variables and spaces around ARGS are none", () => {
+  const count = (file: string) => environmentFileMistakes("FILE", file).length;
+  for (const file of ["", "  ARGS  = --a\n", "SITE=a\nARGS=--a\nRACK=b # c\n"]) assert.equal(count(file), 0, file);
+  for (const file of ["ARGS=--a\nexport ARGS =--b\n", "ARGS=\nARGS=--a\nARGS=--b\n", "ARGS=\nARGS=\nARGS=--a # b\n"])
+    assert.equal(count(file), 1, file);
+});
+
+test("white space around a value is dropped, and quotes and backslashes are removed, as systemd.exec(5) says", () => {
+  assert.deepEqual(parseEnvironmentFile("A=  a\\ b  \nB= 'a\\b'\nC= \"a\\b\"\n"), { A: "a b", B: "a\\b", C: "a\\b" });
+});
+
+test("refused flags are blamed on a comment only if a # begins or ends a word of ARGS", () => {
+  for (const args of ["#a", "--a #b", "--a# b", "--a#"])
+    assert.match(explainCommentInArgs(nodeUnit, args) ?? "", /^ARGS in \/etc\/default\/votequorum-exporter or /, args);
+  for (const args of [undefined, "--a", "--a=b#c"]) assert.equal(explainCommentInArgs(nodeUnit, args), undefined);
+});
+
+test("--config.check assumes the user, command and environment files that the packaged units have", () => {
+  for (const { name, user, command, environmentFiles } of [nodeUnit, qnetdUnit]) {
+    const unit = readFileSync(`packaging/${name}.service`, "utf8");
+    assert.deepEqual(unit.match(/(?<=^EnvironmentFile=-).*/gm), environmentFiles);
+    assert.ok(unit.includes(`\nUser=${user}\n`), user);
+    assert.ok(unit.includes(["/votequorum-exporter", ...command, "$ARGS"].join(" ")), name);
+  }
 });
