@@ -1,6 +1,7 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import fc from "fast-check";
+import { Registry } from "prom-client";
 import { createMetricsRenderer } from "../../src/metrics/exposition.ts";
 import type { MetricDefinition, MetricSample, ScrapeSnapshot } from "../../src/metrics/section.ts";
 
@@ -29,4 +30,16 @@ test("cached formatting gives the same text as a fresh renderer, even for concur
     return Promise.all([used(scrape, origin), create()(scrape, origin)]);
   });
   for (const [shown, fresh] of await Promise.all(pairs)) assert.equal(shown, fresh);
+});
+
+test("a metric is formatted again only when a value or any one of its labels has changed", async (t) => {
+  const format = t.mock.method(Registry.prototype, "getSingleMetricAsString");
+  let link = "0";
+  const read = () => [{ labels: { peer: "a", link }, value: 1 }];
+  const render = createMetricsRenderer(new Map([["gauge", { help: "Help.", labelNames: ["peer", "link"], read }]]));
+  const scrape = () => render({} as ScrapeSnapshot, { cluster_name: "a", node_name: "b" });
+  assert.equal(await scrape(), await scrape());
+  assert.equal(format.mock.callCount(), 1);
+  link = "1";
+  assert.match(await scrape(), /link="1"/);
 });

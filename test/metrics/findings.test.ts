@@ -61,3 +61,8 @@ test("without corosync only the exporter's findings remain, and a code that hold
   const series = await findingsAfter([...forced, disconnected(2500)], { exporterFindings });
   assert.deepEqual(series, ["config-invalid warning 1"]);
 });
+
+test("expected_votes is a warning if exactly half of the votes are enough for quorum", async () => {
+  const read = { ...config([1, 2, 3, 4]), quorum: { "quorum.expected_votes": "3" } };
+  assert.ok((await findingsAfter([{ ...cmap(1100), config: read }])).includes("expected-votes-overridden warning 1"));
+});

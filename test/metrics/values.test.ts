@@ -263,3 +263,33 @@ test("votequorum_configured_votes counts nodes and the quorum device, and is abs
   assert.equal(await configuredWith({ nodes: [] }), undefined);
   assertValues(await scrapeAfter([polled]), { votequorum_configured_votes: undefined, votequorum_expected_votes: 1 });
 });
+
+test("while cmap answers but quorum is not known yet, the metrics that need both are absent, and that is no error", async (t) => {
+  const onError = t.mock.fn();
+  const state = { ...run([cmap(1000)], healthy).state, isUndeclared: true };
+  assertValues(await scrapeAfter([], { onError, state: () => state }), {
+    votequorum_up: 0,
+    corosync_config_version: 1,
+    corosync_config_hash: undefined,
+    votequorum_configured_votes: undefined,
+  });
+  assert.equal(onError.mock.callCount(), 0);
+});
+
+test("a metric that cannot be read is absent and reported, and the errors of each part are counted", async (t) => {
+  const bug = new TypeError("injected");
+  const onError = t.mock.fn();
+  const scrape = await scrapeAfter([], {
+    onError,
+    journalErrors: () => assert.fail(bug),
+    partErrors: () => ({ why: 2 }),
+  });
+  assertValues(scrape, {
+    votequorum_journal_errors_total: undefined,
+    "votequorum_exporter_part_errors_total part=why": 2,
+  });
+  assert.deepEqual(
+    onError.mock.calls.map((call): unknown => call.arguments),
+    [[bug]],
+  );
+});
