@@ -1302,6 +1302,7 @@ components:
         - total-votes-changed
         - votes-forced
         - votes-restored
+        - split-brain-seen
         - node-joined
         - node-left
         - node-added
@@ -1492,6 +1493,40 @@ components:
             - id
             - time
             - kind
+        - type: object
+          properties:
+            id:
+              type: integer
+              minimum: 0
+              description: Increases, also across restarts
+            time:
+              type: string
+              format: date-time
+            since:
+              type: string
+              format: date-time
+              description: "Set if the change was not observed directly: it happened between `since` and `time`"
+            monotonicSeconds:
+              type: number
+              minimum: 0
+              maximum: 10000000000
+              description: "CLOCK_MONOTONIC at `time`: it cannot be set, and starts anew with each boot"
+            kind:
+              const: split-brain-seen
+            sides:
+              type: array
+              items:
+                type: array
+                items:
+                  type: integer
+                  minimum: 0
+              description: The node IDs of each partition
+          required:
+            - id
+            - time
+            - kind
+            - sides
+          description: This partition and another have both had quorum for a minute, according to the exporters there
         - type: object
           properties:
             id:

@@ -91,6 +91,12 @@ export const eventSchemas: EventSchemas = {
     eventSchemaOfKind("votes-forced", {}),
   ),
   "votes-restored": eventSchemaOfKind("votes-restored", {}),
+  "split-brain-seen": described(
+    "This partition and another have both had quorum for a minute, according to the exporters there",
+    eventSchemaOfKind("split-brain-seen", {
+      sides: described("The node IDs of each partition", v.array(v.array(countSchema))),
+    }),
+  ),
   "node-joined": eventSchemaOfKind("node-joined", memberFields),
   "node-left": eventSchemaOfKind("node-left", {
     ...memberFields,

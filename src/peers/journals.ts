@@ -63,6 +63,7 @@ export async function fetchClusterJournals(
       ...(status.monotonicSeconds !== undefined && {
         monotonicZeroMs: Date.parse(status.time) - status.monotonicSeconds * 1000,
       }),
+      isNotStarted: status.downReason === "not-started",
       view: currentView(status),
     });
     if (isDamaged) damaged.push(nodeId);

@@ -7,6 +7,7 @@ const analyzedEventKinds = [
   "quorum-gained",
   "expected-votes-changed",
   "total-votes-changed",
+  "split-brain-seen",
   "node-joined",
   "node-left",
   "node-added",

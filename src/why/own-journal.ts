@@ -1,6 +1,7 @@
 // Runs the `why` analysis on the local journal alone, as if no other exporter answered. This runs inside the service, so
 // it reads only the newest events.
 import type { Cause } from "../api/incidents.ts";
+import { downReasonOf } from "../state/health/down-reason.ts";
 import { wereOldestEventsEvicted } from "../state/history/eviction.ts";
 import { eventsOfCurrentIdentity } from "../state/history/identity.ts";
 import { totemSettings } from "../state/cmap/cluster-config.ts";
@@ -108,6 +109,7 @@ function localAnalysisInput(state: State, events: NodeJournal, limit: number): L
     isTruncated: used.length >= limit || wereOldestEventsEvicted(used),
     clockOffsetMs: 0,
     monotonicZeroMs: now.realtimeMs - now.monotonicMs,
+    isNotStarted: downReasonOf(state).code === "not-started",
     view: currentView(state),
   };
   const cluster = {

@@ -31,6 +31,8 @@ export interface NodeRecord {
   readonly clockOffsetMs: number;
   /** When its CLOCK_MONOTONIC was 0, by its own clock as it is set now. */
   readonly monotonicZeroMs?: number;
+  /** Whether corosync has not been started since the boot. In a journal, that looks like a lack of access. */
+  readonly isNotStarted?: boolean;
   readonly view: CurrentNodeView | undefined;
 }
 

@@ -1,5 +1,6 @@
 // The journal as a table: its newest events on the status page, and older ones on pages of their own.
 import { configEditText } from "../../state/cmap/config-edits.ts";
+import { sidesText } from "../../state/health/split-brain.ts";
 import {
   logFormatByKind,
   type DegradedLink,
@@ -98,6 +99,8 @@ function eventDetailsText(change: KnownEvent, nodes: Nodes): string {
     case "node-joined":
     case "node-left":
       return peerName(change, nodes) + (since ? `, some time after ${since}` : "");
+    case "split-brain-seen":
+      return sidesText(change.sides, (nodeId) => peerName({ nodeId, nodeName: String(nodeId) }, nodes));
     case "node-added":
       return peerName(change, nodes);
     case "config-changed":

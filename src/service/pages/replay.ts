@@ -152,6 +152,7 @@ function replayEvent(replay: ReplayState, change: KnownEvent): void {
     case "expected-votes-changed":
       if (change.to > change.from) resetNeverJoinedNodes(replay, atMs);
       break;
+    case "split-brain-seen":
     case "identity-changed":
     case "events-evicted":
     case "corosync-exited":

@@ -47,6 +47,7 @@ const rankByKind: Readonly<Record<ChangeKind, EvictionRank>> = {
   "total-votes-changed": "incident",
   "votes-forced": "incident",
   "votes-restored": "incident",
+  "split-brain-seen": "incident",
   "node-joined": "incident",
   "node-left": "incident",
   "node-added": "incident",

@@ -21,6 +21,8 @@ export type ChangePayload =
   | { readonly kind: "expected-votes-changed" | "total-votes-changed"; readonly from: number; readonly to: number }
   /** The votes let fewer nodes have quorum than corosync.conf requires, or no longer do. */
   | { readonly kind: "votes-forced" | "votes-restored" }
+  /** Exporters have reported for a minute that each of these partitions works. corosync itself cannot show that. */
+  | { readonly kind: "split-brain-seen"; readonly sides: readonly (readonly number[])[] }
   | ({ readonly kind: "node-joined" } & MemberEventFields)
   | ({
       readonly kind: "node-left";
@@ -142,6 +144,7 @@ export const logFormatByKind: Readonly<Record<ChangeKind, ChangeLogFormat>> = {
   "total-votes-changed": { level: "info", message: "Total votes changed" },
   "votes-forced": { level: "warn", message: "Votes forced" },
   "votes-restored": { level: "info", message: "Votes no longer forced" },
+  "split-brain-seen": { level: "error", message: "Split brain" },
   "node-joined": { level: "info", message: "Node joined" },
   "node-left": { level: "warn", message: "Node left" },
   "node-added": { level: "info", message: "Node added to corosync.conf" },

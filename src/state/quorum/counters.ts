@@ -111,6 +111,7 @@ function counterUpdatesFor(before: Counters, change: Change): Partial<Counters> 
     case "ring-renewed":
     case "votes-forced":
     case "votes-restored":
+    case "split-brain-seen":
     case "qdevice-vote-gained":
     case "qdevice-vote-lost":
     case "link-up":

@@ -12,7 +12,7 @@ import { earliestStartMs, periodLengthMs, maxOf, minOf, nodesOf, type Period, so
 import type { NodeId } from "../records.ts";
 import { hadQuorum, undatedPausesIn } from "../timeline/lookups.ts";
 import { wasStartRecorded, wasStartRecordedBy, type LossPeriod } from "../timeline/losses.ts";
-import { type Downtime, hasKnownTime, isHangOrPause, type Timeline } from "../timeline/timeline.ts";
+import { type Downtime, hasKnownTime, isHangOrPause, isHostReboot, type Timeline } from "../timeline/timeline.ts";
 import { QUORUM_LAG_MS, RECORDING_LAG_MS, CROSS_NODE_SKEW_MS } from "../tolerances.ts";
 
 export interface FaultEffects {
@@ -53,9 +53,15 @@ export function indexEffectsByFault(known: KnownFaults): (faults: readonly Fault
   }
   const quorumLosses = byFault(timeline.quorumLosses.all.filter(wasStartRecorded), faultBehindQuorumChange);
   const stalls = byFault(timeline.stalls.all, faultBehindStall);
-  const splitBrains = byFault(findSplitBrains(timeline), faultBehindQuorumChange);
+  const splitBrains = byFault(
+    [...findSplitBrains(timeline), ...findSightedSplitBrains(timeline)],
+    faultBehindQuorumChange,
+  );
   const moves = byFault(findQuorumMoves(timeline), faultBehindQuorumChange);
-  const blackouts = byFault(findAllNodesDownPeriods(timeline), faultBehindDowntime);
+  const blackouts = byFault(
+    [...findAllNodesDownPeriods(timeline), ...findUnstartedCluster(timeline)],
+    faultBehindDowntime,
+  );
   return (faults) => ({
     quorumLosses: faults.flatMap(quorumLosses),
     stalls: faults.flatMap(stalls),
@@ -74,6 +80,16 @@ function findSplitBrains(timeline: Timeline): readonly SplitBrain[] {
     .filter((loss) => isLongEnough(loss) && loss.nodes.every((node) => wasStartRecordedBy(loss, node)))
     .flatMap((loss) => periodsWithBothQuorate(loss, timeline))
     .filter((split) => isLongEnough(split) && isLongerThanAnyPause(split, timeline));
+}
+
+/**
+ * The repair of a split brain powers one side off, and its journals with it. What the other side has recorded still shows
+ * that there was one, though not for how long.
+ */
+function findSightedSplitBrains({ splitBrainSightings, answering }: Timeline): readonly SplitBrain[] {
+  return splitBrainSightings
+    .filter(({ nodes }) => nodes.some((node) => !answering.includes(node)))
+    .map((sighting) => ({ ...sighting, reset: [] }));
 }
 
 /**
@@ -144,6 +160,12 @@ function findAllNodesDownPeriods({ downtimes, answering }: Timeline): readonly D
     if (nodesOf(down).length < answering.length) return [];
     return { ...downtime, endMs: minOf(down, ({ endMs }) => endMs) };
   });
+}
+
+/** A downtime ends with the boot. If no node has started corosync since, the cluster is still down after the last one. */
+function findUnstartedCluster({ downtimes, answering, notStarted }: Timeline): readonly Downtime[] {
+  const lastBoot = downtimes.all.findLast(isHostReboot);
+  return lastBoot && notStarted.length === answering.length ? [{ ...lastBoot, endMs: Infinity }] : [];
 }
 
 /**

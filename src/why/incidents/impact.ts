@@ -3,9 +3,9 @@ import { type Group, groupBy } from "../../groups.ts";
 import type { Fault } from "../causes/fault.ts";
 import { earliestStartMs, latestEndMs, periodLengthMs, maxOf, nodesOf, type Period } from "../periods.ts";
 import type { NodeId } from "../records.ts";
-import { hadQuorum } from "../timeline/lookups.ts";
-import { wasStartRecordedBy } from "../timeline/losses.ts";
-import { isHostReboot, type Timeline } from "../timeline/timeline.ts";
+import { hadQuorum, runStateOf } from "../timeline/lookups.ts";
+import { wasStartRecorded, wasStartRecordedBy } from "../timeline/losses.ts";
+import { isHangOrPause, isHostReboot, type Timeline } from "../timeline/timeline.ts";
 import { QUORUM_LAG_MS, RECORDING_LAG_MS } from "../tolerances.ts";
 import type { FaultEffects } from "./effects.ts";
 
@@ -29,15 +29,26 @@ export type Impact =
       readonly isEndObserved: boolean;
     }
   | { readonly kind: "quorum-kept" }
-  /** No node is known to have lost or kept quorum. `down` lists the nodes that answer, if all of them were down. */
-  | { readonly kind: "unknown"; readonly down: readonly NodeId[] };
+  /** No node is known to have lost or kept quorum. */
+  | {
+      readonly kind: "unknown";
+      /** The nodes that answer, if all of them were down. */
+      readonly down: readonly NodeId[];
+      readonly wait?: WaitForQuorum | undefined;
+    };
+
+/** `nodes` have had no quorum since corosync started there, so they have recorded no loss. */
+interface WaitForQuorum {
+  readonly nodes: readonly NodeId[];
+  readonly awaited: readonly NodeId[];
+}
 
 /** All nodes that lose quorum through one failure record that within this time, each by its own timeouts and clock. */
 const SAME_QUORUM_LOSS_WINDOW_MS = 18_000;
 /** A host can take this long from the start of the exporter until corosync has joined. */
 const JOIN_AFTER_BOOT_MS = 60_000;
 
-export function worstImpact(effects: FaultEffects, isKept: boolean, timeline: Timeline): Impact {
+export function worstImpact(faults: Group<Fault>, effects: FaultEffects, isKept: boolean, timeline: Timeline): Impact {
   const { nodeIds, answering, gaps } = timeline;
   const { splitBrains, blackouts, moves, quorumLosses } = effects;
   const areAll = (nodes: readonly NodeId[]) => nodeIds.every((node) => nodes.includes(node));
@@ -69,7 +80,22 @@ export function worstImpact(effects: FaultEffects, isKept: boolean, timeline: Ti
       isEndObserved: !quorumLosses.some(endsAfterGap),
     };
   if (isKept) return { kind: "quorum-kept" };
-  return { kind: "unknown", down: blackouts.length > 0 ? answering : [] };
+  return { kind: "unknown", down: blackouts.length > 0 ? answering : [], wait: findWaitForQuorum(faults, timeline) };
+}
+
+/** Finds the nodes that have started without quorum and still lack it, unless these faults are over. */
+function findWaitForQuorum(faults: Group<Fault>, timeline: Timeline): WaitForQuorum | undefined {
+  if (latestEndMs(faults) < Infinity) return undefined;
+  const { quorumLosses, contactLosses, downtimes, nodeIds } = timeline;
+  // Without a downtime before it, the journal may just have begun during a loss.
+  const followsStart = ({ nodes, startMs }: Period) =>
+    nodes.flatMap((node) => downtimes.of(node, 0, startMs)).some((downtime) => !isHangOrPause(downtime));
+  const nodes = nodesOf(
+    quorumLosses.all.filter((loss) => loss.endMs === Infinity && !wasStartRecorded(loss) && followsStart(loss)),
+  ).filter((node) => runStateOf(timeline, node, timeline.nowMs + RECORDING_LAG_MS) === "ran");
+  const apart = nodes.flatMap((node) => contactLosses.of(node, 0, Infinity)).filter(({ endMs }) => endMs === Infinity);
+  const awaited = nodesOf(apart).filter((node) => nodeIds.includes(node) && !nodes.includes(node));
+  return nodes.length > 0 && awaited.length > 0 ? { nodes, awaited } : undefined;
 }
 
 /** Nodes are on one side if they were separated from the same nodes. @param splitBrains one for each pair of nodes */

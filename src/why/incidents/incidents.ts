@@ -79,7 +79,7 @@ function createIncident(faults: Group<Fault>, effects: FaultEffects, timeline: T
       maxOf(faults, (fault) => faultEndMs(fault, timeline)),
     ),
     faults,
-    impact: worstImpact(effects, isKept, timeline),
+    impact: worstImpact(faults, effects, isKept, timeline),
     quorumLost: nodesOf(quorumLosses),
     lostMs: Math.max(
       0,

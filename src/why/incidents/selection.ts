@@ -51,8 +51,9 @@ export function isImpactOngoing({ impact, lostMs, blockedMs }: Incident): boolea
     case "quorum-lost":
     case "quorum-kept":
       return Math.max(lostMs, blockedMs) === Infinity;
-    case "quorum-moved":
     case "unknown":
+      return impact.wait !== undefined;
+    case "quorum-moved":
       return false;
   }
 }

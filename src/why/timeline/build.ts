@@ -42,6 +42,7 @@ export function buildTimeline(cluster: ClusterRecords): Timeline {
     answering: [...cluster.records.keys()],
     recordingDowntimes: nodesWithEventKind("exporter-started", entries),
     recordingStarts: nodesWithEventKind("observation-started", entries),
+    notStarted: [...cluster.records].flatMap(([node, { isNotStarted }]) => (isNotStarted ? node : [])),
     qdeviceWaitMs: qdeviceWaitMs(cluster),
     isTwoNode: cluster.isTwoNode,
     hasNoQdevice: cluster.hasQdevice === false,
@@ -62,6 +63,7 @@ export function buildTimeline(cluster: ClusterRecords): Timeline {
     expectedVotes: indexPeriods(observed.expectedVotes),
     configChanges: indexPeriods(observed.configChanges),
     qdeviceRemovals: indexPeriods(observed.qdeviceRemovals),
+    splitBrainSightings: observed.splitBrainSightings,
   };
 }
 

@@ -20,6 +20,7 @@ interface Observations {
   readonly expectedVotes: readonly ExpectedVotesChange[];
   readonly configChanges: readonly ConfigChange[];
   readonly qdeviceRemovals: readonly Period[];
+  readonly splitBrainSightings: readonly Period[];
   readonly contactLosses: readonly LossHistory[];
   readonly quorumLosses: readonly LossHistory[];
   readonly qdeviceLosses: readonly LossHistory[];
@@ -63,6 +64,7 @@ interface JournalScanState {
   readonly expectedVotes: ExpectedVotesChange[];
   readonly configChanges: ConfigChange[];
   readonly qdeviceRemovals: Period[];
+  readonly splitBrainSightings: Period[];
   readonly linksEvictedUntil: Map<NodeId, number>;
   /** By node: until when any events may be missing from its full journal. */
   readonly evictedUntil: ReadonlyMap<NodeId, number>;
@@ -107,6 +109,7 @@ export function periodsFromEvents(
     expectedVotes: [],
     configChanges: [],
     qdeviceRemovals: [],
+    splitBrainSightings: [],
     linksEvictedUntil: new Map(),
     evictedUntil: new Map(
       entries.filter(({ event }) => event.kind === "events-evicted").map(({ by, atMs }) => [by, atMs]),
@@ -152,6 +155,7 @@ export function periodsFromEvents(
     expectedVotes,
     configChanges,
     qdeviceRemovals,
+    splitBrainSightings: reading.splitBrainSightings,
     linksEvictedUntil: reading.linksEvictedUntil,
     contactLosses: reading.contact.histories(),
     quorumLosses: reading.quorum.histories(),
@@ -236,6 +240,10 @@ function applyJournalEntry(reading: JournalScanState, entry: JournalEntry): void
         isDecrease: event.to < event.from,
       });
       break;
+    case "split-brain-seen":
+      for (const nodes of pairsAcross(event.sides))
+        reading.splitBrainSightings.push({ nodes, startMs: atMs, endMs: atMs });
+      break;
     case "corosync-lost":
       handleCorosyncLost(reading, entry, event);
       break;
@@ -283,6 +291,13 @@ function applyJournalEntry(reading: JournalScanState, entry: JournalEntry): void
     case "totem-configured": // See clocks/timers.ts.
       break;
   }
+}
+
+function pairsAcross(sides: readonly (readonly NodeId[])[]): readonly (readonly NodeId[])[] {
+  return sides.flatMap((side, index) => {
+    const others = sides.slice(index + 1).flat();
+    return side.flatMap((node) => others.map((other) => [node, other]));
+  });
 }
 
 function addConfigChange(reading: JournalScanState, entry: JournalEntry, edit: ConfigEdit): void {

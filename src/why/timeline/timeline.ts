@@ -19,6 +19,8 @@ export interface Timeline {
   readonly recordingDowntimes: ReadonlySet<NodeId>;
   /** The nodes whose exporter is new enough to record when it has reached corosync. */
   readonly recordingStarts: ReadonlySet<NodeId>;
+  /** The nodes on which corosync has not been started since their last boot. */
+  readonly notStarted: readonly NodeId[];
   /** How long a node can keep its old quorum state while it waits for the quorum device. */
   readonly qdeviceWaitMs: number;
   readonly isTwoNode: boolean;
@@ -51,6 +53,8 @@ export interface Timeline {
   readonly configChanges: PeriodIndex<ConfigChange>;
   /** From the removal of the quorum device until one is added. */
   readonly qdeviceRemovals: PeriodIndex<Period>;
+  /** The moments at which an exporter recorded a split brain, once for each pair of nodes on different sides. */
+  readonly splitBrainSightings: readonly Period[];
 }
 
 /** A time in which corosync did not run on a node, by that node's own record. */

@@ -1,0 +1,60 @@
+// The headline of `why` agrees with the phone where no journal has a loss of quorum.
+import assert from "node:assert/strict";
+import { test } from "node:test";
+import { findIncidents } from "../../src/why/incidents/incidents.ts";
+import { mainIncident } from "../../src/why/incidents/selection.ts";
+import { incidentHeadline } from "../../src/why/text/headline.ts";
+import { absence, before, clusterOf, ended, type Lines, type Nodes, shortName, totemOf } from "./journals.ts";
+
+function headlineOf(nodes: Nodes, notStarted: readonly number[] = []): string {
+  const cluster = clusterOf(nodes, totemOf(3), true);
+  const records = new Map(
+    [...cluster.records].map(([node, record]) => [node, { ...record, isNotStarted: notStarted.includes(node) }]),
+  );
+  const main = mainIncident(findIncidents({ ...cluster, records }), { sinceMs: 0, nodes: [] });
+  return main ? incidentHeadline(main, shortName) : "";
+}
+
+const together: Lines = [
+  [0, "exporter-started"],
+  [1, "observation-started", { since: 0, quorate: true, members: [1, 2] }],
+];
+const resetUntil = (seconds: number): Lines => [
+  ...together,
+  [seconds, "host-booted", { since: 100, wasStopped: false }],
+  [seconds, "exporter-started", { since: 100 }],
+];
+const alone: Lines = [[202, "observation-started", { since: 100, quorate: false, members: [1] }]];
+
+test("a split brain that a node has recorded is still named when the other side is off", () => {
+  const cut = [...together, ...before(150, absence(100, "n2"))];
+  assert.doesNotMatch(headlineOf({ n1: cut, n2: null }), /Split brain/);
+  assert.match(
+    headlineOf({ n1: [...cut, [165, "split-brain-seen", { sides: [[1], [2]] }]], n2: null }),
+    /^Split brain: n1 and n2 were separated, and both sides had quorum \(not everything/,
+  );
+});
+
+test("a node that boots alone has had no quorum since its start, and waits for the other", () => {
+  assert.equal(
+    headlineOf({ n1: [...resetUntil(200), ...alone], n2: null }),
+    "n1 has had no quorum since corosync started, and waits for n2 (still going on)",
+  );
+});
+
+test("a node does not wait once it has quorum or is stopped, nor is a new journal proof of a start", () => {
+  const journals: readonly Lines[] = [
+    [...resetUntil(200), ...alone, [300, "quorum-gained"]],
+    [...resetUntil(200), ...alone, [300, "corosync-lost", ended]],
+    [[200, "exporter-started"], ...alone],
+  ];
+  for (const n1 of journals) assert.doesNotMatch(headlineOf({ n1, n2: null }), /waits/);
+});
+
+test("a cluster is down while no node has started corosync since a reset, however quickly they booted", () => {
+  for (const seconds of [103, 200]) {
+    const nodes = { n1: resetUntil(seconds), n2: resetUntil(seconds + 1) };
+    assert.match(headlineOf(nodes, [1, 2]), /^All nodes are down/);
+    assert.doesNotMatch(headlineOf(nodes, [2]), /^All nodes are down/);
+  }
+});
