@@ -106,6 +106,7 @@ const lastSignOfLifeSchema = v.object({
   savedAtMs: millisecondsSchema,
   savedAtMonotonicMs: v.exactOptional(v.pipe(millisecondsSchema, v.maxValue(1e13))),
   isStopping: v.boolean(),
+  shouldCorosyncRun: v.exactOptional(v.boolean()),
 });
 
 export interface RestoreOptions {

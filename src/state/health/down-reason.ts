@@ -59,6 +59,11 @@ export function downReasonOf(state: State): DownReason {
   }
 }
 
+/** Whether the host was reset while it was part of a cluster, and corosync has not been started since. */
+export function isDownSinceReset(state: State): boolean {
+  return state.shouldCorosyncRun && downReasonOf(state).code === "not-started";
+}
+
 export function reasonForFailure(evidence: FailureEvidence): DownReason {
   const { call, code, installation } = evidence;
   if (code === "TIMEOUT") return { code: "frozen" };

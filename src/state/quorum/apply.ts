@@ -47,6 +47,7 @@ function stateAfterEvent(state: State, event: CorosyncEvent): State {
           startedAfter: state.absentAt,
         }),
         life: event.life,
+        shouldCorosyncRun: true,
         connectedAt: at,
         hadPidFile: event.hasPidFile === true,
         connection: { kind: "connected" },
@@ -88,9 +89,12 @@ function stateAfterEvent(state: State, event: CorosyncEvent): State {
       const isUnprovided = code === "CS_ERR_LIBRARY" && lacksQuorumProvider(state, at);
       const wasConnected = ["answering", "timeout"].includes(state.connection.kind);
       const reason = isUnprovided ? "NO_PROVIDER" : code;
+      // A boot removes the PID file too, so its absence shows a clean stop only if corosync has run since then.
+      const isStopped = state.life !== undefined && event.hasPidFile !== true;
       return {
         ...state,
         isLost,
+        shouldCorosyncRun: state.shouldCorosyncRun && !isStopped,
         exit: classifyCorosyncExit(state.exit, event, {
           wasConnected,
           hadPidFile: state.hadPidFile === true,

@@ -81,6 +81,8 @@ export interface State extends CorosyncProcessState, StateOptions {
   readonly connection: Connection;
   /** Whether `corosync-lost` was reported, and `corosync-back` not yet. */
   readonly isLost: boolean;
+  /** Whether corosync has run, and neither it nor its host was stopped cleanly since. It outlasts a crash and a reset. */
+  readonly shouldCorosyncRun: boolean;
   readonly exit?: CorosyncExit | undefined;
   /** When corosync closed the connection, until it answers again. */
   readonly closedAt?: Instant | undefined;
@@ -159,6 +161,7 @@ export function initialState(now: Instant, options: StateOptions): State {
     ...emptyCorosyncProcessState,
     connection: { kind: "connecting" },
     isLost: false,
+    shouldCorosyncRun: false,
     life: undefined,
     absentAt: undefined,
     connectedAt: now,
@@ -186,6 +189,7 @@ export interface SavedState {
   readonly life?: string | undefined;
   readonly known?: LastKnownValues;
   readonly isLost?: boolean;
+  readonly shouldCorosyncRun?: boolean;
   readonly config?: ClusterConfig | undefined;
   readonly counters?: Counters;
   readonly bootId?: string;
@@ -202,6 +206,7 @@ export function toSavedState(state: State, now: Instant, isStopping = false): Re
     life: state.life,
     known: state.known,
     isLost: state.isLost,
+    shouldCorosyncRun: state.shouldCorosyncRun,
     config: state.config,
     counters: state.counters,
     bootId: state.bootId,
@@ -250,6 +255,7 @@ export function resumeFromSavedState(initial: State, saved: SavedState = {}): St
     life: hasBooted ? undefined : saved.life,
     known,
     isLost,
+    shouldCorosyncRun: saved.shouldCorosyncRun === true && !(hasBooted && isStopping),
     config: config && { ...emptyQuorumOptions, ...config },
     counters: changes.reduce(addChangeToCounters, counters),
     // The next poll adds the gap to the unobserved time.
