@@ -8,7 +8,6 @@ import {
   severityOf,
   sortFindingsWorstFirst,
 } from "../state/health/table.ts";
-import { mayHaveEnoughVotes } from "../state/quorum/flags.ts";
 import { abbreviatedListText } from "../text.ts";
 import type { StatusDocument } from "./status.ts";
 
@@ -55,11 +54,12 @@ export function isClusterWorking({ quorum, findings }: QuorumStatus): boolean {
   return quorum !== null && findings.every((finding) => findingDefinitionOf(finding).effect !== "outage");
 }
 
-/** Whether the node has quorum and works with it. Up to version 0.5.0, an old flag with too few votes is no finding. */
+/**
+ * Whether the node has quorum and works with it. During a sync it does not: corosync delivers no messages then, and shows
+ * the old vote of a quorum device until that has chosen a side.
+ */
 export function hasWorkingQuorum(status: QuorumStatus): boolean {
-  const { quorum } = status;
-  if (quorum === null || !isClusterWorking(status)) return false;
-  return !quorum.syncInProgress || mayHaveEnoughVotes(quorum, quorum.flags.includes("auto_tie_breaker"));
+  return status.quorum?.syncInProgress === false && isClusterWorking(status);
 }
 
 /** The most urgent finding, or undefined if no finding has an effect. */

@@ -77,7 +77,19 @@ export async function startExporter(config: Config, deps: ExporterDeps): Promise
   const feed = { state: store.state, status, events, telemetryPath: config.telemetryPath };
   const { statusPageUrl } = web;
   parts.attach(
-    deps.createParts({ ...feed, knownEvents, log, now, statusPageUrl, ownFindings, save: persistence.save }),
+    deps.createParts({
+      ...feed,
+      knownEvents,
+      log,
+      now,
+      statusPageUrl,
+      ownFindings,
+      save: persistence.save,
+      record(change) {
+        persistence.record(change);
+        logChange(log, change);
+      },
+    }),
   );
   store.subscribe((changes, state) => {
     parts.update(changes, state);

@@ -27,6 +27,8 @@ export interface ExporterView extends Pick<Journal, "events" | "knownEvents"> {
   readonly ownFindings: () => readonly Finding[];
   /** Call when the result of the part's `saved` may have changed. */
   readonly save: () => void;
+  /** Adds an event to the journal and the log, for what only the part can observe. */
+  readonly record: (change: Change) => void;
 }
 
 /** The exporter calls each of these functions through the part's guard, so any of them may throw or reject. */

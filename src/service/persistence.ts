@@ -3,6 +3,7 @@
 import type { Instant } from "../instant.ts";
 import type { Journal } from "../journal/journal.ts";
 import { parseSavedState, type SavedParts, parseSavedParts } from "../journal/saved-state.ts";
+import type { Change } from "../state/quorum/change.ts";
 import { toSavedState } from "../state/quorum/state.ts";
 import type { Store } from "../state/store.ts";
 import type { AttachedParts } from "./attached-parts.ts";
@@ -17,6 +18,8 @@ interface PersistenceDeps {
 
 export interface Persistence {
   readonly save: () => void;
+  /** Records a change that does not come from the store. */
+  readonly record: (change: Change) => void;
   /** Records that the host is still up, so that a power failure can be dated later. Call it every `SAVE_INTERVAL_MS`. */
   readonly refresh: () => void;
   /**
@@ -46,6 +49,7 @@ export function startPersistence({ journal, store, parts, now, isStopping }: Per
     save() {
       if (store.isRestored()) journal.write([], saved());
     },
+    record: (change) => journal.write([change], saved()),
     refresh: () => journal.refresh(saved()),
     areCountersKnown: () => store.isRestored() || journal.isUnreadable(),
   };

@@ -31,6 +31,13 @@ export function simulateClient(layout: Layout, node: Corosync): Client {
     return { kind: "token", at, sample: { hasArrived, awayMs, seenAt, ...counters } };
   }
 
+  function read(at: Instant): CorosyncEvent {
+    const typed = node.votes.typedExpectedVotes;
+    if (typed === undefined) return { kind: "cmap", at, config: settings, stats };
+    const quorum = { ...settings.quorum, "runtime.votequorum.ev_barrier": typed };
+    return { kind: "cmap", at, config: { ...settings, quorum }, stats };
+  }
+
   function membership(at: Instant, isFirst: boolean): readonly CorosyncEvent[] {
     const { members, isSyncing, votes } = node;
     memberships += 1;
@@ -41,8 +48,7 @@ export function simulateClient(layout: Layout, node: Corosync): Client {
       const first = isFirst ? [{ ...declared, isProvisional: true }] : [];
       return [nodelist, ...first, poll(node, at), { kind: "cmap-timeout", at }];
     }
-    const read = { kind: "cmap", at, config: settings, stats } as const;
-    return [nodelist, declared, read, poll(node, at), token(at)];
+    return [nodelist, declared, read(at), poll(node, at), token(at)];
   }
 
   return (news, at) => {
@@ -61,18 +67,25 @@ export function simulateClient(layout: Layout, node: Corosync): Client {
       case "token":
         return node.isSyncing ? [poll(node, at)] : [token(at), poll(node, at)];
       case "poll":
-        return [poll(node, at)];
+        // Most reads of cmap are left out, but forced votes count only once a later one has confirmed them.
+        return node.circumstances.isForced ? [poll(node, at), read(at)] : [poll(node, at)];
     }
   };
 }
 
-function poll({ nodeId, votes: { infos } }: Corosync, at: Instant): CorosyncEvent {
+function poll({ nodeId, met, votes: { infos } }: Corosync, at: Instant): CorosyncEvent {
   const own = infos[nodeId - 1] ?? assert.fail();
-  return { kind: "poll", at, askedAt: at, nodes: [own, ...infos.filter((each) => each !== own)] };
+  return {
+    kind: "poll",
+    at,
+    askedAt: at,
+    nodes: [own, ...infos.filter((each) => each !== own && met.has(each.nodeId))],
+  };
 }
 
 function silence({ circumstances: { process } }: Corosync, at: Instant): CorosyncEvent {
   if (process === "frozen") return { kind: "timeout", at };
   const failure = { call: "votequorum_initialize", code: "CS_ERR_LIBRARY" };
-  return { kind: "disconnected", at, ...failure, hasPidFile: process === "crashed" };
+  const installation = { hasProgram: true, isContainer: false, conf: "present" } as const;
+  return { kind: "disconnected", at, ...failure, installation, hasPidFile: process === "crashed" };
 }

@@ -23,6 +23,8 @@ const failures = [
   "hang in sync",
   "stop qnetd",
 ] as const;
+/** Failures that only written histories have. Quorum is forced in the way that the runbook gives for the mode. */
+const writtenFailures = ["stop qdevice", "force quorum"] as const;
 const plannedWork = ["stop corosync", "reboot"] as const;
 /**
  * The cluster does not notice these. A `reload` happens at both ends of the fault. With a `broken file` the exporter is
@@ -52,7 +54,9 @@ export const outages = [
 ] as const;
 export type Outage = (typeof outages)[number];
 
-export type FaultKind = (typeof failures | typeof plannedWork | typeof hostFaults | typeof outages)[number];
+export type FaultKind = (
+  typeof failures | typeof writtenFailures | typeof plannedWork | typeof hostFaults | typeof outages
+)[number];
 
 export interface Fault {
   readonly kind: FaultKind;
@@ -68,11 +72,13 @@ export interface Fault {
 export interface History {
   readonly nodes: number;
   readonly mode: Mode;
+  /** How long corosync holds the sync after a failure, until the quorum device has chosen a side. Default: 0. */
+  readonly qdeviceDecidesSeconds?: number;
   readonly faults: readonly Fault[];
 }
 
 export function isFailure(kind: FaultKind): boolean {
-  return failures.some((each) => each === kind);
+  return [...failures, ...writtenFailures].some((each) => each === kind);
 }
 
 const MAX_NODES = 9;

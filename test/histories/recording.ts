@@ -41,6 +41,7 @@ export interface ModelFacts {
   /** The token can also be lost on a node without quorum. */
   readonly isTokenLost: boolean;
   readonly hasQdeviceVote: boolean;
+  readonly isForced: boolean;
   readonly votes: Readonly<Record<"total" | "expected" | "needed", number>>;
 }
 

@@ -1,4 +1,5 @@
 // A model of corosync on all nodes: memberships follow the faults after totem's timeouts.
+import { isDeepStrictEqual } from "node:util";
 import type { Clock } from "./clock.ts";
 import type { Condition } from "./recording.ts";
 import { countVotes, type Layout, type Votes } from "./votes.ts";
@@ -13,6 +14,8 @@ export interface Circumstances {
   /** Nodes on the same one reach each other. */
   readonly segment: string;
   readonly hangsInSync: boolean;
+  readonly isQdeviceStopped: boolean;
+  readonly isForced: boolean;
 }
 
 export interface Corosync {
@@ -20,6 +23,9 @@ export interface Corosync {
   circumstances: Circumstances;
   starts: number;
   members: readonly number[];
+  /** The nodes that it has had as members since its start. It knows no others. */
+  met: ReadonlySet<number>;
+  hasQdeviceVote: boolean;
   votes: Votes;
   /** As of the last sync that has ended. */
   isQuorate: boolean;
@@ -39,19 +45,27 @@ export function simulateRing(layout: Layout, { nowMs }: Clock, tell: (node: Coro
   const all = Array.from({ length: layout.nodes }, (_, index) => index + 1);
   const nodes = all.map((nodeId): Corosync => ({
     nodeId,
-    circumstances: { process: "running", segment: "", hangsInSync: false },
+    circumstances: { process: "running", segment: "", hangsInSync: false, isQdeviceStopped: false, isForced: false },
     starts: 0,
-    ...fresh(all, true),
+    ...fresh(nodeId, all, true),
   }));
   let hasQnetd = true;
   let formsAtMs = 0;
   let timer: NodeJS.Timeout | undefined;
 
-  function fresh(members: readonly number[], hasQdeviceVote: boolean) {
-    const partition = { members, quorateBefore: 0, hasQdeviceVote };
-    const votes = countVotes(layout, partition);
+  function fresh(nodeId: number, members: readonly number[], hasQdeviceVote: boolean) {
+    const partition = { members, quorateBefore: 0, withQdeviceVote: hasQdeviceVote ? members : [], isForced: false };
+    const votes = countVotes(layout, partition, nodeId);
     const { isQuorate } = votes;
-    return { members, votes, isQuorate, isSyncing: false, tokenAwaySinceMs: undefined };
+    return {
+      members,
+      met: new Set(members),
+      hasQdeviceVote,
+      votes,
+      isQuorate,
+      isSyncing: false,
+      tokenAwaySinceMs: undefined,
+    };
   }
 
   function reachableFrom({ circumstances }: Corosync): readonly Corosync[] {
@@ -69,22 +83,35 @@ export function simulateRing(layout: Layout, { nowMs }: Clock, tell: (node: Coro
       .filter((node) => reachableFrom(node)[0] === node)
       .map(reachableFrom)
       .sort((a, b) => b.length - a.length);
-    for (const [index, partition] of partitions.entries()) install(partition, hasQnetd && index === 0);
+    const { qdeviceDecidesSeconds = 0 } = layout;
+    const hasFailure = partitions.flat().some(({ tokenAwaySinceMs }) => tokenAwaySinceMs !== undefined);
+    if (qdeviceDecidesSeconds > 0 && hasFailure) {
+      for (const partition of partitions) install(partition, "undecided");
+      formIn(qdeviceDecidesSeconds * 1_000);
+      return;
+    }
+    for (const [index, partition] of partitions.entries())
+      install(partition, hasQnetd && index === 0 ? "votes" : "refuses");
   }
 
-  function install(partition: readonly Corosync[], hasQdeviceVote: boolean): void {
+  /** While the quorum device is undecided, the sync goes on, and each node counts the vote that it had. */
+  function install(partition: readonly Corosync[], qdevice: "votes" | "refuses" | "undecided"): void {
     const members = partition.map(({ nodeId }) => nodeId);
     const quorateBefore = Math.max(...partition.map((each) => (each.isQuorate ? each.members.length : 0)));
-    const votes = countVotes(layout, { members, quorateBefore, hasQdeviceVote });
-    const isSyncing = partition.some((each) => each.circumstances.hangsInSync);
+    if (qdevice !== "undecided")
+      for (const node of partition) node.hasQdeviceVote = qdevice === "votes" && !node.circumstances.isQdeviceStopped;
+    const withQdeviceVote = partition.filter((each) => each.hasQdeviceVote).map(({ nodeId }) => nodeId);
+    const isForced = partition.some((each) => each.circumstances.isForced);
+    const isSyncing = qdevice === "undecided" || partition.some((each) => each.circumstances.hangsInSync);
     for (const node of partition) {
+      const votes = countVotes(layout, { members, quorateBefore, withQdeviceVote, isForced }, node.nodeId);
       const isSame =
         String(node.members) === String(members) &&
-        node.votes.infos[0]?.flags === votes.infos[0]?.flags &&
+        isDeepStrictEqual(flagsOf(node.votes), flagsOf(votes)) &&
         node.isSyncing === isSyncing &&
         node.tokenAwaySinceMs === undefined;
       if (isSame) continue;
-      Object.assign(node, { members, votes, isSyncing });
+      Object.assign(node, { members, met: new Set([...node.met, ...members]), votes, isSyncing });
       node.tokenAwaySinceMs = undefined;
       if (!isSyncing) node.isQuorate = votes.isQuorate;
       tell(node, "membership");
@@ -113,7 +140,7 @@ export function simulateRing(layout: Layout, { nowMs }: Clock, tell: (node: Coro
     if (circumstances.process === before) return;
     if (exists(node) && !existed) {
       node.starts += 1;
-      Object.assign(node, fresh([node.nodeId], false));
+      Object.assign(node, fresh(node.nodeId, [node.nodeId], false));
     }
     if (before === "frozen" && isRunning(node)) loseToken(node);
     tell(node, "process");
@@ -128,6 +155,10 @@ export function simulateRing(layout: Layout, { nowMs }: Clock, tell: (node: Coro
       formIn(JOIN_MS);
     },
   };
+}
+
+function flagsOf({ infos }: Votes): readonly number[] {
+  return infos.map(({ flags }) => flags);
 }
 
 export function isRunning({ circumstances }: Corosync): boolean {

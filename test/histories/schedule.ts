@@ -67,6 +67,8 @@ export function onCorosync(kinds: readonly FaultKind[], nodeId: number): Circums
     process: effectOf(kinds, processes) ?? "running",
     segment: effectOf(kinds, segments) ?? "main",
     hangsInSync: kinds.includes("hang in sync"),
+    isQdeviceStopped: kinds.includes("stop qdevice"),
+    isForced: kinds.includes("force quorum"),
   };
 }
 

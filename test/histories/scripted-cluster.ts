@@ -10,6 +10,7 @@ import { cmap } from "../state/quorum/events.ts";
 import { startClock } from "./clock.ts";
 import type { FaultKind, Mode } from "./history.ts";
 import { type Posted, simulateAlertmanager } from "./receivers.ts";
+import { parseStep, type Step } from "./steps.ts";
 import { createWorld, type Surroundings } from "./world.ts";
 
 export interface ScriptedCluster extends Disposable {
@@ -27,44 +28,6 @@ export interface ScriptedCluster extends Disposable {
   /** Also knows `receiver hangs`, `fill NODE` for its disk, `break NODE` and `mend NODE` for its file, and `remove NODE` from the configuration. */
   readonly play: (...steps: readonly string[]) => Promise<void>;
 }
-
-interface Step {
-  readonly begins?: FaultKind;
-  readonly ends?: readonly FaultKind[];
-}
-
-const network = ["cut", "split", "unplug"] as const;
-const corosync = ["crash corosync", "stop corosync"] as const;
-
-/** A step without nodes applies to all of them. */
-const nodeSteps: Readonly<Record<string, Step>> = {
-  cut: { begins: "cut" },
-  split: { begins: "split" },
-  unplug: { begins: "unplug" },
-  heal: { ends: network },
-  off: { begins: "reset" },
-  shutdown: { begins: "reboot" },
-  boot: { ends: ["reset", "reboot", "kill exporter", ...network, ...corosync] },
-  kill: { begins: "crash corosync" },
-  stop: { begins: "stop corosync" },
-  start: { ends: corosync },
-  crash: { begins: "kill exporter" },
-  restart: { begins: "kill exporter", ends: ["kill exporter"] },
-  block: { begins: "hang in sync" },
-  unblock: { ends: ["hang in sync"] },
-  break: { begins: "broken file" },
-  mend: { ends: ["broken file"] },
-  fill: { begins: "disk full" },
-};
-
-/** These apply to the webhook and the heartbeat URL, which are the first two receivers. */
-const otherSteps: Readonly<Record<string, Step>> = {
-  "receiver down": { begins: "refuses" },
-  "receiver hangs": { begins: "hangs" },
-  "receiver up": { ends: ["refuses", "hangs"] },
-  "kill qnetd": { begins: "stop qnetd" },
-  "start qnetd": { ends: ["stop qnetd"] },
-};
 
 const modes: Readonly<Record<NonNullable<WebhookIncident["mode"]>, Mode>> = {
   two_node: "two_node",
@@ -168,17 +131,16 @@ export async function startScriptedCluster({
   async function play(...steps: readonly string[]): Promise<void> {
     for (const step of steps) {
       const [command = "", ...args] = step.split(" ");
-      const numbers = args.length === 0 ? nodeIds : args.map(Number);
-      const other = otherSteps[step];
       if (step === "receiver up") response = {};
-      if (other !== undefined) apply(other, [0, 1]);
-      else if (command === "wait") await wait(Number(args[0]));
-      else if (command === "remove") numbers.forEach(remove);
-      else
+      if (command === "wait") await wait(Number(args[0]));
+      else if (command === "remove") args.map(Number).forEach(remove);
+      else {
+        const parsed = parseStep(step, nodes);
         apply(
-          nodeSteps[command] ?? assert.fail(`Unknown step ${step}`),
-          numbers.map((nodeId) => nodeId - 1),
+          parsed,
+          parsed.targets.map((each) => each - 1),
         );
+      }
       await clock.runUntil(clock.nowMs());
     }
   }

@@ -3,19 +3,23 @@ import { DEAD, MEMBER, type NodeInfo } from "../../src/state/quorum/corosync-eve
 import { flagBits } from "../../src/state/quorum/flags.ts";
 import type { History, Mode } from "./history.ts";
 
-export type Layout = Pick<History, "nodes" | "mode">;
+export type Layout = Pick<History, "nodes" | "mode" | "qdeviceDecidesSeconds">;
 
 export interface Partition {
   readonly members: readonly number[];
   /** The size of the largest partition with quorum that one of the members comes from, or 0. */
   readonly quorateBefore: number;
-  readonly hasQdeviceVote: boolean;
+  /** The members for which the quorum device votes. */
+  readonly withQdeviceVote: readonly number[];
+  readonly isForced: boolean;
 }
 
 export interface Votes {
   readonly isQuorate: boolean;
   /** Node 1 first. */
   readonly infos: readonly NodeInfo[];
+  /** Set after `corosync-quorumtool -e`. */
+  readonly typedExpectedVotes: number | undefined;
 }
 
 const modeFlags: Readonly<Record<Mode, number>> = {
@@ -33,30 +37,36 @@ export function qdeviceVotesOf({ nodes, mode }: Layout): number {
   return mode === "qdevice ffsplit" ? 1 : 0;
 }
 
-export function countVotes(layout: Layout, { members, quorateBefore, hasQdeviceVote }: Partition): Votes {
+/** The votes as one member counts them. */
+export function countVotes(layout: Layout, partition: Partition, ownId: number): Votes {
   const { nodes, mode } = layout;
+  const { members, quorateBefore, withQdeviceVote, isForced } = partition;
   const qdeviceVotes = qdeviceVotesOf(layout);
+  const castVotes = (nodeId: number) => (withQdeviceVote.includes(nodeId) ? qdeviceVotes : 0);
+  // Beside a quorum device, lower expected votes give no quorum, so the first member gets more votes instead.
+  const addedVotes = isForced ? qdeviceVotes : 0;
+  const typedExpectedVotes = isForced && qdeviceVotes === 0 ? members.length : undefined;
   const expectedVotes =
-    mode === "last_man_standing" && quorateBefore > 0 ? Math.max(quorateBefore, members.length) : nodes + qdeviceVotes;
-  const totalVotes = members.length + (hasQdeviceVote ? qdeviceVotes : 0);
+    typedExpectedVotes ??
+    (mode === "last_man_standing" && quorateBefore > 0
+      ? Math.max(quorateBefore, members.length)
+      : nodes + qdeviceVotes);
+  const totalVotes = members.length + addedVotes + castVotes(ownId);
   const quorum = mode === "two_node" ? 1 : Math.floor(expectedVotes / 2) + 1;
   const winsTie = mode === "auto_tie_breaker" && totalVotes === nodes / 2 && members[0] === 1;
   const isWaiting = (modeFlags[mode] & flagBits.wait_for_all) !== 0 && quorateBefore === 0 && members.length < nodes;
   const isQuorate = (totalVotes >= quorum || winsTie) && !isWaiting;
-  const flags =
-    modeFlags[mode] |
-    (isQuorate ? flagBits.quorate : 0) |
-    (hasQdeviceVote && qdeviceVotes > 0 ? flagBits.qdevice_cast_vote : 0);
+  const flags = modeFlags[mode] | (isQuorate ? flagBits.quorate : 0);
   const infos = Array.from({ length: nodes }, (_, index) => ({
     nodeId: index + 1,
     state: members.includes(index + 1) ? MEMBER : DEAD,
-    votes: 1,
+    votes: index + 1 === members[0] ? 1 + addedVotes : 1,
     expectedVotes,
-    flags,
+    flags: flags | (castVotes(index + 1) > 0 ? flagBits.qdevice_cast_vote : 0),
     qdeviceVotes,
     highestExpected: expectedVotes,
     totalVotes,
     quorum,
   }));
-  return { isQuorate, infos };
+  return { isQuorate, infos, typedExpectedVotes };
 }

@@ -4,6 +4,7 @@ import type { HttpRequest, HttpResponse } from "../../src/net/client.ts";
 import { createPager, type PagerDeps } from "../../src/alerting/delivery/pager.ts";
 import type { PeerStatus } from "../../src/alerting/delivery/can-page.ts";
 import type { ReceiversConfig } from "../../src/config/receivers/receivers-file.ts";
+import { hasFlag } from "../../src/state/quorum/flags.ts";
 import { simulateClient } from "./client.ts";
 import type { Clock } from "./clock.ts";
 import { type FaultKind, isFailure, type Outage, outages } from "./history.ts";
@@ -89,10 +90,11 @@ export function createWorld(layout: Layout, clock: Clock, setup: Setup): World {
     if (exporter === undefined || isUnplugged(from) || isUnplugged(to))
       return Promise.reject(new Error("connection refused"));
     const { pager } = exporter;
-    const { quorum, findings } = statusOf(exporter);
+    const { quorum, findings, downReason } = statusOf(exporter);
     return Promise.resolve({
       quorum,
       up: isRunning(ring.nodes[to - 1] ?? assert.fail()) && !faultsOf(to).includes("blind exporter"),
+      ...(downReason && { downReason }),
       findings,
       receivers: pager.receivers(),
       watchesPeers: pager.watchesPeers(),
@@ -149,6 +151,7 @@ export function createWorld(layout: Layout, clock: Clock, setup: Setup): World {
   return {
     inject(faults) {
       const blind = ring.nodes.filter(({ nodeId }) => faultsOf(nodeId).includes("blind exporter"));
+      const exportersBefore = hosts.map((host) => host.exporter());
       active = faults;
       for (const receiver of receivers) if (outageOf(receiver) === "restarts") receiver.restart?.();
       for (const [index, host] of hosts.entries()) host.set(onHost(faultsOf(index + 1)));
@@ -156,7 +159,8 @@ export function createWorld(layout: Layout, clock: Clock, setup: Setup): World {
         (nodeId) => onCorosync(faultsOf(nodeId), nodeId),
         active.every(({ kind }) => kind !== "stop qnetd"),
       );
-      // An exporter that was refused keeps trying to connect.
+      // A new exporter connects at once, and one that was refused keeps trying.
+      for (const host of hosts) if (!exportersBefore.includes(host.exporter())) host.tell("poll");
       for (const { nodeId } of blind) hosts[nodeId - 1]?.tell("poll");
       record();
     },
@@ -173,14 +177,15 @@ export function createWorld(layout: Layout, clock: Clock, setup: Setup): World {
 }
 
 function modelFacts(node: Corosync, kinds: readonly FaultKind[]): ModelFacts {
-  const { totalVotes, expectedVotes, quorum } = node.votes.infos[0] ?? assert.fail();
+  const { totalVotes, expectedVotes, quorum, flags } = node.votes.infos[node.nodeId - 1] ?? assert.fail();
   const unlessReset = kinds.includes("reboot") ? "shut down" : "on";
   return {
     host: kinds.includes("reset") ? "reset" : unlessReset,
     isQuorate: isRunning(node) && node.isQuorate,
     hasEnoughVotes: isRunning(node) && node.votes.isQuorate,
     isTokenLost: isRunning(node) && node.tokenAwaySinceMs !== undefined,
-    hasQdeviceVote: isRunning(node) && totalVotes > node.members.length,
+    hasQdeviceVote: isRunning(node) && hasFlag(flags, "qdevice_cast_vote"),
+    isForced: kinds.includes("force quorum"),
     votes: { total: totalVotes, expected: expectedVotes, needed: quorum },
   };
 }

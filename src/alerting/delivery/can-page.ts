@@ -2,7 +2,10 @@
 import type { ReceiverStatus, StatusDocument } from "../../api/status.ts";
 import { hasCode } from "../../state/health/table.ts";
 
-export type PeerStatus = Pick<StatusDocument, "up" | "quorum" | "findings" | "receivers" | "watchesPeers">;
+export type PeerStatus = Pick<
+  StatusDocument,
+  "up" | "downReason" | "quorum" | "findings" | "receivers" | "watchesPeers"
+>;
 export type NamedReceiver = Pick<ReceiverStatus, "kind" | "id">;
 
 /** Rejects with the reason if the exporter of that node cannot be queried. */

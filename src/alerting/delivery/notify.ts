@@ -13,7 +13,7 @@ import {
   updateMessageLog,
 } from "../messages/log.ts";
 import { updateFailureStartTimes, noFailureStartTimes } from "../messages/onsets.ts";
-import { trackMissingNodes } from "../messages/problems.ts";
+import { trackAbsences } from "../messages/problems.ts";
 import { restoreMessageLog, saveMessageLog } from "../messages/saved.ts";
 import type { ClusterView } from "../messages/view.ts";
 import type { Warning } from "../messages/warnings.ts";
@@ -158,7 +158,7 @@ export function startNotifyReceiver(config: NotifierConfig, deps: NotifyDeps): N
     const outcome = await post(message, { onSent });
     streak = outcome.kind === "accepted" ? undefined : extendFailureStreak(streak, outcome, startedMs);
     if (outcome.kind === "accepted" || outcome.kind === "unconfirmed") {
-      log = { ...log, problems: trackMissingNodes(log.problems, message.stillMissing ?? [], onsets, nowMs()) };
+      log = { ...log, problems: trackAbsences(log.problems, message.stillMissing ?? [], onsets, nowMs()) };
     }
     switch (outcome.kind) {
       case "accepted":

@@ -29,12 +29,15 @@ import { createPeerWatch } from "./peer-watch.ts";
 import { collectRecords, configureReceivers, handOutRecords, noReceivers, receiversOfKind } from "./receiver-set.ts";
 import type { Receiver, ReceiverDeps, ReceiverKind } from "./receiver.ts";
 import { queueResolvedMessages, saveRecords } from "./records.ts";
+import { createResetWatch } from "./reset-watch.ts";
 import { restorePager, type SavedPager } from "./saved.ts";
 import { createSplitBrainWatch } from "./split-brain-watch.ts";
 
 export interface PagerDeps extends ReceiverDeps, Pick<NotifyDeps, "askPeer">, Pick<HeartbeatDeps, "keepsFailing"> {
   /** Called when `saved()` may have changed. */
   readonly onChange: () => void;
+  /** Adds to the journal what only the answers of other exporters show. */
+  readonly record?: (change: Change) => void;
   /** Names the cause of an alert. It must not throw. */
   readonly explainer: CauseExplainer;
   /** Asks a peer for its status. If this is missing, no peer ever answers. */
@@ -118,7 +121,14 @@ export function createPager(firstConfig: ReceiversConfig, deps: PagerDeps): Page
   /** Since when each receiver has had an error. */
   const failingSinceMs = new WeakMap<Receiver, number>();
   const peerWatch = createPeerWatch({ askStatus, receivers: () => ofKind("notify").map(statusOf), nowMs, onError });
-  const splitBrainWatch = createSplitBrainWatch({ askStatus, nowMs, onError, onAnswered: evaluateAgain });
+  const splitBrainWatch = createSplitBrainWatch({
+    askStatus,
+    nowMs,
+    onError,
+    onAnswered: evaluateAgain,
+    onLasting: (sides) => deps.record?.({ kind: "split-brain-seen", at: now(), sides }),
+  });
+  const resetWatch = createResetWatch({ askStatus, nowMs, onError });
 
   function statusOf(receiver: Receiver): ReceiverStatus {
     const status = receiver.status();
@@ -144,12 +154,14 @@ export function createPager(firstConfig: ReceiversConfig, deps: PagerDeps): Page
     const before = evaluation;
     const at = now();
     const observed = { changes, state, quorum: currentQuorumState(state, at), now: at };
+    resetWatch.update(state);
     const updated = evaluateAlerts(before, {
       ...observed,
       explainer,
       externalLabels,
       exporterUrl: deps.generatorUrl(),
       hasAlertmanagers: ofKind("alertmanager").length > 0,
+      hasQuoratePeer: resetWatch.current().hasQuoratePeer,
     });
     ({ evaluation } = updated);
     const { alerts, routes } = evaluation;
@@ -169,10 +181,12 @@ export function createPager(firstConfig: ReceiversConfig, deps: PagerDeps): Page
   }
 
   function updateMessages(observed: Observation): void {
+    const splitBrain = splitBrainWatch.current();
     const view = buildClusterView({
       ...evaluation,
       ...observed,
-      splitBrain: splitBrainWatch.current(),
+      splitBrainSides: splitBrain?.isLasting ? splitBrain.sides : undefined,
+      notStartedIds: resetWatch.current().notStartedIds,
       externalLabels,
     });
     if (view === undefined) return;

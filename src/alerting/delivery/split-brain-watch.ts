@@ -5,12 +5,33 @@ import { memberIds } from "../../api/members.ts";
 import { outageFindings } from "../../state/health/outages.ts";
 import { findSplitBrainSides, type PartitionIds } from "../../state/health/split-brain.ts";
 import { type CurrentQuorum, isMember } from "../../state/quorum/current.ts";
-import type { ObservedSplitBrain } from "../messages/view.ts";
 import type { PeerWatchDeps } from "./peer-watch.ts";
 
 /** A node can be off for months, so it is asked rarely until it turns out to have quorum. */
 const QUERY_INTERVAL_MS = 15_000;
 const CONFIRM_INTERVAL_MS = 5_000;
+/** With two_node both sides have quorum until one is fenced, which needs no person. Prometheus' rule waits as long. */
+const LASTING_AFTER_MS = 60_000;
+/**
+ * A split brain that shows again within this time is the same one. Otherwise a lost answer, a restart of an exporter or
+ * a flapping node would keep it from ever lasting.
+ */
+const LONGEST_GAP_MS = 30_000;
+
+/** A split brain that the latest answers of the other side show. */
+interface ObservedSplitBrain {
+  readonly sides: readonly PartitionIds[];
+  /** Whether it has lasted so long that fencing has not settled it. Only then do messages speak of it. */
+  readonly isLasting: boolean;
+}
+
+/** The times of one split brain, on the monotonic clock. */
+interface Episode {
+  readonly sinceMs: number;
+  readonly isLasting: boolean;
+  /** Set while it does not show. */
+  readonly unseenSinceMs?: number;
+}
 
 interface SplitBrainWatch {
   /** Call after each batch of events. Asks the missing nodes if the interval has passed. */
@@ -19,16 +40,19 @@ interface SplitBrainWatch {
 }
 
 interface SplitBrainWatchDeps extends Omit<PeerWatchDeps, "receivers"> {
-  /** Called when answers have confirmed or ended a split brain. */
+  /** Called when answers have confirmed a split brain, or no longer do. */
   readonly onAnswered: () => void;
+  /** Called once for each split brain that lasts. */
+  readonly onLasting: (sides: readonly PartitionIds[]) => void;
 }
 
-export function createSplitBrainWatch({ askStatus, nowMs, onAnswered, onError }: SplitBrainWatchDeps): SplitBrainWatch {
+export function createSplitBrainWatch(deps: SplitBrainWatchDeps): SplitBrainWatch {
+  const { askStatus, nowMs, onAnswered, onLasting, onError } = deps;
   /** The members of this partition, or undefined unless the cluster works here. */
   let ownSide: PartitionIds | undefined;
   /** The members that the missing nodes have last reported, for those on which the cluster works. */
   let otherSides: readonly PartitionIds[] = [];
-  let sinceMs: number | undefined;
+  let episode: Episode | undefined;
   let answeredMs = -Infinity;
   let isAsking = false;
 
@@ -36,38 +60,47 @@ export function createSplitBrainWatch({ askStatus, nowMs, onAnswered, onError }:
     return ownSide === undefined || otherSides.length === 0 ? [] : findSplitBrainSides([ownSide, ...otherSides]);
   }
 
+  function noteSeen(): void {
+    const { sinceMs = nowMs(), isLasting: wasLasting = false } = episode ?? {};
+    episode = { sinceMs, isLasting: nowMs() - sinceMs >= LASTING_AFTER_MS };
+    if (episode.isLasting && !wasLasting) onLasting(sides());
+  }
+
+  function noteUnseen(): void {
+    otherSides = [];
+    episode &&= { unseenSinceMs: nowMs(), ...episode };
+  }
+
   async function ask(nodeIds: readonly number[]): Promise<void> {
     const statuses = await Promise.all(nodeIds.map((nodeId) => askStatus(nodeId).catch(() => undefined)));
-    const wasSplit = sinceMs !== undefined;
     isAsking = false;
     answeredMs = nowMs();
     otherSides = statuses.flatMap((status) =>
       status?.quorum && hasWorkingQuorum(status) ? [memberIds(status.quorum)] : [],
     );
-    sinceMs = sides().length > 0 ? (sinceMs ?? answeredMs) : undefined;
-    if (wasSplit || sinceMs !== undefined) onAnswered();
+    if (sides().length > 0) noteSeen();
+    else noteUnseen();
+    if (episode !== undefined) onAnswered();
   }
 
   return {
     update(quorum) {
       const missing = quorum?.quorate === true ? quorum.nodes.filter((node) => !isMember(node)) : [];
-      // The time restarts only when all nodes are back or quorum is lost. If it also did while this side is blocked for a
-      // moment, a flapping node would hide the split brain.
-      if (missing.length === 0) sinceMs = undefined;
-      if (quorum === undefined || missing.length === 0 || outageFindings(quorum).length > 0) {
+      if (missing.length === 0 || nowMs() - (episode?.unseenSinceMs ?? Infinity) > LONGEST_GAP_MS) episode = undefined;
+      if (quorum === undefined || missing.length === 0 || quorum.isSyncing || outageFindings(quorum).length > 0) {
         ownSide = undefined;
-        otherSides = [];
+        noteUnseen();
         return;
       }
       ownSide = quorum.nodes.filter(isMember).map(({ nodeId }) => nodeId);
-      const intervalMs = sinceMs === undefined ? QUERY_INTERVAL_MS : CONFIRM_INTERVAL_MS;
+      const intervalMs = episode === undefined ? QUERY_INTERVAL_MS : CONFIRM_INTERVAL_MS;
       if (isAsking || nowMs() < answeredMs + intervalMs) return;
       isAsking = true;
       ask(missing.map(({ nodeId }) => nodeId)).catch(onError);
     },
     current() {
       const found = sides();
-      return found.length > 0 && sinceMs !== undefined ? { sides: found, lastedMs: answeredMs - sinceMs } : undefined;
+      return found.length > 0 ? { sides: found, isLasting: episode?.isLasting === true } : undefined;
     },
   };
 }

@@ -1,12 +1,11 @@
 // Decides which messages are due for a receiver. None is queued: each is written from what is true when it is sent.
 import type { MessageLog, TrackedProblem, ProblemKind, SentMessage, MessageTopic } from "../../api/messages.ts";
-import { hasFlag } from "../../state/quorum/flags.ts";
 import type { MessagePriority } from "./message.ts";
 import { FLAP_WINDOW_MS, isFlapping } from "../rules/flapping.ts";
 import { nextResendTimeMs } from "../rules/repeats.ts";
 import { findLogEntry, isAboutUnsafeQuorum, isOutageOrFaultTopic, wasAllClearSent, hasFiringProblem } from "./log.ts";
 import { allClearText, flappingText, problemText, type MessageText, warningText } from "./text.ts";
-import { isHealthy, type ClusterView } from "./view.ts";
+import { type Absence, absences, isHealthy, isTwoNode, type ClusterView } from "./view.ts";
 import { WARN_AFTER_MS, type Warning } from "./warnings.ts";
 
 interface MessageInput {
@@ -29,8 +28,8 @@ export interface DueMessage {
   readonly version?: string;
   /** What to add to the log once the message is delivered. */
   readonly entries: readonly SentMessage[];
-  /** The nodes that an all-clear names as still missing. */
-  readonly stillMissing?: ClusterView["nodes"];
+  /** What an all-clear names as still missing. */
+  readonly stillMissing?: readonly Absence[];
 }
 
 /**
@@ -53,6 +52,8 @@ const topicByProblemKind: Readonly<Record<ProblemKind, MessageTopic>> = {
 };
 
 export function dueMessage(topic: MessageTopic, input: MessageInput): DueMessage | undefined {
+  // Any other message would read as if the cluster were in order, or invite its reader to reconnect the partitions.
+  if (topic !== "outage" && mayHaveSplitBrain(input)) return undefined;
   switch (topic) {
     case "outage":
       return outageMessage(input);
@@ -70,6 +71,11 @@ export function isMessageStillAccurate({ entries }: DueMessage, log: MessageLog)
   return entries.some(({ topic }) => isOutageOrFaultTopic(topic))
     ? entries.some(({ subject }) => hasFiringProblem(subject, log))
     : !entries.some(({ subject }) => hasFiringProblem(subject, log));
+}
+
+/** The other side may still run when its answers are lost, or while an exporter restarts. */
+function mayHaveSplitBrain({ log, nowMs }: MessageInput): boolean {
+  return log.problems.some(({ kind, lastSeenMs }) => kind === "split-brain" && nowMs - lastSeenMs < FLAP_WINDOW_MS);
 }
 
 function outageMessage(input: MessageInput): DueMessage | undefined {
@@ -96,8 +102,6 @@ function outageMessage(input: MessageInput): DueMessage | undefined {
 
 function faultMessage(input: MessageInput): DueMessage | undefined {
   const { view, log, nowMs } = input;
-  // The message about a split brain says all there is to say about the nodes on its other side.
-  if (view.symptoms.some(({ kind }) => kind === "split-brain")) return undefined;
   // A node that has reported its own outage may be fenced next, which needs no second message at once. Only if it stays
   // away do the others report that it is down and that they have quorum.
   const news = unannouncedProblems("fault", log).filter(
@@ -135,12 +139,11 @@ function flappingMessage(input: MessageInput): DueMessage | undefined {
 
 function allClearMessage(input: MessageInput): DueMessage | undefined {
   const { view, log, peerProblems, sending } = input;
-  if (!view.isSteady || view.splitBrainSides !== undefined) return undefined;
+  if (!view.isSteady || view.forcedVotes !== undefined) return undefined;
   if (!log.problems.some(({ phase }) => phase === "over")) return undefined;
   // With two_node, send no all-clear while the other node is missing. Both sides of a split have quorum, so each would
   // clear the other's message about it.
-  const isTwoNode = hasFlag(view.quorum?.flags ?? 0, "two_node");
-  if (isTwoNode && view.absent.length > 0) return undefined;
+  if (isTwoNode(view) && view.absent.length > 0) return undefined;
   const ofPeers = peerProblems.filter((problem) => !wasAllClearSent(problem, log));
   const known = [...log.problems, ...ofPeers];
   // Delay the all-clear while a node is recovering, or that node would suppress its next failure as a duplicate.
@@ -159,13 +162,13 @@ function allClearMessage(input: MessageInput): DueMessage | undefined {
     priority: "normal",
     notBeforeMs: earliestResendTimeMs("all-clear", own, log),
     entries: sentLogEntries("all-clear", over, input),
-    stillMissing: view.nodes.filter(({ isMember }) => !isMember),
+    stillMissing: absences(view),
   };
 }
 
 function warningMessage(input: MessageInput): DueMessage | undefined {
   const { view, warnings, log, nowMs } = input;
-  if (warnings.length === 0 || !view.isWorking || view.splitBrainSides !== undefined) return undefined;
+  if (warnings.length === 0 || !view.isWorking) return undefined;
   if ((faultMessage(input) ?? allClearMessage(input)) !== undefined) return undefined;
   // Most incidents also cause late tokens, dead links and failed requests. To avoid warnings about those, the warning
   // delay restarts whenever a problem changes phase or a message about one is sent.

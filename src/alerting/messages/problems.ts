@@ -6,7 +6,7 @@
 import { type TrackedProblem, problemKinds } from "../../api/messages.ts";
 import { FLAP_WINDOW_MS } from "../rules/flapping.ts";
 import { type FailureStartTimes, observedHealthOf } from "./onsets.ts";
-import { isAbsent, isHealthy, isInvolvedNodeAbsent, type Symptom, type ClusterView } from "./view.ts";
+import { type Absence, isAbsent, isHealthy, isInvolvedNodeAbsent, type Symptom, type ClusterView } from "./view.ts";
 
 export function updateProblems(
   before: readonly TrackedProblem[],
@@ -23,19 +23,19 @@ export function updateProblems(
 }
 
 /**
- * Whoever reads that a node is still missing has to hear of its return. A node that was stopped cleanly has no problem
- * yet, so it gets one that is not firing.
+ * Whoever reads that a node or the vote of the quorum device is still missing has to hear of its return. That may have
+ * no problem yet, as after a clean stop, so it gets one that is not firing.
  */
-export function trackMissingNodes(
+export function trackAbsences(
   problems: readonly TrackedProblem[],
-  missing: ClusterView["nodes"],
+  missing: readonly Absence[],
   onsets: FailureStartTimes,
   nowMs: number,
 ): readonly TrackedProblem[] {
   const added = missing
     .filter(({ subject }) => !problems.some((each) => each.subject === subject))
-    .map(({ subject, name }): TrackedProblem => {
-      const symptom: Symptom = { subject, name, kind: "absent", firingSinceMs: nowMs };
+    .map((absence): TrackedProblem => {
+      const symptom: Symptom = { ...absence, firingSinceMs: nowMs };
       const problem = applySymptom(newProblem(symptom, nowMs), symptom, onsets, nowMs);
       return { ...problem, phase: "unclear", wasAnnounced: true };
     });

@@ -1,13 +1,20 @@
 // The words of the messages. A lock screen may show only the title, so it names cluster, node and what happened.
+// A message may be read when the cluster has long fenced or healed. So it says what was seen, what not to do and how to
+// look, and never orders a step that can stop a service.
 import { type TrackedProblem, type ProblemKind, problemKinds } from "../../api/messages.ts";
 import { type Group, groupBy } from "../../groups.ts";
 import { findingText } from "../../state/health/finding.ts";
-import { SPLIT_BRAIN_ADVICE, splitBrainSentence } from "../../state/health/split-brain.ts";
+import { DO_NOT_RECONNECT_ADVICE, splitBrainSentence } from "../../state/health/split-brain.ts";
 import { findingDefinitionOf } from "../../state/health/table.ts";
-import { hasFlag } from "../../state/quorum/flags.ts";
+import { isMember, lacksQdeviceVote } from "../../state/quorum/current.ts";
 import { durationText, listNames, listText, printable } from "../../text.ts";
-import { corosyncFlappingSentences } from "../rules/text.ts";
-import type { ClusterView } from "./view.ts";
+import {
+  corosyncFlappingSentences,
+  DOWN_SINCE_RESET_TEXT,
+  FENCING_CHECK_ADVICE,
+  TWO_NODE_TEXT,
+} from "../rules/text.ts";
+import { absences, type ClusterView, isTwoNode } from "./view.ts";
 import type { Warning } from "./warnings.ts";
 
 export interface MessageText {
@@ -29,6 +36,7 @@ interface ProblemPhrases {
 
 const RUN_WHY_ADVICE = 'Run "votequorum-exporter why" on any node.';
 const RUN_DOCTOR_ADVICE = 'Run "votequorum-exporter doctor" on any node.';
+const RUN_STATUS_ADVICE = 'Run "votequorum-exporter status --cluster" to see the present state.';
 const MAX_NAMES_IN_TITLE = 3;
 
 const WAS_AWAY_PHRASE = { one: "was away", many: "were away" };
@@ -74,16 +82,34 @@ export function problemText(first: TrackedProblem, alike: readonly TrackedProble
   const problems = mergeProblemsBySubject(alike);
   return buildMessageText(view, problemTitle(kind, problems, view), [
     ...affectedNodesLine(problems, view),
-    // In a split brain every message has its advice, and none says that the cluster has quorum.
-    ...(view.splitBrainSides === undefined
-      ? [problemDetailSentences(first, problems, view).join(" ")]
-      : [splitBrainSentence(view.splitBrainSides), SPLIT_BRAIN_ADVICE]),
-    kind === "qdevice" ? RUN_DOCTOR_ADVICE : RUN_WHY_ADVICE,
+    problemDetailSentences(first, problems, view).join(" "),
+    ...adviceLines(kind, view),
   ]);
+}
+
+function adviceLines(kind: ProblemKind, view: ClusterView): readonly string[] {
+  switch (kind) {
+    case "split-brain":
+      return [DO_NOT_RECONNECT_ADVICE, FENCING_CHECK_ADVICE];
+    case "forced":
+      return ["Do not start or reconnect the missing nodes before you have looked.", RUN_STATUS_ADVICE];
+    case "vanished":
+      return isTwoNode(view) ? [TWO_NODE_TEXT, FENCING_CHECK_ADVICE] : [RUN_WHY_ADVICE];
+    case "qdevice":
+      return [RUN_DOCTOR_ADVICE];
+    case "no-quorum":
+    case "not-answering":
+    case "stuck":
+    case "absent":
+    case "reset":
+      return [RUN_WHY_ADVICE];
+  }
 }
 
 function problemTitle(kind: ProblemKind, problems: readonly TrackedProblem[], view: ClusterView): string {
   if (kind === "no-quorum" && isEveryNode(problems, view)) return "no node has quorum";
+  if (kind === "no-quorum" && isWaitingSinceStart(view))
+    return headline(problems, { one: "has no quorum", many: "have no quorum" }, view);
   const title = headline(problems, phrasesByProblemKind[kind].now, view);
   const members = view.nodes.filter(({ isMember }) => isMember);
   return kind === "forced" ? `${title} on ${namesInTitle(members, view)}` : title;
@@ -104,21 +130,43 @@ export function allClearText(
   lasting: readonly TrackedProblem[],
   view: ClusterView,
 ): MessageText {
-  const problems = mergeProblemsBySubject(over.map(withOverallKind));
+  const problems = mergeProblemsBySubject(withoutDoubtfulAbsences(over.map(withOverallKind), view));
   const missing = missingNodeNames(view);
-  const remaining = mergeProblemsBySubject(lasting)
+  const untracked = absences(view).filter(({ subject }) => !lasting.some((each) => each.subject === subject));
+  const remaining = [...mergeProblemsBySubject(lasting), ...untracked]
     // Nothing is known about the other side of a split brain, except that its nodes are still missing.
     .filter(({ name, kind }) => !missing.includes(name) && kind !== "split-brain")
-    .map(({ name, kind }) => `${name} ${phrasesByProblemKind[kind].now.one}`);
+    .map(
+      ({ name, kind }) =>
+        `${name} ${phrasesByProblemKind[kind].now.one}${kind === "qdevice" ? qdeviceSuffix(view) : ""}`,
+    );
   const isWhole = missing.length === 0 && remaining.length === 0;
-  const isLate = !problems.some(({ wasAnnounced }) => wasAnnounced);
+  const isLate = !over.some(({ wasAnnounced }) => wasAnnounced);
   return buildMessageText(view, allClearTitle(problems, { isWhole, isLate }, view), [
     ...cleanStopLine(over, view),
     ...historySentences(problems, view),
     ...(missing.length > 0 ? [`Still missing: ${missing.join(", ")}.`] : []),
     ...(remaining.length > 0 ? [`Not over: ${listText(remaining)}.`] : []),
+    ...(remaining.length > 0 ? ['Do not stop a node before "votequorum-exporter ok-to-stop" allows it.'] : []),
     ...(isLate ? [isWhole ? `This is already over. ${RUN_WHY_ADVICE}` : RUN_WHY_ADVICE] : []),
   ]);
+}
+
+/**
+ * With two_node, each side of a cut reports that the other has vanished. If one of them went down before the end, as when
+ * it was fenced, its report says nothing about the node that kept running.
+ */
+function withoutDoubtfulAbsences(problems: readonly TrackedProblem[], view: ClusterView): readonly TrackedProblem[] {
+  const certain = problems.filter(({ kind, lastedMs }) => kind !== "vanished" || lastedMs !== null);
+  if (!isTwoNode(view) || !certain.some(isNodeProblem)) return problems;
+  return problems.filter(({ subject }) => certain.some((each) => each.subject === subject));
+}
+
+/** For example " for node2", if the quorum device votes for the other members. */
+function qdeviceSuffix({ quorum, nodes }: ClusterView): string {
+  const seen = quorum?.nodes ?? [];
+  const without = nodes.filter(({ nodeId }) => seen.some((each) => each.nodeId === nodeId && lacksQdeviceVote(each)));
+  return without.length > 0 && seen.some(({ hasQdeviceVote }) => hasQdeviceVote) ? ` for ${listNames(without)}` : "";
 }
 
 export function warningText(first: Warning, warnings: readonly Warning[], view: ClusterView): MessageText {
@@ -138,7 +186,14 @@ function affectedNodesLine(problems: readonly TrackedProblem[], view: ClusterVie
 function cleanStopLine(problems: readonly TrackedProblem[], view: ClusterView): readonly string[] {
   const nodes = view.nodes.filter(({ subject }) => problems.some(({ stopped }) => stopped?.includes(subject)));
   if (nodes.length === 0) return [];
-  return isEveryNode(nodes, view)
+  // One node has to have seen all stops, because two nodes that are rebooted in turn each see one.
+  const wereAllDown = problems.some(({ stopped }) =>
+    isEveryNode(
+      nodes.filter(({ subject }) => stopped?.includes(subject)),
+      view,
+    ),
+  );
+  return wereAllDown
     ? ["All nodes were down after a clean stop."]
     : [`${listNames(nodes)} ${singularOrPlural(WAS_STOPPED_PHRASE, nodes)}.`];
 }
@@ -151,14 +206,25 @@ function quorumLossSentences(who: string, votes: string, view: ClusterView): rea
   const missing = view.nodes.filter(({ isMember }) => !isMember);
   const stopped = missing.filter(({ subject }) => view.stopped.includes(subject));
   const silent = missing.filter((node) => !stopped.includes(node));
-  const lacksQdeviceVote = view.absent.includes("qdevice") && view.quorum?.qdevice.castsVote === false;
+  const isQdeviceMissing = view.absent.includes("qdevice") && view.quorum?.qdevice.castsVote === false;
   return [
-    silent.length > 0
-      ? `${who} cannot reach ${listNames(silent)}, has ${votes}, and may be fenced.`
-      : `${who} has ${votes} and may be fenced.`,
+    votesSentence(who, votes, silent, view),
     ...(stopped.length > 0 ? [`${listNames(stopped)} ${singularOrPlural(WAS_STOPPED_PHRASE, stopped)}.`] : []),
-    ...(lacksQdeviceVote ? ["The vote of the quorum device is missing."] : []),
+    ...(isQdeviceMissing ? ["The vote of the quorum device is missing."] : []),
   ];
+}
+
+function votesSentence(who: string, votes: string, silent: readonly NamedSubject[], view: ClusterView): string {
+  if (silent.length === 0) return `${who} has ${votes} and may be fenced.`;
+  return isWaitingSinceStart(view)
+    ? `${who} has ${votes}, and has been waiting for ${listNames(silent)} since corosync started.`
+    : `${who} cannot reach ${listNames(silent)}, has ${votes}, and may be fenced.`;
+}
+
+/** Whether none of the missing nodes has joined since corosync started, so that there may have been no quorum to lose. */
+function isWaitingSinceStart({ quorum }: ClusterView): boolean {
+  const missing = quorum?.nodes.filter((node) => !isMember(node)) ?? [];
+  return missing.length > 0 && missing.every(({ votes }) => votes === undefined);
 }
 
 function problemDetailSentences(
@@ -167,6 +233,8 @@ function problemDetailSentences(
   view: ClusterView,
 ): readonly string[] {
   const { self, quorum } = view;
+  if (view.isDownSinceReset === true)
+    return [`${self.name} ${DOWN_SINCE_RESET_TEXT}`, "No other node is known to have quorum."];
   if (quorum === undefined || kind === "not-answering")
     return [
       `corosync does not answer on ${self.name}, which may be fenced.`,
@@ -191,22 +259,16 @@ function problemDetailSentences(
       return [`Cluster services on ${self.name} are blocked although corosync reports quorum, and nodes may be reset.`];
     case "vanished":
     case "reset":
-      return [
-        ...(wereWatched ? [`${isAlone ? "It" : "They"} left without a clean stop.`] : []),
-        ...status,
-        ...(hasFlag(quorum.flags, "two_node")
-          ? ["With two_node, a node that is only cut off keeps quorum too: make sure that it is off or fenced."]
-          : []),
-      ];
+      return [...(wereWatched ? [`${isAlone ? "It" : "They"} left without a clean stop.`] : []), ...status];
     case "absent":
     case "qdevice": {
       const duration = durationText(Math.min(...problems.map(problemAgeMs)));
       return [...(wereWatched ? [`This has lasted for at least ${duration}.`] : []), ...status];
     }
     case "forced":
-      return view.forcedVotes ? [...missing, findingText(view.forcedVotes)] : status;
+      return view.forcedVotes ? [...missing, view.forcedVotes] : status;
     case "split-brain":
-      return [SPLIT_BRAIN_ADVICE];
+      return view.splitBrainSides === undefined ? [] : [splitBrainSentence(view.splitBrainSides)];
   }
 }
 

@@ -11,12 +11,13 @@ import { isHostReset, revealsClonedHost } from "../rules/rules.ts";
 import { nodeLabels } from "../rules/text.ts";
 import type { TrackedProblem, ProblemKind } from "../../api/messages.ts";
 import type { Instant } from "../../instant.ts";
-import type { Finding } from "../../state/health/finding.ts";
+import { isDownSinceReset } from "../../state/health/down-reason.ts";
 import { detectForcedVotes } from "../../state/health/quorum-findings.ts";
 import { type PartitionIds, sidesText } from "../../state/health/split-brain.ts";
 import type { Change } from "../../state/quorum/change.ts";
 import { type CurrentQuorum, isMember } from "../../state/quorum/current.ts";
 import { hasFlag } from "../../state/quorum/flags.ts";
+import { currentForcedVotes } from "../../state/quorum/forced.ts";
 import { displayName } from "../../state/quorum/names.ts";
 import type { State } from "../../state/quorum/state.ts";
 
@@ -30,14 +31,10 @@ interface ClusterViewSources {
   readonly quorum: CurrentQuorum | undefined;
   readonly now: Instant;
   readonly externalLabels: Labels;
-  readonly splitBrain: ObservedSplitBrain | undefined;
-}
-
-/** A split brain that the exporters of the other side have just confirmed. */
-export interface ObservedSplitBrain {
-  readonly sides: readonly PartitionIds[];
-  /** The time from the first answer that showed it to the latest. */
-  readonly lastedMs: number;
+  /** The sides of a split brain that has lasted, and that the exporters of the other side have just confirmed. */
+  readonly splitBrainSides: readonly PartitionIds[] | undefined;
+  /** The other nodes on which corosync has not been started either, while it is down here since a reset. */
+  readonly notStartedIds: readonly number[];
 }
 
 export interface ClusterView {
@@ -72,9 +69,11 @@ export interface ClusterView {
   readonly corosyncFailures?: number;
   /** Whether it has just turned out that the journal, and so the log of messages, is that of another node. */
   readonly isClone?: boolean;
-  /** How the votes are forced, and what to do. undefined unless this node has quorum with such votes. */
-  readonly forcedVotes?: Pick<Finding, "message" | "nextSteps"> | undefined;
-  /** The sides of a split brain, such as "node1, node2 / node3". It becomes a symptom only if it lasts. */
+  /** Whether corosync has not been started since a reset of this host. */
+  readonly isDownSinceReset?: boolean;
+  /** How the votes are forced, in words. undefined unless this partition has quorum only because of that. */
+  readonly forcedVotes?: string | undefined;
+  /** The sides of a split brain that has lasted, such as "node1, node2 / node3". */
   readonly splitBrainSides?: string | undefined;
   readonly symptoms: readonly Symptom[];
 }
@@ -89,13 +88,12 @@ export interface Symptom extends Pick<TrackedProblem, "subject" | "name" | "kind
   readonly firingSinceMs: number | undefined;
 }
 
+export type Absence = Pick<Symptom, "subject" | "name" | "kind">;
+
 type ViewWithoutSymptoms = Omit<ClusterView, "symptoms">;
 
 /** corosync is reported as not answering only after this time, because network trouble can make it late for a poll. */
 const NOT_ANSWERING_AFTER_MS = 30_000;
-
-/** With two_node both sides have quorum until one is fenced, which needs no person. Prometheus' rule waits as long. */
-const SPLIT_BRAIN_AFTER_MS = 60_000;
 
 const VOTES_SUBJECT = { subject: "votes", name: "quorum" };
 const PARTITIONS_SUBJECT = { subject: "partitions", name: "the cluster" };
@@ -104,7 +102,7 @@ const QDEVICE_SUBJECT = { subject: "qdevice", name: "the quorum device" };
 
 /** Returns undefined until it is known which node of which cluster this is. */
 export function buildClusterView(sources: ClusterViewSources): ClusterView | undefined {
-  const { alerts, availability, departures, state, quorum, now, splitBrain } = sources;
+  const { alerts, availability, departures, state, quorum, now, splitBrainSides } = sources;
   const clusterName = nodeLabels(state, sources.externalLabels)?.["cluster_name"];
   const ownId = state.infos[0]?.nodeId ?? state.config?.ownNodeId;
   if (ownId === undefined || clusterName === undefined) return undefined;
@@ -131,8 +129,9 @@ export function buildClusterView(sources: ClusterViewSources): ClusterView | und
     absent: [...missing, ...(anyMemberLacksQdevice(state) ? [QDEVICE_SUBJECT] : [])].map(({ subject }) => subject),
     stopped: cleanlyStoppedNodeIds(ownId, sources).map((id) => nodeOf(id).subject),
     isClone: sources.changes.some(revealsClonedHost),
-    forcedVotes: quorum?.quorate === true ? detectForcedVotes(state) : undefined,
-    splitBrainSides: splitBrain && sidesText(splitBrain.sides, (nodeId) => nodeOf(nodeId).name),
+    isDownSinceReset: isDownSinceReset(state),
+    forcedVotes: isQuorumForced(sources) ? detectForcedVotes(state)?.message : undefined,
+    splitBrainSides: splitBrainSides && sidesText(splitBrainSides, (nodeId) => nodeOf(nodeId).name),
   };
   const symptoms = alerts.filter(isOpen).flatMap((alert) => symptomsOf(alert, view, sources));
   return { ...view, symptoms: [...symptoms, ...unsafeQuorumSymptoms(view, sources)] };
@@ -149,6 +148,19 @@ export function isHealthy(problem: TrackedProblem, view: ClusterView): boolean {
 /** The other side of a split brain may still run when its exporters stop answering. */
 export function isInvolvedNodeAbsent({ involved = [] }: TrackedProblem, view: ClusterView): boolean {
   return involved.some((subject) => isAbsent(subject, view));
+}
+
+/** The nodes that are not members, and the quorum device if a member lacks its vote, whether or not an alert fires. */
+export function absences({ nodes, absent }: ClusterView): readonly Absence[] {
+  const all: readonly Absence[] = [
+    ...nodes.map(({ subject, name }): Absence => ({ subject, name, kind: "absent" })),
+    { ...QDEVICE_SUBJECT, kind: "qdevice" },
+  ];
+  return all.filter(({ subject }) => absent.includes(subject));
+}
+
+export function isTwoNode({ quorum }: ClusterView): boolean {
+  return quorum !== undefined && hasFlag(quorum.flags, "two_node");
 }
 
 export function isAbsent(subject: string, view: ClusterView): boolean {
@@ -179,13 +191,21 @@ function confirmedMemberIds({ state, quorum }: ClusterViewSources): readonly num
     .filter((nodeId) => state.known.members?.includes(nodeId));
 }
 
+/** Forced votes that a majority does not need are left to the ticket, because the other nodes cannot have quorum too. */
+function isQuorumForced({ state, quorum }: ClusterViewSources): boolean {
+  return quorum?.quorate === true && !quorum.isQuorumPending && currentForcedVotes(state)?.isMinority === true;
+}
+
 /** No alert of a node covers these. For Alertmanager, Prometheus' rules report them. */
-function unsafeQuorumSymptoms(view: ViewWithoutSymptoms, { splitBrain, now }: ClusterViewSources): readonly Symptom[] {
+function unsafeQuorumSymptoms(view: ViewWithoutSymptoms, sources: ClusterViewSources): readonly Symptom[] {
+  const { state, splitBrainSides, now } = sources;
   const symptoms: Symptom[] = [];
   const firingSinceMs = now.monotonicMs;
-  if (view.forcedVotes !== undefined) symptoms.push({ ...VOTES_SUBJECT, kind: "forced", firingSinceMs });
-  if (splitBrain !== undefined && splitBrain.lastedMs >= SPLIT_BRAIN_AFTER_MS) {
-    const involved = splitBrain.sides.flat().map(subjectOfNode);
+  // Adopted votes may come from planned work. If they do not, the node on which they were forced reports them.
+  if (view.forcedVotes !== undefined && currentForcedVotes(state)?.isOnlyAdopted === false)
+    symptoms.push({ ...VOTES_SUBJECT, kind: "forced", firingSinceMs });
+  if (splitBrainSides !== undefined) {
+    const involved = splitBrainSides.flat().map(subjectOfNode);
     symptoms.push({ ...PARTITIONS_SUBJECT, kind: "split-brain", involved, firingSinceMs });
   }
   return symptoms;
@@ -229,14 +249,16 @@ function symptomsOf(alert: Alert, view: ViewWithoutSymptoms, sources: ClusterVie
 function outageSymptoms(
   alert: Alert,
   { self, nodes, quorum, hasJustResumed = false }: ViewWithoutSymptoms,
-  { state, availability, now }: ClusterViewSources,
+  { state, availability, notStartedIds, now }: ClusterViewSources,
 ): readonly Symptom[] {
   const since = (beganAt = alert.beganAt): Alert => ({ ...alert, beganAt });
   if (quorum === undefined) {
     const answeredAt = state.polledAt ?? availability.downSince ?? now;
     const isSilent =
       now.monotonicMs - answeredAt.monotonicMs >= NOT_ANSWERING_AFTER_MS || isCorosyncFlapping(availability.failures);
-    return isSilent ? firingSymptoms(since(answeredAt), "not-answering", [self]) : [];
+    // Hosts boot at different speeds, so the first message names all that are known to be down.
+    const down = [self, ...nodes.filter(({ nodeId }) => notStartedIds.includes(nodeId))];
+    return isSilent ? firingSymptoms(since(answeredAt), "not-answering", down) : [];
   }
   // If the node has enough votes, and only an unfinished sync keeps it from quorum, report it as stuck.
   const isOnlyStuck = quorum.blockedSince !== undefined && hasFlag(quorum.flags, "quorate");

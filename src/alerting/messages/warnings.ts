@@ -53,7 +53,10 @@ export function updateWarnings(
   if (nowMs - before.checkedAtMs < CHECK_INTERVAL_MS) return before;
   const aboutCluster = detectAllFindings(state, quorum, now)
     .filter((finding) => findingDefinitionOf(finding).effect === "degraded" || isAboutUnsafeVotes(finding))
-    .map((finding): WarningCandidate => ({ finding }));
+    // The steps that mend the votes can cost quorum, so they are left to a command that has just looked.
+    .map((finding): WarningCandidate => ({
+      finding: isAboutUnsafeVotes(finding) ? { ...finding, nextSteps: [] } : finding,
+    }));
   const present = [...aboutCluster, ...aboutExporters()].map((concern) => {
     const { subject = `warning/${concern.finding.code}`, peerName } = concern;
     const known = before.present.find((each) => each.subject === subject && each.peerName === peerName);

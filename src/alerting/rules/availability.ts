@@ -1,5 +1,6 @@
 // Tracks whether the cluster works on this node, and for how long it has not, whatever the cause. Alerts resolve and
 // all-clears are sent only while it works.
+import { isDownSinceReset } from "../../state/health/down-reason.ts";
 import { hasEarlyFailureSigns, outageFindings } from "../../state/health/outages.ts";
 import type { Instant } from "../../instant.ts";
 import type { CurrentQuorum } from "../../state/quorum/current.ts";
@@ -49,9 +50,13 @@ export function updateAvailability(
   state: State,
   quorum: CurrentQuorum | undefined,
   now: Instant,
+  hasQuoratePeer = false,
 ): ClusterAvailability {
   const failures = updateCorosyncFailures(before.failures, state, now);
-  if (quorum ? outageFindings(quorum).length > 0 : hasCorosyncFailed(state)) {
+  const isLeftDown = isDownSinceReset(state);
+  // The nodes that have quorum report this one as missing, which need not wake anybody.
+  if (isLeftDown && hasQuoratePeer) return { ...unknownAvailability, condition: "unclear", failures };
+  if (quorum ? outageFindings(quorum).length > 0 : hasCorosyncFailed(state) || isLeftDown) {
     const { downSince = now } = before;
     const isLasting = hasLasted({ since: downSince }, LASTING_OUTAGE_MS, now) || isCorosyncFlapping(failures);
     return { isWorking: false, downSince, isLasting, condition: "unclear", failures };

@@ -31,6 +31,8 @@ export interface AlertEvaluation {
 interface EvaluationInput extends Omit<AlertFacts, "corosyncFailures"> {
   readonly changes: readonly Change[];
   readonly hasAlertmanagers: boolean;
+  /** Whether another exporter has reported quorum. They are asked only while corosync is down since a reset. */
+  readonly hasQuoratePeer?: boolean;
 }
 
 interface EvaluationResult {
@@ -50,7 +52,7 @@ export const emptyEvaluation: AlertEvaluation = {
 export function evaluateAlerts(before: AlertEvaluation, update: EvaluationInput): EvaluationResult {
   const { changes, state, quorum, now } = update;
   const { departures, vanished } = updateDepartures(before.departures, changes, state);
-  const availability = updateAvailability(before.availability, state, quorum, now);
+  const availability = updateAvailability(before.availability, state, quorum, now, update.hasQuoratePeer);
   // On a cloned host, drop the original's alerts and keep only those about this corosync process. cmap can reveal the
   // clone before votequorum is connected.
   const known = changes.some(revealsClonedHost)

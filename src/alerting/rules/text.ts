@@ -1,7 +1,8 @@
-// Labels and annotations of the alerts.
+// Labels and annotations of the alerts. Like messages, they never order a step that can stop a service.
 import type { Change } from "../../state/quorum/change.ts";
 import type { Instant } from "../../instant.ts";
 import type { CurrentQuorum } from "../../state/quorum/current.ts";
+import { isDownSinceReset } from "../../state/health/down-reason.ts";
 import { quorumFindingTexts, nonMemberNames, nonMemberIds, quorumSummaryText } from "../../state/health/explain.ts";
 import type { Severity } from "../../state/health/finding.ts";
 import { hasFlag } from "../../state/quorum/flags.ts";
@@ -73,6 +74,13 @@ const alertTemplates: Readonly<Record<AlertName, AlertTemplate>> = {
     describe: describeQdevice,
   },
 };
+
+export const TWO_NODE_TEXT =
+  "With two_node, a node that is only cut off keeps quorum too. Fencing should settle that, and can hit either node.";
+export const FENCING_CHECK_ADVICE =
+  'Do not stop any node yet. First see whether fencing has settled it: run "votequorum-exporter status --cluster".';
+/** The rest of a sentence that starts with the name of a node. */
+export const DOWN_SINCE_RESET_TEXT = "was reset, and corosync has not been started there since.";
 
 export function isCriticalAlert(name: AlertName): boolean {
   return alertTemplates[name].severity === "critical";
@@ -169,6 +177,7 @@ function describeQuorumLoss(
   { self }: DescriptionNames,
   { state, quorum, now, explainer, corosyncFailures }: AlertFacts,
 ): string {
+  if (isDownSinceReset(state)) return `${self} ${DOWN_SINCE_RESET_TEXT}`;
   if (hasCorosyncFailed(state)) {
     const failure = state.connection.kind === "timeout" ? "does not answer" : "has crashed";
     return [
@@ -188,10 +197,12 @@ function describeQuorumLoss(
   const sentences = [`${subject}: ${quorumSummaryText(quorum)}.`];
   if (!quorum.quorate) sentences.push("Its services are blocked, and it may be fenced.");
   if (absent.length > 0) sentences.push(`Missing: ${nodeListText(absent, state)}.`);
+  const findings = quorumFindingTexts(state, quorum, now);
   return [
     ...sentences,
     ...explainer.whyMissing(nonMemberIds(quorum), state),
-    ...quorumFindingTexts(state, quorum, now),
+    ...findings,
+    ...(findings.length > 0 ? ['Run "votequorum-exporter doctor" there for the next steps.'] : []),
   ].join(" ");
 }
 
@@ -228,9 +239,7 @@ function describeVanishedPeers(alert: Alert, names: DescriptionNames, { state, q
     statusSentence(quorum),
   ];
   if (stopped.length === 0 && quorum !== undefined && hasFlag(quorum.flags, "two_node")) {
-    sentences.push(
-      `With two_node, ${names.peers} also keeps quorum if it is only cut off: make sure that it is off or fenced.`,
-    );
+    sentences.push(TWO_NODE_TEXT, FENCING_CHECK_ADVICE);
   }
   return sentences.join(" ");
 }

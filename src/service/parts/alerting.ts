@@ -42,6 +42,7 @@ export function createAlertingPart(
     createClient: createHttpClient,
     generatorUrl: exporter.statusPageUrl,
     onChange: exporter.save,
+    record: exporter.record,
     onError,
     keepsFailing: guard.keepsFailing,
     askPeer: peers.ask,

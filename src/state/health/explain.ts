@@ -2,7 +2,7 @@
 // status page and commands.
 import type { Instant } from "../../instant.ts";
 import { type CurrentQuorum, currentConfig, currentStats, isMember, lacksQdeviceVote } from "../quorum/current.ts";
-import { type Finding, findingText } from "./finding.ts";
+import type { Finding } from "./finding.ts";
 import { displayName, nameWithIdIfAmbiguous } from "../quorum/names.ts";
 import { quorumFindings } from "./quorum-findings.ts";
 import { ringFindings } from "./ring-findings.ts";
@@ -58,10 +58,10 @@ export function detectAllFindings(
 
 /**
  * The findings about quorum as text. Those about the ring are left out, because their figures would change an alert every
- * second.
+ * second. So are the next steps, which can stop services and may be wrong by the time that an alert is read.
  */
 export function quorumFindingTexts(state: State, quorum: CurrentQuorum, now: Instant): readonly string[] {
-  return findingsAboutQuorum(state, quorum, now, []).map(findingText);
+  return findingsAboutQuorum(state, quorum, now, []).map(({ message }) => message);
 }
 
 function findingsAboutQuorum(

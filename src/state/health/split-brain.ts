@@ -1,11 +1,18 @@
-// What a split brain is, and the one advice for it. The commands and the service both judge by this.
+// What a split brain is, and what to do about it. The commands and the service both judge by this.
 import type { Finding } from "./finding.ts";
 import { type FindingCode, toFindings } from "./table.ts";
 
-/** The first words of docs/runbooks/CorosyncSplitBrain.md. A repair of the network would merge diverged data. */
+/** A repair of the network would merge diverged data. */
+export const DO_NOT_RECONNECT_ADVICE = "Do not reconnect the partitions yet.";
+
+/**
+ * The first words of docs/runbooks/CorosyncSplitBrain.md. Only a command that has just looked may give these steps: by
+ * the time that a message is read, fencing may have left only the side that its reader would power off.
+ */
 const SPLIT_BRAIN_STEPS: readonly string[] = [
-  "Do not reconnect the partitions yet.",
-  "Decide which partition has the better data, stop the services in the other one, and power its nodes off.",
+  DO_NOT_RECONNECT_ADVICE,
+  'First see whether fencing settles it: wait a minute, then run "votequorum-exporter status --cluster".',
+  "If both partitions still have quorum, decide which has the better data, stop the services in the other one, and power its nodes off.",
   "Only then repair the network.",
 ];
 

@@ -18,6 +18,13 @@ export interface ForcedVotes {
   readonly loweredExpected: VotesDifference | undefined;
   /** As after `corosync-quorumtool -v`. */
   readonly raisedMembers: readonly (VotesDifference & { readonly nodeId: number })[];
+  /**
+   * Whether this node has only taken over the expected votes of the partition that it joined. That also happens when
+   * corosync is restarted in turn with a longer node list.
+   */
+  readonly isOnlyAdopted: boolean;
+  /** Whether the members would be short of a majority with the votes of corosync.conf. */
+  readonly isMinority: boolean;
 }
 
 /** The statistics are read after the configuration, which can therefore be this much older than its event. */
@@ -53,23 +60,41 @@ function compareVotesWithConfig({ infos, config, isUnlisted }: State): ForcedVot
     const configured = config.nodes.find((node) => node.nodeId === nodeId)?.votes ?? votes;
     return votes > configured ? [{ nodeId, votes, configured }] : [];
   });
-  return loweredExpected === undefined && raisedMembers.length === 0 ? undefined : { loweredExpected, raisedMembers };
+  if (loweredExpected === undefined && raisedMembers.length === 0) return undefined;
+  const regularVotes = raisedMembers.reduce((sum, { votes, configured }) => sum - votes + configured, own.totalVotes);
+  return {
+    loweredExpected,
+    raisedMembers,
+    isOnlyAdopted: raisedMembers.length === 0 && !wereExpectedVotesTypedLower(config),
+    isMinority: 2 * regularVotes <= regularExpectedVotes(own, config),
+  };
 }
 
 function findLoweredExpectedVotes(own: NodeInfo, config: ClusterConfig): VotesDifference | undefined {
   const { expectedVotes, qdeviceVotes, flags } = own;
-  // With expected_votes_tracking, corosync does not expect a new node until that has joined.
-  const leastRegular = Math.min(configuredExpectedVotes(config), trackedExpectedVotes(config) ?? Infinity);
   // corosync raises what was typed to the votes of the members and of the quorum device, even if those are not cast. The
   // key keeps the number after the other nodes have joined again, when it no longer has an effect.
   const typed = typedExpectedVotes(config) ?? Infinity;
-  const isTypedInForce = typed < leastRegular && expectedVotes <= typed + qdeviceVotes;
+  const isTypedInForce = wereExpectedVotesTypedLower(config) && expectedVotes <= typed + qdeviceVotes;
   // A node that joins such a partition adopts its expected votes, although nothing was typed there.
-  const isAdopted = expectedVotes < leastRegular && !adaptsExpectedVotes(flags);
+  const isAdopted = expectedVotes < leastRegularExpectedVotes(config) && !adaptsExpectedVotes(flags);
   if (!isTypedInForce && !isAdopted) return undefined;
-  const isOverridden = "quorum.expected_votes" in config.quorum;
-  const configured = isOverridden ? configuredExpectedVotes(config) : nodeListVotes(config) + qdeviceVotes;
+  const configured = regularExpectedVotes(own, config);
   return expectedVotes < configured ? { votes: expectedVotes, configured } : undefined;
+}
+
+function wereExpectedVotesTypedLower(config: ClusterConfig): boolean {
+  return (typedExpectedVotes(config) ?? Infinity) < leastRegularExpectedVotes(config);
+}
+
+/** With expected_votes_tracking, corosync does not expect a new node until that has joined. */
+function leastRegularExpectedVotes(config: ClusterConfig): number {
+  return Math.min(configuredExpectedVotes(config), trackedExpectedVotes(config) ?? Infinity);
+}
+
+function regularExpectedVotes({ qdeviceVotes }: NodeInfo, config: ClusterConfig): number {
+  const isOverridden = "quorum.expected_votes" in config.quorum;
+  return isOverridden ? configuredExpectedVotes(config) : nodeListVotes(config) + qdeviceVotes;
 }
 
 /** What `corosync-quorumtool -e` or a reload has last set. corosync leaves it alone when it adapts the expected votes. */

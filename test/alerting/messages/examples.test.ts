@@ -146,6 +146,61 @@ const examples: Readonly<Record<string, Example>> = {
     route: "management network",
     says: /^The cluster had a split brain\.$/m,
   },
+  "with two_node, two short cuts do not add up to a split brain": {
+    history: { ...historyOf(2, ["cut", [1], 60, 110], ["cut", [1], 115, 165]), mode: "two_node" },
+    route: "management network",
+    says: /^(?![^]*a split brain)[^]*both nodes are back/,
+  },
+  "with two_node, a fenced node that cannot ask the survivor does not say that the survivor was away": {
+    history: { ...historyOf(2, ["cut", [2], 60, 200], ["reset", [2], 90, 200]), mode: "two_node" },
+    route: "nowhere",
+    says: /^(?![^]*node1 was away)[^]*node2 was reset/,
+  },
+  "nodes that were reset and not started are one urgent message, however slowly they boot": {
+    history: historyOf(
+      5,
+      ["reset", [1, 2], 60, 100],
+      ["reset", [3], 60, 130],
+      ["reset", [4, 5], 60, 160],
+      ["stop corosync", [1, 2, 3, 4, 5], 70, 900],
+    ),
+    says: /^prod: all 5 nodes have no working corosync\n.*\n.*\nprod: all 5 nodes are back/,
+  },
+  "nodes that were reset and not started are urgent after a restart of their exporters too": {
+    history: historyOf(
+      2,
+      ["reset", [1, 2], 60, 100],
+      ["stop corosync", [1, 2], 70, 900],
+      ["stop exporter", [1, 2], 130, 135],
+    ),
+    says: /^prod: both nodes have no working corosync/,
+  },
+  "nodes that were reset after a crash of corosync, and not started, are urgent": {
+    history: historyOf(
+      2,
+      ["crash corosync", [1, 2], 40, 70],
+      ["reset", [1, 2], 60, 100],
+      ["stop corosync", [1, 2], 70, 900],
+    ),
+    says: /^prod: both nodes have no working corosync/,
+  },
+  "the reset of hosts whose corosync had been stopped is not urgent": {
+    history: historyOf(2, ["stop corosync", [1, 2], 30, 900], ["reset", [1, 2], 60, 100]),
+    says: /^prod: both nodes were reset and are back/,
+  },
+  "hosts that were rebooted cleanly, and have not started corosync, are silent": {
+    history: historyOf(2, ["reboot", [1, 2], 60, 100], ["stop corosync", [1, 2], 70, 900]),
+    says: /^(?![^]*no working corosync)/,
+  },
+  "an exporter that starts while a node is back for a moment counts its next absence anew": {
+    history: historyOf(
+      3,
+      ["stop corosync", [1], 1, 301],
+      ["stop exporter", [1, 2], 2, 346],
+      ["stop corosync", [1], 346, 646],
+    ),
+    says: /^(?![^]*not come back)/,
+  },
 };
 
 for (const [title, { history, route = "ring", says }] of Object.entries(examples)) {

@@ -26,6 +26,7 @@ const resetAndUnseenShutdown = historyOf(
   ["reboot", [1], 105, 115],
 );
 const deadDevice: History = { ...historyOf(2, ["stop qnetd", [1], 100, 1_000]), mode: "qdevice ffsplit" };
+const twoSplits: History = { ...historyOf(2, ["cut", [2], 100, 130], ["cut", [2], 600, 900]), mode: "two_node" };
 const hangThenOutage = historyOf(
   3,
   ["hangs", [1], 100, 135],
@@ -85,6 +86,8 @@ const falsehoods: readonly [History, right: RegExp | string, wrong: string][] = 
   [stoppedForLong, /This has lasted.*? min/, "It left without a clean stop"],
   [besideDeadNode, "Still missing: node5.", "Still missing: node5. This is already over."],
   [deadDevice, "for 15 min", "for 5 min"],
+  [twoSplits, "Do not stop any node yet", "Power its nodes off"],
+  [twoSplits, "It left without a clean stop", "Do not reconnect the partitions yet"],
 ];
 
 for (const [history, right, wrong] of falsehoods) {
@@ -92,6 +95,11 @@ for (const [history, right, wrong] of falsehoods) {
     assert.match(await objections(history, replace(right, wrong)), /a message is true/);
   });
 }
+
+test("the judge does not take an earlier split as proof that this one has lasted a minute", async () => {
+  const found = await objections(twoSplits, (each) => [each.priority === URGENT ? { ...each, ms: 620_000 } : each]);
+  assert.match(found, /not "the cluster has a split brain"/);
+});
 
 const omissions: Readonly<Record<string, readonly [History, Forge]>> = {
   "a node vanishes": [deadForAnHour, drop(({ priority }) => priority !== URGENT)],

@@ -22,11 +22,12 @@ import {
   subjectsIn,
   URGENT,
 } from "./reading.ts";
-import type { Played, Received } from "./simulation.ts";
+import type { Played, Received, Route } from "./simulation.ts";
 
 /** What a sentence is compared with. */
 interface Scene {
   readonly recording: Recording;
+  readonly route: Route;
   readonly message: Received;
   /** The nodes that the title is about. */
   readonly titled: readonly number[];
@@ -51,6 +52,8 @@ const HEARSAY_MS = 10_000;
 const SILENT_FOR_MS = 15 * 60_000;
 const PEER_WATCH_MS = 5 * 60_000;
 const SPLIT_BRAIN_AFTER_MS = 60_000;
+/** A side that is blocked for no longer than this still belongs to the same split brain. */
+const SPLIT_BRAIN_GAP_MS = 30_000;
 
 const NODES = String.raw`node\d+(?:(?:, | and )node\d+)*`;
 const SUBJECT = String.raw`(?:node\d+|[Cc]luster membership|[Tt]he quorum device|\d+ more nodes|all \d+ nodes|both nodes)`;
@@ -62,7 +65,7 @@ const VOTES = String.raw`(\d+ of \d+) votes`;
 
 const titles: readonly Title[] = [
   {
-    form: `${WHO} (?:has|have) lost quorum|no node has quorum`,
+    form: `${WHO} (?:has|have) (?:lost|no) quorum|no node has quorum`,
     priority: URGENT,
     isTrue: (scene) => scene.titled.every((id) => lately(scene, (moment) => mayLackQuorum(modelOf(moment, id)))),
   },
@@ -75,7 +78,7 @@ const titles: readonly Title[] = [
   {
     form: SPLIT_BRAIN_TITLE,
     priority: URGENT,
-    isTrue: (scene) => lately(scene, isSplit, POLL_MS) && wasSplitAt(scene, scene.message.ms - SPLIT_BRAIN_AFTER_MS),
+    isTrue: hasSplitLasted,
   },
   {
     form: "the cluster (?:had a split brain and )?is whole again",
@@ -84,6 +87,11 @@ const titles: readonly Title[] = [
   },
   { form: `${WHO} (?:is|are) down or cut off`, priority: HIGH, isTrue: (scene) => areMissing(scene, scene.titled) },
   { form: `${WHO} (?:has|have) not come back`, priority: NORMAL, isTrue: (scene) => areMissing(scene, scene.titled) },
+  {
+    form: `quorum is forced on ${NODES}`,
+    priority: HIGH,
+    isTrue: (scene) => own(scene).isForced && isSame(scene.titled, own(scene).members),
+  },
   { form: "the quorum device is not voting", priority: NORMAL, isTrue: (scene) => !own(scene).hasQdeviceVote },
   {
     form: `${WHO} keeps? failing`,
@@ -111,15 +119,16 @@ const titles: readonly Title[] = [
   { form: "the token was late", priority: QUIET, isTrue: ({ message }) => message.body.includes("The token was late") },
 ];
 
-/** These claim nothing about the cluster. */
+/** These claim nothing about the cluster. Each has to be safe to obey at any later time, so none stops anything. */
 const advice = [
   String.raw`Run "votequorum-exporter (?:why|doctor)" on (?:any node|node\d+)`,
   'After the repair, run "votequorum-exporter test-alert" on that node',
   "Look for backups or migrations on the cluster network, and for overloaded or paused nodes",
   "If that node loses quorum, it may page nobody",
-  "Do not reconnect the partitions yet",
-  "Decide which partition has the better data, stop the services in the other one, and power its nodes off",
-  "Only then repair the network",
+  'Run "votequorum-exporter status --cluster" to see the present state',
+  'Do not stop a node before "votequorum-exporter ok-to-stop" allows it',
+  "Do not stop any node yet",
+  'First see whether fencing has settled it: run "votequorum-exporter status --cluster"',
 ];
 
 const sentences: readonly Statement[] = [
@@ -165,11 +174,21 @@ const sentences: readonly Statement[] = [
     isTrue: (scene) => own(scene).votes.total <= own(scene).votes.needed || own(scene).members.length === 1,
   },
   {
-    form: "With two_node, a node that is only cut off keeps quorum too: make sure that it is off or fenced",
+    form: "With two_node, a node that is only cut off keeps quorum too|Fencing should settle that, and can hit either node",
     isTrue: (scene) => own(scene).votes.expected === 2 && own(scene).votes.needed === 1,
   },
   { form: `This has lasted for at least (${DURATION})`, isTrue: hasLasted },
   { form: `(?:Missing|Still missing): (${NODES})`, isTrue: (scene, names) => isSame(nodesIn(names), missing(scene)) },
+  {
+    form: `Not over: the quorum device is not voting for (${NODES})`,
+    isTrue(scene, names) {
+      const moment = momentAt(scene.recording, scene.message.ms);
+      return isSame(
+        nodesIn(names),
+        own(scene).members.filter((id) => !modelOf(moment, id).hasQdeviceVote),
+      );
+    },
+  },
   { form: "Not over: (.*)", isTrue: (scene, text) => subjectsIn(text).every((each) => goesOn(scene, each)) },
   {
     form: "This is already over",
@@ -183,11 +202,46 @@ const sentences: readonly Statement[] = [
   },
   {
     form: `Several partitions have quorum, and can write to the same data: (${NODES}(?: / ${NODES})+)`,
-    isTrue: (scene, text) => lately(scene, (moment) => areSides(moment, text.split("/").map(nodesIn)), POLL_MS),
+    isTrue: (scene, text) =>
+      hasSplitLasted(scene) && lately(scene, (moment) => areSides(moment, text.split("/").map(nodesIn)), POLL_MS),
   },
   {
     form: String.raw`The cluster had a split brain(?: (\d+) times)?`,
     isTrue: (scene, count = "1") => countPeriods(scene, isSplit) >= Number(count) && !lately(scene, isSplit, 0),
+  },
+  { form: "Do not reconnect the partitions yet", isTrue: hasSplitLasted },
+  {
+    form: String.raw`Expected votes are (\d+) instead of the (\d+) in corosync\.conf, as after .*`,
+    isTrue: (scene, votes, configured) =>
+      own(scene).votes.expected === Number(votes) && nodeIdsOf(scene.recording).length === Number(configured),
+  },
+  {
+    form: String.raw`The votes of node(\d+) are (\d+) instead of the 1 in corosync\.conf, as after .*`,
+    isTrue: (scene, id, votes) => isSame(own(scene).members, [Number(id)]) && own(scene).votes.total === Number(votes),
+  },
+  ...[
+    "If other nodes run without a connection to this one, both sides can run the services",
+    "Do not start or reconnect the missing nodes before you have looked",
+  ].map((form): Statement => ({ form, isTrue: (scene) => own(scene).isForced })),
+  {
+    form: "Quorum was forced",
+    isTrue: (scene) => lately(scene, ({ nodes }) => nodes.some(({ model }) => model?.isForced), Infinity),
+  },
+  {
+    form: String.raw`(It|node\d+) has ${VOTES}, and has been waiting for (${NODES}) since corosync started`,
+    isTrue: (scene, who, votes, awaited) =>
+      isSame(who === "It" ? scene.titled : nodesIn(who), [scene.message.sender]) &&
+      hasVotes(scene, votes) &&
+      isSame(nodesIn(awaited), missing(scene)) &&
+      haveNotJoinedSinceStart(scene),
+  },
+  {
+    form: String.raw`node(\d+) was reset, and corosync has not been started there since`,
+    isTrue: (scene, id) => wasReset(scene, Number(id)) && lacksCorosync(scene, Number(id)),
+  },
+  {
+    form: "No other node is known to have quorum",
+    isTrue: (scene) => lately(scene, (moment) => !canSeeQuorum(scene, moment), POLL_MS),
   },
   { form: "The cluster has quorum", isTrue: (scene) => own(scene).isQuorate },
   {
@@ -201,9 +255,9 @@ const sentences: readonly Statement[] = [
   },
 ];
 
-export function falseStatements({ recording, messages }: Played): readonly string[] {
-  return messages.flatMap((message) => {
-    const scene = sceneOf(recording, messages, message);
+export function falseStatements(played: Played): readonly string[] {
+  return played.messages.flatMap((message) => {
+    const scene = sceneOf(played, message);
     const title = message.title.replace(/^prod: /, "");
     const fitting = titles.filter(({ priority }) => priority === message.priority);
     const isTitleTrue = title !== message.title && isCountRight(scene) && isTrue(fitting, scene, title);
@@ -221,7 +275,7 @@ function isTrue(statements: readonly Statement[], scene: Scene, text: string): b
   });
 }
 
-function sceneOf(recording: Recording, messages: readonly Received[], message: Received): Scene {
+function sceneOf({ recording, route, messages }: Played, message: Received): Scene {
   const { title, body, sender, ms } = message;
   const isAboutAll = /all \d+ nodes|both nodes|no node has/.test(title);
   const named = nodesIn(`${title} ${/^Affected.*/m.exec(body)?.[0] ?? ""}`);
@@ -234,6 +288,7 @@ function sceneOf(recording: Recording, messages: readonly Received[], message: R
     .filter(isRemembered);
   return {
     recording,
+    route,
     message,
     titled: isAboutAll ? nodeIdsOf(recording) : [...new Set(named)],
     clearedMs: (subject) =>
@@ -280,13 +335,37 @@ function areMissing(scene: Scene, nodeIds: readonly number[]): boolean {
   return nodeIds.every((id) => missing(scene).includes(id));
 }
 
+function haveNotJoinedSinceStart(scene: Scene): boolean {
+  const { ms, sender } = scene.message;
+  const facts = during(scene.recording, 0, ms).map((moment) => factsOf(moment, sender));
+  const start = facts.findLastIndex(({ corosync }) => corosync === "stopped" || corosync === "crashed");
+  return start >= 0 && facts.slice(start).every(({ members }) => !missing(scene).some((id) => members.includes(id)));
+}
+
+/** Whether the sender can ask a node on which the cluster works. */
+function canSeeQuorum({ route, message }: Scene, moment: Moment): boolean {
+  return (
+    route === "management network" &&
+    !factsOf(moment, message.sender).isUnplugged &&
+    moment.nodes.some(
+      ({ corosync, exporter, isUnplugged }) => corosync === "works" && exporter !== undefined && !isUnplugged,
+    )
+  );
+}
+
 function isSplit(moment: Moment): boolean {
   return moment.nodes.some((_, a) => moment.nodes.some((_, b) => areSplit(moment, a + 1, b + 1)));
 }
 
 /** Fencing ends a split with two_node within seconds, which must wake nobody. */
-function wasSplitAt({ recording }: Scene, ms: number): boolean {
-  return during(recording, 0, ms).some(isSplit);
+function hasSplitLasted({ recording, message: { ms } }: Scene): boolean {
+  const staysApart = (moment: Moment) => moment.nodes.some(({ members }) => members.length < moment.nodes.length);
+  return periods(recording, isSplit, SPLIT_BRAIN_GAP_MS).some(
+    ({ fromMs, untilMs }) =>
+      fromMs <= ms - SPLIT_BRAIN_AFTER_MS &&
+      untilMs > ms - POLL_MS &&
+      during(recording, ms - SPLIT_BRAIN_AFTER_MS, ms).every(staysApart),
+  );
 }
 
 function areSides(moment: Moment, sides: readonly (readonly number[])[]): boolean {

@@ -31,3 +31,12 @@ test("a missing node and a harmless expected_votes cause no quiet message", () =
   assert.deepEqual(warningsAfter(...membership(1200, [1, 2]), cmap(1400)), []);
   assert.deepEqual(warningsAfter(withExpectedVotes(2)), []);
 });
+
+test("a quiet message about votes has none of the steps that mend them, because those can cost quorum later", () => {
+  const { state } = run([withExpectedVotes(1)], healthy);
+  const { present } = updateWarnings(noWarnings, state, currentQuorumState(state, at(1500)), at(1500));
+  assert.deepEqual(
+    present.map(({ finding }) => finding.nextSteps),
+    [[]],
+  );
+});

@@ -25,7 +25,8 @@ function startNode({ hasQdevice }: { readonly hasQdevice: boolean }) {
       const view = buildClusterView({
         ...node.evaluation(),
         externalLabels: {},
-        splitBrain: undefined,
+        splitBrainSides: undefined,
+        notStartedIds: [],
         changes: [],
         state: node.state(),
         now: node.now(),

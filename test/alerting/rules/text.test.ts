@@ -120,7 +120,7 @@ test("CorosyncPeerVanished warns that the peer may keep quorum only with two_nod
   assert.match(plain.description(VANISHED), /lost contact with node3 .* clean stop\. Status: quorate[^.]*\.$/);
   const node = scriptedNode({ flags: flagBits.two_node });
   node.cutTo([1, 2]);
-  assert.match(node.description(VANISHED), /node3 also keeps quorum/);
+  assert.match(node.description(VANISHED), /keeps quorum too.*whether fencing has settled it/);
   node.form(ALL);
   assert.match(node.description(VANISHED), /sees node3 again/);
   node.form([1, 2]);
@@ -139,4 +139,16 @@ test("the alerts for a missing node or quorum device say since when, and afterwa
   assert.match(node.description(DEVICE), /is voting again/);
   node.configure({ flags: 0, settings: {} });
   assert.match(node.description(DEVICE), /was removed/);
+});
+
+test("an alert says what a finding is, and leaves its steps to a command, because they can stop services", () => {
+  const read = cmap(1300);
+  const bound = { ...read, config: { ...read.config, boundAddresses: ["127.0.0.1"] } };
+  const { state } = run([...membership(1200, [1]), bound], healthy);
+  const now = at(1400);
+  const facts = { state, quorum: currentQuorumState(state, now), now, explainer: knowsNoCause, externalLabels: {} };
+  const alert = idleAlert({ name: "CorosyncQuorumLost", peers: [] }, now);
+  const description = alertText({ ...alert, phase: { kind: "firing" } }, facts)?.annotations.description ?? "";
+  assert.match(description, /bound to the loopback address.* Run "votequorum-exporter doctor"/);
+  assert.doesNotMatch(description, /restart/);
 });

@@ -10,12 +10,13 @@ import { says } from "../../commands/doctor/says.ts";
 import { sectionOf } from "../../modes/texts.ts";
 
 const [, FIRST_ADVICE = assert.fail()] =
-  /\*\*Do now:\*\* (.*)/.exec(sectionOf("runbooks/CorosyncSplitBrain.md", "CorosyncSplitBrain")) ?? [];
+  /\*\*Do now:\*\* (.*)/.exec(sectionOf("runbooks/CorosyncSplitBrain.md", "CorosyncSplitBrain").replaceAll("`", '"')) ??
+  [];
 const SIDES = "node1, node2 / node3";
 /** The all-clear waits for 2 calm minutes. */
 const ALL_CLEAR_TIMEOUT_MS = 300_000;
 
-test("a split brain is urgent on the phone, and has the advice of its runbook everywhere", async () => {
+test("a split brain is urgent on the phone, and every command has the advice of its runbook", async () => {
   await using cluster = await startCluster({ nodes: 3, timers: "default", resolveNames: true });
   using phone = await startRecorder(cluster.hostAddress);
   const exporters = await startExporters(cluster, [`--notify.url=ntfy+${phone.url}/topic`]);
@@ -30,11 +31,12 @@ test("a split brain is urgent on the phone, and has the advice of its runbook ev
   await type("expected 1 node3");
   await untilSent("4 lab: quorum is forced on node3");
   const { body } = await untilSent("5 lab: the cluster has a split brain");
-  assert.ok(body.includes(`${SIDES}.\n${FIRST_ADVICE}`), body);
+  assert.ok(body.includes(`${SIDES}.\nDo not reconnect the partitions yet.`), body);
+  assert.doesNotMatch(body, /power/);
 
   for (const number of [1, 3]) {
     const page = await (await exporters[number - 1]?.get("/"))?.text();
-    const texts = [page ?? ""];
+    const texts = [(page ?? "").replace(/&quot;|&#34;|<\/?code>/g, '"')];
     for (const command of ["status", "status --cluster", "doctor", "why"]) {
       texts.push(await says(cluster.node(number), command, /split brain/i));
     }
@@ -46,6 +48,7 @@ test("a split brain is urgent on the phone, and has the advice of its runbook ev
   await says(cluster.node(1), "status", /^VOTEQUORUM CRITICAL: .* 2$/);
 
   await type("off node3");
+  await says(cluster.node(1), "why", /Split brain: node1 and node2 were separated from node3/);
   await type("boot node3");
   const allClear = await untilSent("3 lab: all 3 nodes are back", ALL_CLEAR_TIMEOUT_MS);
   assert.match(allClear.body, /^The cluster had a split brain\.$/m);
