@@ -51,6 +51,8 @@ export interface ClusterNode extends Machine, Cables {
   readonly powerOff: () => Promise<void>;
   /** Connects it and starts corosync, as after `powerOff()`. */
   readonly boot: () => Promise<void>;
+  /** The same without corosync. */
+  readonly bootHost: () => Promise<void>;
 }
 
 export async function startCluster(options: ClusterOptions): Promise<Cluster> {
@@ -147,6 +149,12 @@ async function createNode(
     "corosync",
     qdevice === false ? undefined : device.stop,
   );
+  async function bootHost(): Promise<void> {
+    if (corosync.pid !== undefined) throw new Error(`${machine.name} is already on`);
+    await machine.reset();
+    await cables.heal();
+    if (qdevice !== false) device.enable();
+  }
   return {
     ...machine,
     ...cables,
@@ -164,11 +172,9 @@ async function createNode(
       await cables.unplug();
       await machine.powerOff();
     },
+    bootHost,
     async boot(): Promise<void> {
-      if (corosync.pid !== undefined) throw new Error(`${machine.name} is already on`);
-      await machine.reset();
-      await cables.heal();
-      if (qdevice !== false) device.enable();
+      await bootHost();
       await corosync.start();
     },
   };

@@ -3,17 +3,23 @@ import { setTimeout as sleep } from "node:timers/promises";
 import { parseArgs } from "node:util";
 import { playWithNtfy } from "../alerting/messages/play.ts";
 import { messageIncidents } from "../alerting/messages/rows.ts";
+import { smallClusters } from "../alerting/messages/small-clusters.ts";
 import { incidents as alertmanagerIncidents } from "./incidents.ts";
 import { play } from "./play.ts";
 import { type ChosenSetup, SETUPS } from "./setups.ts";
 import { webhookIncidents } from "./webhook-incidents.ts";
 
-const incidents = [...alertmanagerIncidents, ...webhookIncidents, ...messageIncidents];
+const incidents = [
+  ...alertmanagerIncidents,
+  ...webhookIncidents,
+  ...messageIncidents,
+  ...smallClusters.flatMap(({ rows }) => rows),
+];
 type Incident = (typeof incidents)[number];
 
 const HELP = `Plays incidents on real corosync clusters, with Prometheus, two Alertmanagers and the shipped rules and routes,
 or with only a webhook or ntfy. Rows named ntfy-* need ntfy on the PATH, or its path in NTFY.
-Prints the notifications next to the expected ones. Playing all of them takes about four hours.
+Prints the notifications next to the expected ones. Playing all of them takes about five hours.
 Usage: npm run incidents -- [--parallel=N] [--setup=SETUP[@FOLDER] …] [NAME …]
   --parallel=N   how many at once, default 4; each is a cluster of up to 7 nodes
   --setup=SETUP  also watches the rows with Prometheus in this setup, with the programs in FOLDER or on the PATH

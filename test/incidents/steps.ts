@@ -3,11 +3,15 @@
 //   lost NODE            wait until it has no quorum
 //   ended ALERT          wait until no rule of Prometheus raises it
 //   crash|restart NODE   kill its exporter, kill and start it
+//   fence NODE SECONDS   power it off, this long after it was left alone
+//   force NODE           force quorum there, as the runbook says
+//   boot-host NODE       boot it without corosync, as pcs leaves a node
+//   stop-qdevice|start-qdevice NODE
 //   receiver down|up
 //   block|unblock        a membership change that hangs (udpu only)
 import assert from "node:assert/strict";
 import { setTimeout as sleep } from "node:timers/promises";
-import type { Cluster } from "../../lab/cluster.ts";
+import type { Cluster, ClusterNode } from "../../lab/cluster.ts";
 import { type Lab, perform } from "../../lab/commands.ts";
 import { until } from "../../lab/until.ts";
 import type { RunningSetup } from "./setups.ts";
@@ -36,7 +40,7 @@ export async function playSteps(stage: Stage, steps: readonly string[]): Promise
 
 async function playStep(stage: Stage, step: string): Promise<unknown> {
   const { cluster, exporters, monitoring, receiver } = stage;
-  const [command = "", argument = ""] = step.split(" ");
+  const [command = "", argument = "", seconds] = step.split(" ");
   const exporter = () => exporters[Number(argument) - 1]?.service ?? assert.fail(step);
   switch (command) {
     case "wait":
@@ -54,6 +58,17 @@ async function playStep(stage: Stage, step: string): Promise<unknown> {
     case "restart":
       await exporter().kill();
       return exporter().start();
+    case "fence":
+      return fence(cluster.node(argument), Number(seconds));
+    case "force":
+      return forceQuorum(cluster.node(argument), argument);
+    case "boot-host":
+      await cluster.node(argument).bootHost();
+      return exporter().start();
+    case "stop-qdevice":
+      return cluster.node(argument).qdevice.stop();
+    case "start-qdevice":
+      return cluster.node(argument).qdevice.start();
     case "receiver":
       assert.ok(receiver, step);
       return argument === "up" ? receiver.start() : receiver.stop();
@@ -82,6 +97,17 @@ function startAgents({ cluster, setups = [] }: Stage, step: string): void {
   for (const node of step.split(" ").slice(1).map(cluster.node)) {
     for (const { startAgent } of setups) startAgent(node);
   }
+}
+
+async function fence(node: ClusterNode, delaySeconds: number): Promise<void> {
+  await until(`${node.name} is alone`, async () => (await node.quorumtool()).totalVotes === 1);
+  await sleep(delaySeconds * 1_000);
+  await node.powerOff();
+}
+
+async function forceQuorum(node: ClusterNode, nodeId: string): Promise<void> {
+  const hasQdevice = (await node.quorumtool()).flags.includes("Qdevice");
+  await node.run(`corosync-quorumtool ${hasQdevice ? `-v 2 -n ${nodeId}` : "-e 1"}`);
 }
 
 /** A node joins while the first one gets the token but no messages, which have type 1 in the fourth byte. */

@@ -15,10 +15,12 @@ const RELEASE = "5f84993";
 const URGENT_WITHIN_MS = 2_000;
 
 export async function playWithNtfy(incident: MessageIncident): Promise<Outcome> {
-  const { nodes, twoRings = false, steps, story, lastBody } = incident;
+  const { nodes, mode, twoRings = false, steps, story, lastBody } = incident;
   await using cluster = await startCluster({
     nodes,
     twoRings,
+    ...(mode === "two_node" && { quorum: { two_node: 1 } }),
+    qdevice: mode === "qdevice",
     timers: "default",
     clusterName: "shop",
     resolveNames: true,

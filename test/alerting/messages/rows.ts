@@ -8,6 +8,7 @@ export interface MessageIncident {
   readonly what: string;
   readonly nodes: number;
   readonly variant: Variant;
+  readonly mode?: "two_node" | "qdevice";
   readonly twoRings?: boolean;
   readonly steps: readonly string[];
   /** Matches all messages, one line each: ntfy's priority and the title. */
@@ -18,7 +19,7 @@ export interface MessageIncident {
 type Row = Omit<MessageIncident, "nodes" | "variant">;
 
 /** Until the all-clear, and any duplicate of it. */
-const CALM = "wait 165";
+export const CALM = "wait 165";
 const WITH_VARIANTS = ["cut", "power", "switch"];
 
 export const messageIncidents: readonly MessageIncident[] = [3, 7].flatMap((nodes) =>

@@ -59,7 +59,11 @@ const config = {
   externalLabels: {},
 };
 
-export async function playMessages(history: History, route: Route): Promise<Played> {
+export async function playMessages(
+  history: History,
+  route: Route,
+  pollsAfterSeconds: readonly number[] = POLLS_AFTER_SECONDS,
+): Promise<Played> {
   const messages: Received[] = [];
   const lost: Received[] = [];
   const setup: Setup = (world) => {
@@ -88,7 +92,7 @@ export async function playMessages(history: History, route: Route): Promise<Play
       }),
     };
   };
-  const recording = await play(history, setup, POLLS_AFTER_SECONDS);
+  const recording = await play(history, setup, pollsAfterSeconds);
   return { route, recording, messages, lost };
 }
 
