@@ -39,8 +39,6 @@ done
 )
 
 cp packaging/*.service "$tree/usr/lib/systemd/system/"
-# corosync has its own copy, because systemd would not start a unit for it that is just running for the exporter.
-cp packaging/$name-uidgid.service "$tree/usr/lib/systemd/system/$name-uidgid-corosync.service"
 ln -s ../$name-uidgid-corosync.service "$tree/usr/lib/systemd/system/corosync.service.wants/"
 cp packaging/$name.sysusers "$tree/usr/lib/sysusers.d/$name.conf"
 cp alerts/*.yml dashboards/*.json "$tree/usr/share/$name/"

@@ -19,6 +19,8 @@ import { bootDebian, type Debian } from "./debian.ts";
 import { buildRelease } from "./release.ts";
 
 const DROP_INS = "/run/systemd/system/votequorum-exporter.service.d";
+const ACCESS_UNIT = "votequorum-exporter-uidgid-corosync.service";
+const COROSYNC_CONF = "/etc/corosync/corosync.conf";
 const CONFIG = "/etc/votequorum-exporter/config.yml";
 /** The last release without a default configuration file. */
 const RELEASE = "1b4f3fc";
@@ -310,6 +312,63 @@ test("the service has access to corosync if one command starts or restarts both,
   }
 });
 
+test("the service gets access to corosync if the cluster is created after the installation, as by pvecm create", async (t) => {
+  t.after(removeUnitOverrides);
+  await debian.run(`
+    systemctl stop corosync
+    systemctl reset-failed
+    mv ${COROSYNC_CONF} /run/corosync.conf
+    cd /run/systemd/system
+    mkdir corosync.service.d ${ACCESS_UNIT}.d
+    printf '[Unit]\\nConditionPathExists=${COROSYNC_CONF}\\n' >corosync.service.d/test.conf
+    cat >pve-cluster.service <<END
+[Unit]
+Wants=corosync.service
+Before=corosync.service
+[Service]
+Type=oneshot
+ExecStart=cp /run/corosync.conf ${COROSYNC_CONF}
+END
+    # As on a busy host, a run of the access unit lasts until pve-cluster has started.
+    cat >${ACCESS_UNIT}.d/test.conf <<END
+[Service]
+ExecStartPost=sh -c 'until test -e ${COROSYNC_CONF}; do sleep 0.1; done'
+END
+    systemctl daemon-reload
+    # pvecm restarts both with one command, which systemd can carry out in this order.
+    systemctl restart corosync
+    while systemctl show --value --property=SubState ${ACCESS_UNIT} | grep -qx start; do sleep 0.1; done
+    systemctl restart pve-cluster`);
+  await showsQuorum();
+});
+
+test("the service gets access to a corosync that reads another configuration file", async (t) => {
+  t.after(removeUnitOverrides);
+  await debian.run(`
+    systemctl stop corosync
+    mv ${COROSYNC_CONF} /run/corosync.conf
+    mkdir /run/systemd/system/corosync.service.d
+    cat >/run/systemd/system/corosync.service.d/test.conf <<END
+[Unit]
+ConditionPathExists=
+[Service]
+ExecStart=
+ExecStart=/usr/sbin/corosync -f -c /run/corosync.conf
+END
+    systemctl daemon-reload
+    systemctl start corosync`);
+  await showsQuorum();
+});
+
+async function removeUnitOverrides(): Promise<void> {
+  await debian.run(`
+    cp /run/corosync.conf ${COROSYNC_CONF}
+    cd /run/systemd/system
+    rm -rf corosync.service.d ${ACCESS_UNIT}.d pve-cluster.service
+    systemctl daemon-reload
+    systemctl reset-failed`);
+}
+
 test("inside its sandbox, the service sees that corosync is not running, and the command that it prints starts it", async () => {
   await debian.run("systemctl stop corosync; systemctl restart votequorum-exporter");
   const command = await until("status says how to start corosync", async () => {
@@ -435,6 +494,15 @@ test("the package installs without a warning on a host without corosync-qnetd", 
   await debian.run(`
     systemctl is-enabled votequorum-exporter votequorum-exporter-qnetd
     dpkg --purge votequorum-exporter`);
+});
+
+test("the package can be installed and removed beside masked units, which stay masked", async (t) => {
+  const units = `votequorum-exporter votequorum-exporter-qnetd votequorum-exporter-uidgid ${ACCESS_UNIT}`;
+  t.after(() => debian.run(`systemctl unmask ${units}`));
+  await debian.run(`systemctl mask ${units}`);
+  await install("new", "build/packages");
+  assert.equal(await debian.run(`systemctl is-enabled ${units} || true`), "masked\n".repeat(4));
+  await debian.run("dpkg --purge votequorum-exporter");
 });
 
 test("an installation with ARGS and its own config.yml is upgraded without a question, and works as before", async () => {
