@@ -140,9 +140,15 @@ export function watchCorosync(options: CorosyncOptions, deps: CorosyncDeps): Cor
   }
 
   function reportTimeout(): void {
+    // An answer that is applied after the timeout must also be dated after it, or the hang would never seem to end. So
+    // take the time first, and then the queued events, which restart the timer if corosync has answered.
+    const at = now();
+    const expiredTimer = pollTimer;
+    pump();
+    if (pollTimer !== expiredTimer) return;
     failures.warn({ call: "votequorum_getinfo", code: "TIMEOUT" });
     awaitPoll();
-    apply([{ kind: "timeout", at: now() }]);
+    apply([{ kind: "timeout", at }]);
   }
 
   /**
