@@ -2302,6 +2302,7 @@ components:
             retransmits:
               type: integer
               minimum: 0
+              description: Retransmits in that minute, or 0 if there were no more than is normal
             links:
               type: array
               items:

@@ -199,7 +199,7 @@ export const eventSchemas: EventSchemas = {
   "token-back": eventSchemaOfKind("token-back", { gapSeconds: measurementSchema }),
   "ring-degraded": eventSchemaOfKind("ring-degraded", {
     signs: degradationSignsSchema,
-    retransmits: countSchema,
+    retransmits: described("Retransmits in that minute, or 0 if there were no more than is normal", countSchema),
     links: v.array(v.looseObject({ ...peerFields, link: countSchema, ...linkQualityFields })),
   }),
 };

@@ -96,7 +96,7 @@ test("retransmits over multicast are not blamed on congestion alone", () => {
     ...period,
     by: 3,
     signs: ["retransmits"],
-    retransmits: 99,
+    abnormalRetransmits: 99,
     links: [],
     isMulticast: true,
   } as const;
@@ -143,4 +143,21 @@ test("the headline describes each kind of impact, omits a duration of zero, and 
   assert.equal(said({ kind: "quorum-kept" }, { endMs: Infinity }), "Quorum was kept (not everything is back yet)");
   assert.match(said({ kind: "unknown", down: [3] }), /^corosync was down on n3; .* unknown$/);
   assert.equal(said({ kind: "unknown", down: [] }), "No node recorded a loss of quorum");
+});
+
+test("resets at the same time are not called a power failure if the log shows a watchdog", () => {
+  const said = (kind: "watchdog" | "fenced") => {
+    const facts = [{ kind, nodeId: 3, timeMs: 0, isCause: false, message: "", quotes: [] }];
+    const { message, nextSteps } = explainFault(faultOf("power-failure"), shortName, { facts, manager: "proxmox" });
+    return [message, ...nextSteps].join(" ");
+  };
+  assert.doesNotMatch(said("watchdog"), /power/);
+  // The survivors also fence nodes that have lost power.
+  assert.match(said("fenced"), /probably a power failure/);
+});
+
+test("on Proxmox VE, the watchdog's log is to be read on the node that was reset", () => {
+  const boots = [{ ...period, node: 3, kind: "reset" } as const];
+  const { nextSteps } = explainFault({ ...faultOf("isolated"), boots }, shortName, { facts: [], manager: "proxmox" });
+  assert.match(nextSteps.join(), /watchdog-mux[^"]*" on n3/);
 });

@@ -95,6 +95,7 @@ export type ChangePayload =
   | {
       readonly kind: "ring-degraded";
       readonly signs: readonly DegradationSign[];
+      /** The count is 0 unless it was abnormal. The name is part of the journal's format. */
       readonly retransmits: number;
       /** Only the worst links are listed. */
       readonly links: readonly DegradedLink[];

@@ -73,10 +73,10 @@ function hasMemberMissingFrom({ known }: State, other: State): boolean {
 
 /** Returns a `ring-degraded` change if the network showed warning signs in the last minute. A cut cable shows none. */
 function ringDegradedChanges(state: State, at: Instant): readonly Change[] {
-  const retransmits = abnormalRetransmitCount(state, at);
+  const abnormalRetransmits = abnormalRetransmitCount(state, at);
   const degraded = assessLinks(state, RECENT_WINDOW_MS, at).filter(({ signs }) => signs.length > 0);
   const signs = new Set(degraded.flatMap((each) => each.signs));
-  if (retransmits > 0) signs.add("retransmits");
+  if (abnormalRetransmits > 0) signs.add("retransmits");
   if (signs.size === 0) return [];
   const links = degraded
     .sort((a, b) => b.loss.lost - a.loss.lost)
@@ -90,5 +90,5 @@ function ringDegradedChanges(state: State, at: Instant): readonly Change[] {
       mtuBytes: link.mtuBytes ?? null,
     }));
   const since = subtractMs(at, RECENT_WINDOW_MS);
-  return [{ kind: "ring-degraded", at, since, signs: [...signs], retransmits, links }];
+  return [{ kind: "ring-degraded", at, since, signs: [...signs], retransmits: abnormalRetransmits, links }];
 }

@@ -71,6 +71,6 @@ function degradationSignText(
       return worst && `${worst.name} carried only ${worst.value} bytes per packet`;
     }
     case "retransmits":
-      return `${maxOf(degradations, ({ retransmits }) => retransmits)} messages were retransmitted`;
+      return `${maxOf(degradations, ({ abnormalRetransmits }) => abnormalRetransmits)} messages were retransmitted`;
   }
 }

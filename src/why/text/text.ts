@@ -168,6 +168,7 @@ export function explainFault(
     links: listText(fault.links.map(linkName)),
     edits: listText([...new Set(fault.configChanges.map(({ edit }) => configEditText(edit)))]),
     commands: diagnosticCommandsByManager[manager],
+    hasWatchdogEvidence: facts.some(({ kind }) => kind === "watchdog"),
   });
   const wording =
     uncertainty === undefined
@@ -247,7 +248,7 @@ function bootSequel(
   return {
     atMs: downMs,
     sentence: `Then ${nodes} ${was} reset: probably fenced, or by a watchdog.`,
-    nextSteps: [`${commands.fencingHistory} for who fenced ${nodes}`],
+    nextSteps: [`${commands.fencingHistory} ${commands.isFencingHistoryLocal ? "on" : "for who fenced"} ${nodes}`],
   };
 }
 

@@ -19,6 +19,8 @@ export interface FaultTextParams {
   /** For example "link 1 was added". Empty if no edit of corosync.conf is recorded. */
   readonly edits: string;
   readonly commands: DiagnosticCommands;
+  /** Whether the system log points to a watchdog as what reset one of the nodes. */
+  readonly hasWatchdogEvidence: boolean;
 }
 
 export type ClusterManager = "pacemaker" | "proxmox" | "unknown";
@@ -26,6 +28,8 @@ export type ClusterManager = "pacemaker" | "proxmox" | "unknown";
 interface DiagnosticCommands {
   /** The command or log that shows whether a node was fenced. */
   readonly fencingHistory: string;
+  /** Whether only the fenced node has that log, because it resets itself. */
+  readonly isFencingHistoryLocal?: boolean;
   /** The command or log that shows why corosync was stopped. */
   readonly stopLog: string;
 }
@@ -34,6 +38,7 @@ export const diagnosticCommandsByManager: Readonly<Record<ClusterManager, Diagno
   pacemaker: { fencingHistory: `"stonith_admin --history '*'"`, stopLog: '"journalctl -u corosync -u pacemaker"' },
   proxmox: {
     fencingHistory: '"journalctl -u watchdog-mux -u pve-ha-lrm"',
+    isFencingHistoryLocal: true,
     stopLog: '"journalctl -u corosync -u pve-cluster"',
   },
   unknown: { fencingHistory: "the cluster manager's log", stopLog: '"journalctl -u corosync"' },
@@ -76,10 +81,11 @@ export const wordingsByCause: Readonly<Record<Cause, (subject: FaultTextParams) 
     detail: ": power failure, kernel crash or freeze, or a reset by fencing or a watchdog",
     nextSteps: [`${commands.fencingHistory}, "ipmitool sel list" and "ls /var/lib/systemd/pstore" on ${nodes}`],
   }),
-  "power-failure": ({ nodes }) => ({
+  "power-failure": ({ nodes, commands, hasWatchdogEvidence }) => ({
     summary: `${nodes} went down at the same time without a clean shutdown`,
-    detail: ": probably a power failure",
-    nextSteps: ["what they share: power, rack, hypervisor"],
+    ...(hasWatchdogEvidence
+      ? { nextSteps: [`${commands.fencingHistory} and ${commands.stopLog} on ${nodes}`] }
+      : { detail: ": probably a power failure", nextSteps: ["what they share: power, rack, hypervisor"] }),
   }),
   "seems-stopped": ({ nodes }) => ({
     summary: `${nodes} left as if corosync had been stopped cleanly`,

@@ -281,7 +281,7 @@ function applyJournalEntry(reading: JournalScanState, entry: JournalEntry): void
         by,
         isMulticast: reading.timersAt(atMs).isMulticast,
         signs: event.signs,
-        retransmits: event.retransmits,
+        abnormalRetransmits: event.retransmits,
         links: event.links,
       });
       break;
