@@ -89,8 +89,8 @@ function requestFailure(target: ExporterTarget, error: RequestError): QueryFailu
   if (code === "unreachable" && /^fe80:[^%]*$/i.test(address?.host ?? "")) {
     return failureForTarget(target, "no-interface");
   }
-  if (certifiedName !== undefined) {
-    return failureForTarget(target, code, `the certificate is for ${certifiedName}`);
+  if (certifiedName !== undefined && address !== undefined) {
+    return failureForTarget(target, code, `the certificate is for ${certifiedName}, not for ${address.host}`);
   }
   const withDetails: readonly FailureCode[] = ["tls", "proxy", "redirect", "too-large", "other"];
   return failureForTarget(target, code, withDetails.includes(code) ? message : undefined);

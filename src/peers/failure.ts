@@ -99,7 +99,8 @@ const descriptionsByCode: Readonly<Record<FailureCode, FailureDescription>> = {
   "wrong-name": {
     stage: "identity",
     reason: "the certificate is for another name",
-    fix: (file) => `List each node with the name in its certificate under "peers" in ${file}.`,
+    fix: (file) =>
+      `Under "peers" in ${file}, list each node with a name or address that is in its certificate. A name must resolve on this host.`,
   },
   tls: {
     stage: "trust",

@@ -104,7 +104,7 @@ test("commands and molly-guard work on a secured cluster", async (t) => {
 
   await t.test("commands work with certificates for the FQDN only", async () => {
     await serve(web);
-    await allName(/the certificate is for node2.example.com.*"peers"/);
+    await allName(/the certificate is for node2.example.com, not for \S+ .*"peers".* name or address/);
     await write("client.yml", client + peers);
     await allWork();
   });
