@@ -14,6 +14,7 @@ import { printable } from "../text.ts";
 import type { Command } from "../runtime/command.ts";
 
 const exitCodes = { yes: 0, no: 1, unknown: 3 } as const;
+const SCOPE_NOTE = "This answer covers only quorum, not guests, Pacemaker's resources or Ceph.";
 
 interface StopResult extends StopVerdict {
   /** Warnings, and the exporters that could not be queried. */
@@ -34,6 +35,7 @@ export const command: Command<"ok-to-stop"> = {
     } else {
       print(`${answer.toUpperCase()}: ${printable(reason)}`);
       details.flatMap((text) => wrapParagraph("", text)).forEach(print);
+      if (answer === "yes") print(SCOPE_NOTE);
     }
     return exitCodes[answer];
   },
@@ -52,7 +54,12 @@ async function queryStopVerdict(
   const asked = words.length > 0 ? words : [String(ownNodeId(exporter.status) ?? "")];
   const qnetdHost = exporter.isLocal ? await findQnetdOnThisNode(createHostAccess(env), exporter.status) : undefined;
   const verdict = okToStop(nodes, asked, qnetdHost);
-  const { up, summary } = exporter.status;
+  const { up, summary, downReason } = exporter.status;
+  // A node that was separated from its cluster still knows the other nodes, while they no longer list it.
+  if (verdict.code === "no-such-node" && words.length === 0) {
+    const reason = downReason === "no-cluster" ? summary : "the cluster does not list this node";
+    return { code: verdict.code, reason: `${reason}.`, notes: [] };
+  }
   if (verdict.code === "no-state" && !up) {
     const others = nodes.filter(({ status }) => status !== exporter.status);
     const notes = [...explainUnreadableCorosync(others), ...explainFailures(others)];

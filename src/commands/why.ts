@@ -1,5 +1,6 @@
 // `why`: explains from the journals of all nodes why quorum was lost, or why a node left.
 import { findNodesByName, type NamedNode, namedNodes, ownNodeId } from "../api/node-names.ts";
+import type { StatusDocument } from "../api/status.ts";
 import { explainFailures, failureText } from "../peers/failure.ts";
 import { findExporter } from "../peers/find-exporter.ts";
 import { fetchClusterJournals } from "../peers/journals.ts";
@@ -13,9 +14,9 @@ import { createNodeLabelLookup, createNodeNameLookup } from "../why/names.ts";
 import type { NodeId } from "../why/records.ts";
 import { mainIncident, selectIncidents } from "../why/incidents/selection.ts";
 import type { Command } from "../runtime/command.ts";
-import { explainUnreadableCorosync } from "./cluster/compare.ts";
+import { explainUnreadableCorosync, type NodeStatus } from "./cluster/compare.ts";
 import { detectSplitBrain } from "./cluster/split-brain.ts";
-import { installedClusterManager } from "./why-cluster-manager.ts";
+import { installedClusterManager } from "./doctor/cluster-manager.ts";
 import { readLogFacts } from "./why-log.ts";
 import { debugLines, reportLines } from "./why-report.ts";
 
@@ -38,6 +39,7 @@ export const command: Command<"why"> = {
     }
     refuseUnknownNodeEarly(known, word);
     const answers = await fetchAllNodeStatuses(exporter);
+    if (isSeparated(exporter.status, answers)) throw new UsageError(exporter.status.summary);
     const nodes = requestedNodes(answers, word);
     const journals = await fetchClusterJournals(answers, lookBackMs);
     const { cluster, sinceMs, unread } = journals;
@@ -71,6 +73,12 @@ export const command: Command<"why"> = {
     return 0;
   },
 };
+
+/** Whether this host has no corosync.conf, and no node of its former cluster is known to wait for it. */
+function isSeparated(own: StatusDocument, nodes: readonly NodeStatus[]): boolean {
+  const listedByPeers = nodes.flatMap(({ status }) => (status === null || status === own ? [] : namedNodes(status)));
+  return own.downReason === "no-cluster" && !listedByPeers.some(({ nodeId }) => nodeId === ownNodeId(own));
+}
 
 /**
  * Refuses a mistyped node name before waiting for peers that may be down. The check is skipped if a node has no name in

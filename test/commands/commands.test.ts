@@ -172,7 +172,21 @@ test("ok-to-stop prints another node's warnings below its YES", async (t) => {
   );
   const { exitCode, lines } = await run(okToStop, {}, url);
   assert.equal(exitCode, 0);
-  assert.deepEqual(lines.slice(1), ["On pve4: Link 0 loses pings."]);
+  assert.deepEqual(lines.slice(1), [
+    "On pve4: Link 0 loses pings.",
+    "This answer covers only quorum, not guests, Pacemaker's resources or Ceph.",
+  ]);
+});
+
+test("ok-to-stop on a node that was separated from its cluster says that it is in none", async (t) => {
+  const down = { up: false, quorum: null, downReason: "no-cluster", summary: "not part of a cluster" } as const;
+  const peer = withConfig(seenBy(2), { quorum: { "quorum.provider": "corosync_votequorum" } });
+  assert.ok(peer.quorum);
+  const url = await serveCluster(t, [
+    { ...seenBy(1), ...down },
+    { ...peer, quorum: { ...peer.quorum, nodes: peer.quorum.nodes.slice(1) } },
+  ]);
+  assert.deepEqual((await run(okToStop, {}, url)).lines, ["UNKNOWN: not part of a cluster."]);
 });
 
 test("status --cluster --json has each node's status as received, or its error", async (t) => {

@@ -5,7 +5,7 @@ import { tmpdir } from "node:os";
 import { test } from "node:test";
 import * as v from "valibot";
 import { incidentsSchema } from "../../src/api/incidents.ts";
-import { installedClusterManager } from "../../src/commands/why-cluster-manager.ts";
+import { installedClusterManager } from "../../src/commands/doctor/cluster-manager.ts";
 import { type StandIn, why } from "./exporters.ts";
 import { absence, before, cutOff, ended, type Lines, merged, recorded, START_MS, timeOf, totemOf } from "./journals.ts";
 
@@ -231,4 +231,12 @@ test("asked about a node that was added again, why shows the faults of the forme
   }
   assert.match(await asked("n3"), /n3 left as if corosync had been stopped cleanly/);
   assert.doesNotMatch(await asked("old3"), /stopped/);
+});
+
+test("a host without corosync.conf is in no cluster, unless another node still lists it", async () => {
+  const status = { up: false, quorum: null, downReason: "no-cluster", summary: "not part of a cluster" } as const;
+  const separated = { events: [], status };
+  const config = { version: 2, nodes: [{ nodeId: 2, name: "n2", addresses: ["127.0.0.2"] }], quorum: {} };
+  await assert.rejects(why([separated, { events: [], status: { config } }]), /not part of a cluster/);
+  assert.equal((await why([separated, { events: [] }])).exitCode, 0);
 });

@@ -1,5 +1,6 @@
 // Finds settings that differ between nodes, and other reasons why running nodes may fail to form one cluster.
 import { hasFinding } from "../../api/health.ts";
+import { PROXMOX_EDIT_ADVICE } from "../../state/health/conf-advice.ts";
 import type { Severity } from "../../state/health/finding.ts";
 import {
   haveNoCommonMember,
@@ -41,7 +42,6 @@ interface ComparedSetting {
 
 /** knet supports no more links than this. */
 const MAX_LINKS = 8;
-const SAME_CONF_ADVICE = "Use the same corosync.conf on all nodes.";
 
 const comparedSettings: readonly ComparedSetting[] = [
   {
@@ -110,16 +110,24 @@ export function compareSettings(nodes: readonly NodeStatus[]): readonly Conclusi
     differences.some(({ code }) => code === "ring-addresses-differ" || code === "transports-differ") ||
     views.some(({ status }) => hasFinding(status, "bound-to-loopback")) ||
     detectBrokenPaths(views) !== undefined;
-  return hasLikelierCause ? differences : [...differences, ...suspectAuthkey(views), ...suspectNetwork(views)];
+  return hasLikelierCause ? differences : [...differences, ...suspectNetwork(views), ...suspectAuthkey(views)];
 }
 
 function compareSetting(
-  { code, severity, name, read, advice = SAME_CONF_ADVICE }: ComparedSetting,
+  { code, severity, name, read, advice }: ComparedSetting,
   views: readonly NodeView[],
 ): readonly Conclusion<SettingsProblemCode>[] {
   const values = groupByValue(views, read).map(({ value, items }) => `${value} on ${joinNodeNames(items)}`);
   if (values.length < 2) return [];
-  return [{ code, severity, text: `${name} differ: ${values.join("; ")}`, advice }];
+  return [{ code, severity, text: `${name} differ: ${values.join("; ")}`, advice: advice ?? sameConfAdvice(views) }];
+}
+
+/** A node that has refused a reload does not run with its file, so the files can be equal although the settings differ. */
+function sameConfAdvice(views: readonly NodeView[]): string {
+  const refusing = views.filter(({ status }) => hasFinding(status, "reload-refused"));
+  return refusing.length > 0
+    ? `corosync refused a reload on ${listNames(refusing)}: run "votequorum-exporter doctor" there.`
+    : `Use the same corosync.conf on all nodes. ${PROXMOX_EDIT_ADVICE}`;
 }
 
 function ringAddressSetting({ nodeId, name }: NodeStatus): ComparedSetting {
@@ -133,6 +141,8 @@ function ringAddressSetting({ nodeId, name }: NodeStatus): ComparedSetting {
         // Strip the zone (%eth0) from link-local addresses, because it names an interface and can differ between nodes.
         ?.addresses.map((address) => address.replace(/%.*/, "").toLowerCase())
         .join(" and "),
+    advice:
+      "Compare corosync.conf on all nodes. A reload cannot change an address, so if one was edited, put the old address back first: see docs/runbooks/CorosyncReloadFailed.md.",
   };
 }
 
@@ -173,7 +183,7 @@ function suspectAuthkey(views: readonly NodeView[]): readonly Conclusion<Setting
       code: "authkey-suspected",
       severity: "info",
       text: `the nodes ${listNames(strangers)} have not formed one cluster since corosync started`,
-      advice: 'Their keys may differ: compare "sha256sum /etc/corosync/authkey".',
+      advice: 'If the network works, their keys may differ: compare "sha256sum /etc/corosync/authkey".',
     },
   ];
 }

@@ -1,5 +1,5 @@
 // Decides whether nodes may be stopped. YES needs proof: whatever no exporter can confirm counts against it.
-import { hasWorkingQuorum } from "../../api/health.ts";
+import { hasFinding, hasWorkingQuorum } from "../../api/health.ts";
 import { findNodesByName, type NamedNode } from "../../api/node-names.ts";
 import type { StatusDocument } from "../../api/status.ts";
 import { listNames } from "../../text.ts";
@@ -34,6 +34,7 @@ export const answerByVerdictCode = {
   "maybe-quorum-elsewhere": "unknown",
   "membership-changing": "unknown",
   "ring-failing": "unknown",
+  "reload-refused": "unknown",
   "no-state": "unknown",
   "no-exporter": "unknown",
   "no-such-node": "unknown",
@@ -97,6 +98,7 @@ export function okToStop(reports: readonly NodeReport[], asked: readonly string[
     requireMemberLinksUp(partition) ??
     requireCirculatingToken(partition) ??
     requireMessageDelivery(partition) ??
+    requireAcceptedConfig(partition, stopping) ??
     verdict
   );
 }
@@ -251,6 +253,17 @@ function requireMessageDelivery({ views }: Partition): StopVerdict | undefined {
     };
   }
   return undefined;
+}
+
+/** A member that has refused its corosync.conf would start with that file, so its votes may not come back. */
+function requireAcceptedConfig({ views }: Partition, stopping: readonly Voter[]): StopVerdict | undefined {
+  const refusing = views.filter((view) => hasNode(stopping, view) && hasFinding(view.status, "reload-refused"));
+  if (refusing.length === 0) return undefined;
+  return {
+    code: "reload-refused",
+    reason: `corosync on ${listNames(refusing)} refused the last reload, and may be unable to rejoin after a stop.`,
+    advice: 'First run "votequorum-exporter doctor" there, and correct corosync.conf.',
+  };
 }
 
 /**

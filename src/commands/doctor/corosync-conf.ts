@@ -13,6 +13,7 @@ interface NodelistEntry {
   readonly nodeId: number | undefined;
   readonly name: string | undefined;
   readonly addresses: readonly string[];
+  readonly addressOfLink: (link: number) => string | undefined;
 }
 
 export function parseCorosyncConf(text: string): CorosyncConf {
@@ -27,6 +28,7 @@ export function parseCorosyncConf(text: string): CorosyncConf {
         .at(-1),
       name: valuesOfKey(section, "name").at(-1),
       addresses: valuesOfKey(section, "ring\\d_addr"),
+      addressOfLink: (link) => valuesOfKey(section, `ring${link}_addr`).at(-1),
     })),
   };
 }

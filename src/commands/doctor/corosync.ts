@@ -1,6 +1,7 @@
 // Checks corosync's configuration file and shared memory on this host.
 import type { StatusDocument } from "../../api/status.ts";
 import { COROSYNC_CONF } from "../../corosync/installation.ts";
+import { PROXMOX_EDIT_ADVICE } from "../../state/health/conf-advice.ts";
 import type { DownCode } from "../../state/health/down-reason.ts";
 import { listNames } from "../../text.ts";
 import { type NodeStatus, type NodeView, availableNodeViews } from "../cluster/compare.ts";
@@ -51,7 +52,7 @@ export async function checkConfigVersion(
   return [
     failed(
       "config-version",
-      `${COROSYNC_CONF} has config_version ${conf.configVersion}, but corosync runs with ${newest} on ${names}, so it exits here at each start. If the file there still lists this node, copy it to this node and start corosync. If not, this node was removed from the cluster.`,
+      `${COROSYNC_CONF} has config_version ${conf.configVersion}, but corosync runs with ${newest} on ${names}, so it exits here at each start. If the file there still lists this node, copy it to this node and start corosync, under Pacemaker with "pcs cluster start" or "crm cluster start". If not, this node was removed from the cluster.`,
     ),
   ];
 }
@@ -91,7 +92,7 @@ export async function checkNodeList(
   return [
     failed(
       "node-list",
-      `corosync is not running with the node IDs in ${COROSYNC_CONF}. Make sure that all nodes have the same file, and that the running nodes have a majority in it. Then run "corosync-cfgtool -R", which reloads all nodes. If this node's ID was changed, move its services away and restart corosync instead.`,
+      `corosync is not running with the node IDs in ${COROSYNC_CONF}. Make sure that all nodes have the same file, and that the running nodes have a majority in it. Then run "corosync-cfgtool -R", which reloads all nodes. ${PROXMOX_EDIT_ADVICE} If this node's ID was changed, move its services away and restart corosync instead.`,
     ),
   ];
 }

@@ -31,7 +31,7 @@ function checkDefaultClusterName(name: string | null): CheckResult | undefined {
   if (name === null || !DEFAULT_CLUSTER_NAMES.includes(name)) return undefined;
   return warning(
     "default-cluster-name",
-    `"${name}" is a default cluster name, and Prometheus cannot tell clusters with the same name apart.`,
+    `"${name}" is a default cluster name, and Prometheus cannot tell clusters with the same name apart. If another cluster has it too, relabel one in Prometheus, as in docs/runbooks/CorosyncConfigMismatch.md. Renaming the cluster would invalidate the certificates for a quorum device, and break GFS2.`,
   );
 }
 

@@ -15,9 +15,10 @@ import { checkCertificates, checkExporter, checkQuorum, checkReceivers } from ".
 import type { HostAccess } from "./host.ts";
 import { checkPeersOutsideRing } from "./other-network.ts";
 import { checkPeers } from "./peers.ts";
+import { checkProxmoxConf } from "./proxmox.ts";
 import { checkQnetd, isOnlyQnetdHost } from "./qnetd.ts";
 import { checkQnetdRoute } from "./qnetd-route.ts";
-import { checkRingAddresses } from "./ring-addresses.ts";
+import { checkChangedAddresses, checkRingAddresses } from "./ring-addresses.ts";
 import { checkServiceFiles, checkServiceStart } from "./service.ts";
 import { checkWatchdogs } from "./watchdogs.ts";
 
@@ -68,11 +69,13 @@ async function checkHost(
     ...(status?.up
       ? [
           checkNodeList(host, status),
+          checkChangedAddresses(host, status),
           checkWatchdogs(host, status),
           checkBonds(host, status),
           checkQnetdRoute(host, status),
         ]
       : [checkCorosyncStart(host, status?.downReason, nodes)]),
+    checkProxmoxConf(host),
     checkServiceFiles(host, nodeUnit, configReport),
   ]);
   return checks.flat();

@@ -5,9 +5,12 @@ import { readFile, statfs } from "node:fs/promises";
 import { hostname, networkInterfaces } from "node:os";
 import type { Environment } from "../../config/flags/command-line.ts";
 import { readInstallation } from "../../corosync/installation.ts";
+import { PROXMOX_CONF } from "../../state/health/conf-advice.ts";
 import type { Installation } from "../../state/quorum/corosync-event.ts";
 import { createToolRunner } from "../subprocess.ts";
 import { errorCodeOf } from "../../text.ts";
+import type { ClusterManager } from "../../why/text/wording.ts";
+import { installedClusterManager } from "./cluster-manager.ts";
 
 export interface HostAccess {
   readonly env: Environment;
@@ -21,6 +24,8 @@ export interface HostAccess {
   /** The IP addresses of the interfaces that are up and have a carrier. undefined if a sandbox hides them. */
   readonly addresses: () => readonly string[] | undefined;
   readonly installation: () => Promise<Installation | undefined>;
+  readonly clusterManager: () => Promise<ClusterManager>;
+  readonly readProxmoxConf: () => Promise<FileContent>;
 }
 
 export interface FileContent {
@@ -56,7 +61,16 @@ export function createHostAccess(env: Environment, fallbackFolders = SYSTEM_FOLD
     resolve: (name) => withFallback(resolveHostName(name), []),
     addresses: localIpAddresses,
     installation: () => withFallback<Installation | undefined>(readInstallation(), undefined),
+    clusterManager: () => withFallback(installedClusterManager(), "unknown"),
+    readProxmoxConf: () => readInSubprocess(PROXMOX_CONF, { ...env, PATH }),
   };
+}
+
+/** A process cannot exit while a hanging FUSE daemon such as pmxcfs holds its request, so another process reads. */
+async function readInSubprocess(path: string, env: Environment): Promise<FileContent> {
+  const { stdout, failure } = await createToolRunner(env, TIMEOUT_MS)("cat", [path]);
+  if (failure === undefined) return { state: "read", text: stdout };
+  return { state: failure === "too-slow" ? "timeout" : "unreadable", text: "" };
 }
 
 async function readHostFile(path: string): Promise<FileContent> {

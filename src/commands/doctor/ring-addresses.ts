@@ -4,6 +4,7 @@ import { hasFinding } from "../../api/health.ts";
 import { ownNodeId, withoutDomain } from "../../api/node-names.ts";
 import type { StatusDocument } from "../../api/status.ts";
 import { COROSYNC_CONF } from "../../corosync/installation.ts";
+import { PROXMOX_EDIT_ADVICE } from "../../state/health/conf-advice.ts";
 import { type NodeStatus, type NodeView, availableNodeViews } from "../cluster/compare.ts";
 import { detectSplitBrain } from "../cluster/split-brain.ts";
 import { memberIds } from "../../api/members.ts";
@@ -33,6 +34,34 @@ export async function checkRingAddresses(
   // the name had when corosync started.
   const hasJoined = memberIds(status.quorum).length > 1;
   return hasJoined ? checks.map(({ code, text }) => warning(code, text)) : checks;
+}
+
+/** Finds ring addresses that were edited in corosync.conf. "corosync -t" accepts such a file, but a reload does not. */
+export async function checkChangedAddresses(
+  host: HostAccess,
+  { clusterName, config }: StatusDocument,
+): Promise<readonly CheckResult[]> {
+  const conf = parseCorosyncConf((await host.read(COROSYNC_CONF)).text);
+  if (!config?.totem || conf.clusterName !== clusterName) return [];
+  const { links } = config.totem;
+  const comparisons = config.nodes.flatMap(({ nodeId, name, addresses }) =>
+    links.map(async (link, index) => {
+      const running = addresses[index];
+      const listed = conf.nodes.find((node) => node.nodeId === nodeId)?.addressOfLink(link);
+      if (running === undefined || listed === undefined || running === listed) return [];
+      // corosync accepts a host name in place of its address, and the reverse.
+      const isSame = haveCommonAddress(await host.resolve(running), await host.resolve(listed));
+      return isSame ? [] : [`${listed} instead of ${running} for link ${link} of ${name}`];
+    }),
+  );
+  const changes = (await Promise.all(comparisons)).flat();
+  if (changes.length === 0) return [];
+  return [
+    failed(
+      "ring-address-changed",
+      `corosync.conf has other addresses than the running corosync: ${changes.join("; ")}. A reload cannot change an address, and a node that restarts with this file loses that link. Put the old address back first. ${PROXMOX_EDIT_ADVICE} Then follow docs/runbooks/CorosyncReloadFailed.md.`,
+    ),
+  ];
 }
 
 /** Finds this node in corosync.conf as corosync does: by its host name, or else by its addresses. */

@@ -1,6 +1,7 @@
-// Checks that corosync can form a new membership, and that pmxcfs answers, before a watchdog resets the node.
+// Checks that corosync can form a new membership before a watchdog resets the node.
 import type { StatusDocument } from "../../api/status.ts";
 import { qdeviceSyncTimeoutMs } from "../../state/cmap/qdevice.ts";
+import { PROXMOX_CONF } from "../../state/health/conf-advice.ts";
 import { type CheckResult, passed, warning } from "./check.ts";
 import type { HostAccess } from "./host.ts";
 
@@ -12,17 +13,9 @@ const PROXMOX_SUGGESTED_SECONDS = 30;
 const DEFAULT_SBD_WATCHDOG_SECONDS = 5;
 const SBD_MARGIN_SECONDS = 5;
 
-/** A hanging pmxcfs (Proxmox VE's /etc/pve) needs its own warning, because corosync looks healthy meanwhile. */
-const pmxcfsHangWarning = warning(
-  "proxmox-files",
-  '/etc/pve hangs: pmxcfs does not answer, and nodes with active HA can be reset. The cause can be on another node, so check "systemctl status pve-cluster" and "journalctl -eu pve-cluster" on all of them.',
-);
-
 export async function checkWatchdogs(host: HostAccess, status: StatusDocument): Promise<readonly CheckResult[]> {
-  const { state } = await host.read("/etc/pve");
   return [
-    ...(state === "timeout" ? [pmxcfsHangWarning] : []),
-    ...(state === "missing" ? [] : checkProxmoxTimeouts(status)),
+    ...((await host.clusterManager()) === "proxmox" ? checkProxmoxTimeouts(status) : []),
     ...checkPingTimeout(status),
     ...(await checkSbd(host, status)),
   ];
@@ -45,7 +38,7 @@ function checkProxmoxTimeouts({ config }: StatusDocument): readonly CheckResult[
   return [
     warning(
       "proxmox-watchdog",
-      `${fact}, ${risk}. Bring it down to ${PROXMOX_SUGGESTED_SECONDS} s: lower token_coefficient or token in /etc/pve/corosync.conf, and increase config_version. Then run this again.`,
+      `${fact}, ${risk}. Bring it down to ${PROXMOX_SUGGESTED_SECONDS} s: lower token_coefficient or token in ${PROXMOX_CONF}, and increase config_version. Then run this again.`,
     ),
   ];
 }

@@ -38,7 +38,7 @@ export const topics: Readonly<Record<ProgramMode, HelpTopic>> = {
     exitCodes: {
       0: "OK: quorate with all nodes, and a node can fail",
       1: "WARNING: the next failure costs quorum, a node is missing, a link is down, the quorum device is not voting, the configuration is unsafe or was refused, the ring shows early signs of failure, or a node may be unable to page. With `--cluster` also: a node cannot be queried, or the nodes disagree",
-      2: "CRITICAL: no quorum, or services are blocked because the token is lost or membership is stuck. With `--cluster` also: the cluster is partitioned",
+      2: "CRITICAL: no quorum, a split brain, or services are blocked because the token is lost or membership is stuck. With `--cluster` also: the cluster is partitioned",
       3: "UNKNOWN: the exporter or corosync does not answer, or a flag or file is invalid",
     },
     example: { purpose: "See which nodes see each other", arguments: "status --cluster" },
@@ -58,11 +58,11 @@ export const topics: Readonly<Record<ProgramMode, HelpTopic>> = {
   "ok-to-stop": {
     summary: "Check whether nodes can stop without losing quorum",
     description:
-      "Works out whether the others keep quorum if the given nodes stop now. Nodes are given by name or ID; the default is this node. The answer is about quorum only: move services away first.",
+      "Works out whether the others keep quorum if the given nodes stop now. Nodes are given by name or ID; the default is this node. The answer covers only quorum, not guests, Pacemaker's resources or Ceph: move services away first.",
     exitCodes: {
       0: "YES: the other nodes keep quorum",
-      1: "NO: they would lose quorum, or have none now",
-      3: "UNKNOWN: the answer depends on something that no exporter reports, or a node name, flag or file is invalid",
+      1: "NO: they would lose quorum, have none now, or are in a split brain",
+      3: "UNKNOWN: the answer depends on something that no exporter reports, the node has refused its `corosync.conf` and may not rejoin, or a node name, flag or file is invalid",
     },
     example: {
       purpose: "Reboot this node only if the cluster keeps quorum",

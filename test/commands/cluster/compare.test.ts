@@ -133,6 +133,15 @@ test("differing timeouts are reported, but a setting that a node does not report
   );
 });
 
+test("equal files are not asked for while a node does not run with its file, because it refused the reload", () => {
+  const advice = (findings: StatusDocument["findings"]) =>
+    stateOf((id) => (id === 5 ? { ...withConfig(seenBy(id), { version: 6 }), findings } : seenBy(id)))
+      .conclusions.map(conclusionText)
+      .join();
+  assert.match(advice([]), /same corosync\.conf.*\/etc\/pve\/corosync\.conf/);
+  assert.doesNotMatch(advice([findingOf("reload-refused")]), /same corosync\.conf/);
+});
+
 test("link-local ring addresses that differ only in their interface are not reported as differing", () => {
   assert.deepEqual(
     compared((id) => withConfig(seenBy(id), { nodes: nodeList((peer) => `fe80::${peer}%eth${id}`) })),
@@ -164,7 +173,9 @@ test("the authkey is suspected only if one is used, the nodes have never met, an
         ),
       });
     });
-    return compareViews(nodes, seenBy(1)).conclusions.some(({ code }) => code === "authkey-suspected");
+    const codes = compareViews(nodes, seenBy(1)).conclusions.map(({ code }) => code);
+    assert.doesNotMatch(codes.join(), /authkey-suspected.*network-suspected/, "the network is the likelier cause");
+    return codes.includes("authkey-suspected");
   }
   assert.equal(isSuspected(true, null), true);
   assert.equal(isSuspected(true, null, "udpu"), false);

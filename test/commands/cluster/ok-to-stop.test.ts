@@ -368,3 +368,10 @@ test("the vote of a quorum device that goes down with the node does not count, a
   assert.match(answer(2, "1", false), /^yes: without #1, .* It was not checked\. If it does, this stop can cost/);
   assert.doesNotMatch(answer(2, "2", false) + answer(4, "1", false), /checked/);
 });
+
+test("a refused reload rules out a YES for that node only, and does not change a NO", () => {
+  const refused = { 1: { status: { findings: [findingOf("reload-refused")] } } };
+  assert.match(ask("1", {}, refused), /^unknown: corosync on #1 refused the last reload/);
+  assert.match(ask("2", {}, refused), /^yes:/);
+  assert.match(ask("1", { size: 2 }, refused), /^no:/);
+});

@@ -10,8 +10,9 @@ import { checkConfigVersion, checkCorosyncStart, checkNodeList } from "../../../
 import { checkClusterDesign } from "../../../src/commands/doctor/design.ts";
 import { checkExporter, checkQuorum, checkReceivers } from "../../../src/commands/doctor/exporter.ts";
 import { type HostAccess, createHostAccess } from "../../../src/commands/doctor/host.ts";
+import { checkProxmoxConf } from "../../../src/commands/doctor/proxmox.ts";
 import { checkQnetdRoute } from "../../../src/commands/doctor/qnetd-route.ts";
-import { checkRingAddresses } from "../../../src/commands/doctor/ring-addresses.ts";
+import { checkChangedAddresses, checkRingAddresses } from "../../../src/commands/doctor/ring-addresses.ts";
 import { checkServiceFiles, checkServiceStart } from "../../../src/commands/doctor/service.ts";
 import { checkWatchdogs } from "../../../src/commands/doctor/watchdogs.ts";
 import { COROSYNC_CONF } from "../../../src/corosync/installation.ts";
@@ -36,6 +37,8 @@ function hostWith(files: Texts, names: Texts = {}): HostAccess {
     resolve: (name) => Promise.resolve([names[name] ?? name]),
     addresses: () => ["127.0.0.1", "10.0.0.1", "fd00::1"],
     installation: () => Promise.resolve({ hasProgram: true, isContainer: false, conf: "present" }),
+    clusterManager: () => Promise.resolve("/etc/pve" in files ? "proxmox" : "unknown"),
+    readProxmoxConf: () => hostWith(files).read("/etc/pve/corosync.conf"),
   };
 }
 
@@ -117,9 +120,33 @@ test("token + consensus is checked against the watchdog on Proxmox VE only", asy
   assert.equal(await checked({}, 30), "");
 });
 
-test("a /etc/pve that does not answer is a warning", async () => {
-  const host: HostAccess = { ...hostWith({}), read: () => Promise.resolve({ state: "timeout", text: "" }) };
-  assert.match(textOf(await checkWatchdogs(host, seenBy(1))), /^warning: \/etc\/pve hangs/);
+test("a /etc/pve that never answers is a warning", async (t) => {
+  const folder = folderOf(t);
+  writeFileSync(join(folder, "cat"), "#!/bin/sh\nexec /bin/sleep infinity\n", { mode: 0o755 });
+  const { readProxmoxConf } = createHostAccess({ PATH: folder }, []);
+  const host = { ...hostWith({ "/etc/pve": "" }), readProxmoxConf };
+  assert.match(textOf(await checkProxmoxConf(host)), /^warning: \/etc\/pve hangs/);
+});
+
+test("on Proxmox VE, doctor names the file to edit, and warns if the local copy differs from it", async () => {
+  const checked = async (files: Texts) => textOf(await checkProxmoxConf(hostWith(files)));
+  const unmounted = { "/etc/pve": "", [COROSYNC_CONF]: "right" };
+  const withOriginal = (text: string) => checked({ ...unmounted, "/etc/pve/corosync.conf": text });
+  assert.match(await withOriginal("right"), /^passed: .*\/etc\/pve\/corosync\.conf.*config_version/);
+  assert.match(await withOriginal("typo"), /^warning: .* differs from \/etc\/pve\/corosync\.conf.*config_version/);
+  assert.match(await checked(unmounted), /^warning: .* was not compared/);
+  assert.equal(await checked({ "/etc/pve": "" }), "");
+  assert.equal(await checked({ [COROSYNC_CONF]: "right" }), "");
+});
+
+test("doctor names a ring address that was edited, but not another name for it, or a link that was added", async () => {
+  const nodes = [{ nodeId: 1, name: "pve1", addresses: ["10.0.1.1"] }];
+  const status = withConfig(seenBy(1), { nodes, totem: { ...TOTEM, links: [1] } });
+  const checked = async (keys: string) =>
+    textOf(await checkChangedAddresses(hostWith(confWith(`nodeid: 1\n${keys}`), { ring: "10.0.1.1" }), status));
+  assert.match(await checked("ring1_addr: 10.0.1.9"), /^failed: .*10.0.1.9 instead of 10.0.1.1 for link 1 of pve1/);
+  assert.equal(await checked("ring1_addr: ring"), "");
+  assert.equal(await checked("ring0_addr: 10.0.0.1\nring1_addr: 10.0.1.1"), "");
 });
 
 test("doctor warns if corosync runs without authentication, but not if the exporter does not report that setting", () => {

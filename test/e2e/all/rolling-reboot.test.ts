@@ -56,8 +56,12 @@ test("the manual's rolling upgrade script reboots each node without losing quoru
   }
   await running;
 
-  // node1 comes back, but corosync does not start at boot.
   for (const { name } of cluster.nodes) rmSync(join(folder, `reboot-${name}`));
+  const unhealthy = script.replace("healthy() { :; }", "healthy() { false; }").replace("minutes=15", "minutes=0");
+  await assert.rejects(run(unhealthy), { code: 1, stderr: /^Giving up at node1: the services are not healthy/ });
+  assert.ok(!existsSync(join(folder, "reboot-node1")));
+
+  // node1 comes back, but corosync does not start at boot.
   const givesUp = assert.rejects(run(), {
     code: 1,
     stderr: /^Giving up: node1 is not a healthy member after 15 minutes.*not-a-member/,

@@ -1,7 +1,7 @@
-// Which cluster manager this host has, so that `why` suggests only commands that exist here.
+// Which cluster manager this host has, so that `why` and `doctor` name only commands and files that exist here.
 import { readdir } from "node:fs/promises";
 import { join } from "node:path";
-import type { ClusterManager } from "../why/text/wording.ts";
+import type { ClusterManager } from "../../why/text/wording.ts";
 
 /** Looks for Proxmox VE and Pacemaker, and never rejects. */
 export async function installedClusterManager(root = "/"): Promise<ClusterManager> {
