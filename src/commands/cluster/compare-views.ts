@@ -17,7 +17,7 @@ import {
 } from "./compare.ts";
 import { detectSplitBrain } from "./split-brain.ts";
 import { hasNode } from "./stop-votes.ts";
-import { memberIds } from "../../api/members.ts";
+import { cleanlyStoppedNodeIds, memberIds } from "../../api/members.ts";
 import { listNames } from "../../text.ts";
 
 type ClusterProblemCode =
@@ -56,7 +56,7 @@ export function compareViews(nodes: readonly NodeStatus[], first: StatusDocument
   const unknown = silent.filter((node) => !missing.includes(node));
   const aboutMembers = [
     detectMembershipMismatch(views),
-    reportMissingNodes(missing, views),
+    reportMissingNodes(missing, views, cleanlyStoppedNodeIds(nodes)),
     reportUnansweredNodes(unknown, views),
   ];
   const aboutSettings = compareSettings(nodes);
@@ -133,7 +133,11 @@ function isMissingFromCluster({ nodeId }: NodeStatus, views: readonly NodeView[]
   return views.some(({ quorum }) => quorum.quorate) && views.every(({ quorum }) => !memberIds(quorum).includes(nodeId));
 }
 
-function reportMissingNodes(missing: readonly NodeStatus[], views: readonly NodeView[]): OptionalConclusion {
+function reportMissingNodes(
+  missing: readonly NodeStatus[],
+  views: readonly NodeView[],
+  stoppedIds: readonly number[],
+): OptionalConclusion {
   const quorate = views.find(({ quorum }) => quorum.quorate);
   if (missing.length === 0 || quorate === undefined) return undefined;
   // Detect removed nodes by the node list of a quorate node, because a removed node still lists itself.
@@ -142,6 +146,10 @@ function reportMissingNodes(missing: readonly NodeStatus[], views: readonly Node
   const away = missing.filter((node) => !removed.includes(node));
   const clause = (nodes: readonly NodeStatus[], state: string) =>
     nodes.length === 0 ? [] : [`${listNames(nodes)} ${nodes.length === 1 ? "is" : "are"} ${state}`];
+  // Messages send their reader here to see whether fencing has settled a cut, which a silent exporter does not prove.
+  const mayRunApart =
+    quorate.quorum.flags.includes("two_node") &&
+    away.some(({ nodeId, status }) => status === null && !stoppedIds.includes(nodeId));
   return {
     code: "nodes-missing",
     severity: "warning",
@@ -150,6 +158,9 @@ function reportMissingNodes(missing: readonly NodeStatus[], views: readonly Node
       ...clause(away, "missing"),
       ...clause(removed, `not in the node list of ${quorate.name}`),
     ].join("; "),
+    ...(mayRunApart && {
+      advice: `With two_node, ${listNames(away)} has quorum too if it is only cut off. Before you repair the network, check in the fencing history or on its console that it is off or was reset.`,
+    }),
   };
 }
 

@@ -348,3 +348,18 @@ test("if corosync was stopped everywhere, the headline says so", () => {
   const { headline } = compareViews(nodes, seenBy(1));
   assert.equal(headline, "no exporter sees corosync: it was stopped on pve1, pve2, pve3, pve4");
 });
+
+test("with two_node, a missing node that does not answer may still have quorum, unless it was stopped", () => {
+  function adviceOf(flags: StatusQuorum["flags"], isStopped: boolean): string {
+    const { conclusions } = stateOf((id) => {
+      if (id === 5) return null;
+      const status = seenBy(id, [1, 2, 3, 4]);
+      const nodes = (status.quorum?.nodes ?? []).map((node) => ({ ...node, stopped: isStopped && node.nodeId === 5 }));
+      return withQuorum(status, { flags, nodes });
+    });
+    return conclusions.find(({ code }) => code === "nodes-missing")?.advice ?? "";
+  }
+  assert.match(adviceOf(["two_node"], false), /pve5 has quorum too if it is only cut off.* fencing history/);
+  assert.equal(adviceOf(["two_node"], true), "");
+  assert.equal(adviceOf([], false), "");
+});
