@@ -47,7 +47,16 @@ spec:
                 and stddev by (cluster_name) (corosync_config_hash) > 0
               )
               or stddev by (cluster_name) (
-                last_over_time(instance:votequorum_namesake_config:last[6h])
+                (
+                  (
+                    last_over_time(instance:votequorum_namesake_config:last[6h])
+                    and on (job, instance, node_name) corosync_config_hash
+                  )
+                  or (
+                    last_over_time(instance:votequorum_namesake_config:last[6h])
+                    unless on (job, instance) count by (job, instance) (corosync_config_hash) == 1
+                  )
+                )
                 and on (job, instance, cluster_name) instance:votequorum_cluster:last
               ) > 0
             )
@@ -55,7 +64,14 @@ spec:
           expr: |
             (
               max by (job, instance, cluster_name, node_name) (corosync_config_hash)
-              or max by (job, instance, cluster_name, node_name) (last_over_time(instance:votequorum_namesake_config:last[6h]))
+              or max by (job, instance, cluster_name, node_name) (
+                last_over_time(instance:votequorum_namesake_config:last[6h])
+                unless on (job, instance, node_name) (
+                  last_over_time(instance:votequorum_namesake_config:last[6h])
+                  != on (job, instance) group_left max by (job, instance) (corosync_config_hash)
+                  and on (job, instance) count by (job, instance) (corosync_config_hash) == 1
+                )
+              )
             )
             and on (cluster_name) cluster:votequorum_name_shared:group
             and on (job, instance, cluster_name) instance:votequorum_cluster:last
@@ -70,6 +86,9 @@ spec:
           expr: |
             time() - (instance:votequorum_newest_sample:timestamp_seconds == instance:votequorum_newest_sample:timestamp_seconds offset 1m)
             or 0 * instance:votequorum_newest_sample:timestamp_seconds
+            or on (instance, cluster_name, node_name) min by (instance, cluster_name, node_name) (
+              time() - (timestamp(votequorum_up) < time() - 60) and on (job, instance) up{} offset 10s == 0
+            )
         - record: cluster:votequorum_namesakes_down:count
           expr: |
             count by (cluster_name) (
@@ -106,23 +125,36 @@ spec:
               votequorum_node_state{state="member"} == 0
               and on (instance, cluster_name, node_name) (
                 instance:votequorum_quorate:live == 1
-                unless on (instance, cluster_name, node_name)
-                  (votequorum_sync_blocked_seconds > 0 or votequorum_finding{code="quorum-pending"})
+                unless on (instance, cluster_name, node_name) (
+                  votequorum_sync_blocked_seconds > 0
+                  or votequorum_finding{code="quorum-pending"}
+                  or instance:votequorum_newest_sample:timestamp_seconds - instance:votequorum_newest_sample:timestamp_seconds offset 1m < 35
+                )
               )
             )
         - record: cluster:votequorum_split_brain_pairs:count
           expr: |
             count by (cluster_name) (
-              path:votequorum_excluded:count
-              and on (cluster_name, node_name, peer_name)
-              label_replace(label_replace(label_replace(
-                path:votequorum_excluded:count,
-                "other", "$1", "node_name", "(.*)"), "node_name", "$1", "peer_name", "(.*)"), "peer_name", "$1", "other", "(.*)")
+              abs(
+                max by (cluster_name, node_name, peer_name) (timestamp(path:votequorum_excluded:count))
+                - max by (cluster_name, node_name, peer_name) (
+                  label_replace(label_replace(label_replace(
+                    timestamp(path:votequorum_excluded:count),
+                    "other", "$1", "node_name", "(.*)"), "node_name", "$1", "peer_name", "(.*)"), "peer_name", "$1", "other", "(.*)")
+                )
+              ) < 30
+            )
+            or count by (cluster_name) (
+              timestamp(votequorum_finding{code="split-brain"}) + 30 > ignoring (code, severity) group_left timestamp(votequorum_up)
+              and on (cluster_name, node_name) path:votequorum_excluded:count
             )
         - alert: CorosyncClusterDown
           expr: |
             group by (cluster_name) (
-              instance:votequorum_cluster:last unless on (cluster_name) instance:votequorum_quorate:live == 1
+              instance:votequorum_cluster:last
+              unless on (cluster_name) (
+                votequorum_quorate == 1 unless on (instance, cluster_name, node_name) instance:votequorum_silence:seconds > 0
+              )
             )
             or on (cluster_name) cluster:votequorum_namesakes_down:count
           for: 90s

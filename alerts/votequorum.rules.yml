@@ -74,6 +74,7 @@ groups:
     rules:
       # A healthy cluster would hide a dead one of the same name, so find the names that are shared: more nodes have quorum
       # than any of them lists, and their configurations differ. A name stays shared while one of its clusters is down.
+      # If a single node answers under an `instance`, other names that are remembered for it are its former names.
       - record: cluster:votequorum_name_shared:group
         expr: |
           group by (cluster_name) (
@@ -83,17 +84,34 @@ groups:
               and stddev by (cluster_name) (corosync_config_hash) > 0
             )
             or stddev by (cluster_name) (
-              last_over_time(instance:votequorum_namesake_config:last[6h])
+              (
+                (
+                  last_over_time(instance:votequorum_namesake_config:last[6h])
+                  and on (job, instance, node_name) corosync_config_hash
+                )
+                or (
+                  last_over_time(instance:votequorum_namesake_config:last[6h])
+                  unless on (job, instance) count by (job, instance) (corosync_config_hash) == 1
+                )
+              )
               and on (job, instance, cluster_name) instance:votequorum_cluster:last
             ) > 0
           )
 
       # Only the hash of the configuration tells clusters of the same name apart. Remember it for each of their nodes.
+      # Forget a node if the only one that answers under its `instance` has another hash, because it was then renamed.
       - record: instance:votequorum_namesake_config:last
         expr: |
           (
             max by (job, instance, cluster_name, node_name) (corosync_config_hash)
-            or max by (job, instance, cluster_name, node_name) (last_over_time(instance:votequorum_namesake_config:last[6h]))
+            or max by (job, instance, cluster_name, node_name) (
+              last_over_time(instance:votequorum_namesake_config:last[6h])
+              unless on (job, instance, node_name) (
+                last_over_time(instance:votequorum_namesake_config:last[6h])
+                != on (job, instance) group_left max by (job, instance) (corosync_config_hash)
+                and on (job, instance) count by (job, instance) (corosync_config_hash) == 1
+              )
+            )
           )
           and on (cluster_name) cluster:votequorum_name_shared:group
           and on (job, instance, cluster_name) instance:votequorum_cluster:last
@@ -111,10 +129,17 @@ groups:
 
       # A node is silent once no sample has arrived for a minute. This is then the age of its newest sample, and otherwise 0.
       # It has to be in the group of the pages, so that a dead node is silent before an alert with `for: 1m` fires.
+      #
+      # The last clause is for a scraped node that dies while Prometheus restarts, which gets no stale markers either.
+      # `up == 0` alone proves nothing, because nodes can share an `instance`. The offset lets the :live rules record the
+      # node once more after the restart, because Prometheus ends only those series that it has written since it started.
       - record: instance:votequorum_silence:seconds
         expr: |
           time() - (instance:votequorum_newest_sample:timestamp_seconds == instance:votequorum_newest_sample:timestamp_seconds offset 1m)
           or 0 * instance:votequorum_newest_sample:timestamp_seconds
+          or on (instance, cluster_name, node_name) min by (instance, cluster_name, node_name) (
+            time() - (timestamp(votequorum_up) < time() - 60) and on (job, instance) up{} offset 10s == 0
+          )
 
       # Count the dead clusters among those that share a name: configurations with which no node reports quorum. A single
       # node with a configuration of its own is not a cluster. It was off when the others got a new one.
@@ -165,26 +190,43 @@ groups:
       # The node node_name has quorum without the node peer_name. A blocked node runs no services, and the quorum that it
       # reports is from before its membership changed. A lost token is back or blocks within the timeouts, so it is no
       # reason to resolve the page about a split brain.
+      #
+      # A pushing node that is fenced 30 s into a split would be silent only after the page has fired. So it no longer
+      # counts here once its samples have advanced by less than 35 s in a minute.
       - record: path:votequorum_excluded:count
         expr: |
           count by (cluster_name, node_name, peer_name) (
             votequorum_node_state{state="member"} == 0
             and on (instance, cluster_name, node_name) (
               instance:votequorum_quorate:live == 1
-              unless on (instance, cluster_name, node_name)
-                (votequorum_sync_blocked_seconds > 0 or votequorum_finding{code="quorum-pending"})
+              unless on (instance, cluster_name, node_name) (
+                votequorum_sync_blocked_seconds > 0
+                or votequorum_finding{code="quorum-pending"}
+                or instance:votequorum_newest_sample:timestamp_seconds - instance:votequorum_newest_sample:timestamp_seconds offset 1m < 35
+              )
             )
           )
 
       # Count the pairs of nodes that each have quorum without the other. The label_replace calls swap the two names.
+      # If Prometheus reaches only one side, count the nodes whose exporter has found the other side instead.
+      #
+      # A series that ends while Prometheus restarts keeps its last sample for 5 minutes. So the two halves of a pair must
+      # be of about the same time, and so must a finding and the newest sample of its node.
       - record: cluster:votequorum_split_brain_pairs:count
         expr: |
           count by (cluster_name) (
-            path:votequorum_excluded:count
-            and on (cluster_name, node_name, peer_name)
-            label_replace(label_replace(label_replace(
-              path:votequorum_excluded:count,
-              "other", "$1", "node_name", "(.*)"), "node_name", "$1", "peer_name", "(.*)"), "peer_name", "$1", "other", "(.*)")
+            abs(
+              max by (cluster_name, node_name, peer_name) (timestamp(path:votequorum_excluded:count))
+              - max by (cluster_name, node_name, peer_name) (
+                label_replace(label_replace(label_replace(
+                  timestamp(path:votequorum_excluded:count),
+                  "other", "$1", "node_name", "(.*)"), "node_name", "$1", "peer_name", "(.*)"), "peer_name", "$1", "other", "(.*)")
+              )
+            ) < 30
+          )
+          or count by (cluster_name) (
+            timestamp(votequorum_finding{code="split-brain"}) + 30 > ignoring (code, severity) group_left timestamp(votequorum_up)
+            and on (cluster_name, node_name) path:votequorum_excluded:count
           )
 
       # ==== 4. Pages ==================================================================================================
@@ -194,11 +236,15 @@ groups:
       # last samples of a node that was fenced would outlast the `for`.
 
       # No node of a known cluster reports quorum. The alert resolves as soon as one does, so that nobody is paged when a
-      # maintenance silence expires.
+      # maintenance silence expires. It does not read the :live series, which lasts 5 more minutes for a pushing node that
+      # fell silent while Prometheus was restarting.
       - alert: CorosyncClusterDown
         expr: |
           group by (cluster_name) (
-            instance:votequorum_cluster:last unless on (cluster_name) instance:votequorum_quorate:live == 1
+            instance:votequorum_cluster:last
+            unless on (cluster_name) (
+              votequorum_quorate == 1 unless on (instance, cluster_name, node_name) instance:votequorum_silence:seconds > 0
+            )
           )
           or on (cluster_name) cluster:votequorum_namesakes_down:count
         for: 90s

@@ -118,3 +118,24 @@ test("a finding that ends after 9 minutes raises no ticket", withPrometheus, () 
   const metrics = { [finding("expected-votes-lowered")]: "1x8 stale" };
   play([{ cluster: "c", metrics }], [firedUntil("15m", [])], everyMinute);
 });
+
+test(
+  "a configured quorum device without a vote is a ticket, and a leftover registration is none",
+  withPrometheus,
+  () => {
+    const device = (configured: number, registered: number) => ({
+      corosync_qdevice_configured: `${configured}x12`,
+      votequorum_qdevice_votes: `${configured}x12`,
+      votequorum_qdevice_registered: `${registered}x12`,
+      votequorum_qdevice_cast_vote: "0x12",
+    });
+    play(
+      [
+        { cluster: "removed", metrics: device(0, 1) },
+        { cluster: "stopped", metrics: device(1, 0) },
+      ],
+      [firedUntil("12m", ["CorosyncQdeviceNotVoting stopped"])],
+      everyMinute,
+    );
+  },
+);

@@ -8,7 +8,9 @@ import { removalsOf } from "./clauses.ts";
 import { WITH_PUSH_RULES } from "./promtool.ts";
 import { groupsIn, type Rule } from "./shipped.ts";
 
-const TESTS = ["test/alerts/pages.test.ts", "test/alerts/setups.test.ts", "test/alerts/failed-scrapes.test.ts"];
+const TESTS = ["restarts", "split-brain", "pages", "setups", "failed-scrapes"].map(
+  (name) => `test/alerts/${name}.test.ts`,
+);
 
 const files = WITH_PUSH_RULES.map((path) => ({ path, groups: groupsIn(path) }));
 const allRules = files.flatMap(({ groups }) => groups).flatMap(({ rules }) => rules);

@@ -317,3 +317,42 @@ test(
     play([...pair("c", 100), ...pair("c", 200), cutOff, boots], [firingAt("3m10s", ["CorosyncQuorumLost c"])]);
   },
 );
+
+test(
+  "hosts that ran a default configuration under another node name are forgotten once they join",
+  withPrometheus,
+  () => {
+    const joining = (cluster: string, name: string): readonly Node[] => [
+      {
+        cluster,
+        name: "default",
+        instance: `${name}.${cluster}`,
+        target: `instance="unused.${name}.${cluster}"`,
+        exporter: "1x8 stale",
+        metrics: { corosync_config_hash: "7x8 stale" },
+      },
+      { cluster, name, exporter: "_x9 1x40", metrics: { corosync_config_hash: "_x9 100x40" } },
+    ];
+    const shared = "count(cluster:votequorum_name_shared:group)";
+    play(
+      [
+        ...["alone", "twins"].flatMap((name) => [...pair(name, 100), ...joining(name, "n3"), ...joining(name, "n4")]),
+        ...pair("twins", 200),
+      ],
+      [valueAt("2m", shared, 2), valueAt("4m", shared, 1), firedUntil("5m", [])],
+      { evaluationInterval: "1m" },
+    );
+  },
+);
+
+test("a dead node is not taken for the former name of others that have the same instance", withPrometheus, () => {
+  const onLocalhost = (site: string) => (node: Node) => {
+    const name = `${site}-${node.name ?? ""}`;
+    return { ...node, name, instance: "localhost", target: `instance="localhost",host="${name}"` };
+  };
+  play(
+    [...pair("c", 100).map(onLocalhost("north")), ...pair("c", 200, PUSHED_DEATH).map(onLocalhost("south"))],
+    [firingAt("9m", ["CorosyncClusterDown c"])],
+    { evaluationInterval: "1m" },
+  );
+});

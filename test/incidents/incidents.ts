@@ -249,6 +249,29 @@ export const incidents: readonly Incident[] = [
     tickets: 0,
   },
   {
+    name: "restart-and-reboot",
+    what: "a rolling reboot moves on to the next node while Prometheus is away for 40 s",
+    cluster: defaultTimers,
+    steps: [
+      ...["shutdown 1", "wait 45"],
+      ...["stop prometheus", "boot 1", "wait 30", "shutdown 2", "wait 10", "start prometheus"],
+      ...["wait 150", "boot 2", "wait 30", ...reboot(3, 75)],
+    ],
+    pages: 0,
+    tickets: 0,
+  },
+  {
+    name: "restart-and-power",
+    what: "the whole cluster loses power while Prometheus is away for 40 s",
+    cluster: defaultTimers,
+    // The page has to stay open when the last samples expire after 5 minutes.
+    steps: ["stop prometheus", "off 1 2 3", "wait 40", "start prometheus", "wait 360"],
+    pages: 1,
+    within: [40 + 180],
+    resolved: 0,
+    tickets: 0,
+  },
+  {
     name: "alertmanager-down",
     what: "Alertmanager down for 3 min while a node is isolated and healed",
     steps: [
@@ -367,6 +390,14 @@ export const incidents: readonly Incident[] = [
     resolved: 1,
     tickets: 1,
     firstTicket: ["CorosyncPeerVanished node1", "CorosyncPeerVanished node2"],
+  },
+  {
+    name: "two-node-fenced",
+    what: "two_node: both nodes keep quorum without each other, until one is fenced 30 s after the cut",
+    cluster: { ...PROFILES.D, timers: "default" },
+    steps: ["cut 2", "wait 30", "off 2", "wait 240"],
+    pages: 0,
+    tickets: 1,
   },
   {
     name: "two-node-reboot",
