@@ -1,5 +1,5 @@
 # Alerts for the hosts of quorum devices, on the metrics of `votequorum-exporter qnetd`. Load them beside
-# votequorum.rules.yml. Each is a ticket after 10 minutes. That file explains the interval and `last_over_time(x[3m])`.
+# votequorum.rules.yml. Each is a ticket after 10 minutes. alerts/README.md in the source explains the idioms.
 groups:
   - name: corosync-qnetd
     interval: 70s

@@ -2,38 +2,15 @@
 # scrape interval of at most 60 s. If agents on the nodes push the samples, load push.rules.yml as well.
 #
 # One Prometheus must get the samples of all nodes of a cluster. cluster_name should be unique within it.
-# node_name is the affected node, so one silence covers all alerts about a node.
 #
-# Every join with a recorded series names its labels, because Thanos Ruler and `labels` of a group add some of their own.
-# `up{}` reads the targets of all jobs. With many thousands of them, put a selector for your job between the braces.
-#
-# A failed scrape ends all series of a node, which must not resolve an alert. `last_over_time(x[3m])` keeps the last value
-# through one, even with scrapes every 60 s. `keep_firing_for` is not used, because the vmalert of Debian 12 refuses it.
-#
-# A restart of Prometheus must not resolve an alert either. It restores only a `for` of 10 minutes or more, so each `for` is
-# that long, or short enough to pass again before Alertmanager lets the alert expire. Versions 2.53 to 3.10 do not restore
-# it if `labels` has a template, so label_replace sets node_name instead.
-#
-# Prometheus evaluates a group from top to bottom, so the recording rules come first. To review the alerts, start at 4.
-#
-#   1. Which clusters and findings exist
-#   2. Relabelling, shared names and pushing
-#   3. What the live nodes say
-#   4. Pages (severity critical)
-#   5. Tickets about the cluster (severity warning)
-#   6. Tickets that warn early
-#   7. Tickets about votes
-#   8. Tickets about the monitoring itself
-#   9. States for the dashboards
+# Before you change a rule, read alerts/README.md in the source. It explains the idioms, and which waits depend on others.
 groups:
+  # ==== Which clusters, targets and findings exist ====================================================================
   - name: corosync-targets
     interval: 20s
     rules:
-      # ==== 1. Which clusters and findings exist ======================================================================
-
       # A dead cluster exports nothing, and `up` has no cluster_name. Remember the cluster of each target while the target
-      # is down or names no cluster, and forget it when the target is removed. Here and below, a rule that reads its own
-      # last 6 hours does so to keep its memory across an outage of Prometheus.
+      # is down or names no cluster, and forget it when the target is removed.
       - record: instance:votequorum_cluster:last
         expr: |
           group by (job, instance, cluster_name) (
@@ -52,10 +29,6 @@ groups:
           votequorum_finding
           or (last_over_time(votequorum_finding[3m]) unless on (job, instance, cluster_name, node_name) votequorum_up == 1)
 
-      # ==== 2. Relabelling, shared names and pushing ==================================================================
-      # These rules record nothing unless metric_relabel_configs replaces `instance`, two clusters have the same name, or
-      # push.rules.yml is loaded.
-
       # Relabelling can change `instance` on our series but not on `up`, so any target of the job that is down may be this
       # one. Remember when each such target last answered, while one of the job is down and for at most a week.
       - record: instance:votequorum_relabelled:timestamp_seconds
@@ -69,6 +42,7 @@ groups:
             and on (job) up{} == 0
           )
 
+  # ==== Clusters that have the same name ==============================================================================
   - name: corosync-shared-names
     interval: 1m
     rules:
@@ -116,9 +90,12 @@ groups:
           and on (cluster_name) cluster:votequorum_name_shared:group
           and on (job, instance, cluster_name) instance:votequorum_cluster:last
 
+  # ==== Pages, and what has to be evaluated with them =================================================================
   - name: corosync
     interval: 10s
     rules:
+      # ---- Which nodes are silent, and which clusters of a shared name are down --------------------------------------
+
       # A node that pushes gets no stale markers when it dies, so queries return its last samples for 5 more minutes. Old
       # samples do not prove that it is dead, because they may just arrive late. Record the time of its newest sample, so
       # that the next rule can see whether new ones arrive.
@@ -153,7 +130,7 @@ groups:
             )
           )
 
-      # ==== 3. What the live nodes say ================================================================================
+      # ---- What the live nodes say -----------------------------------------------------------------------------------
       # A series that ends in :live is the metric of that name, from the nodes that know their cluster and are not silent.
 
       - record: instance:votequorum_quorate:live
@@ -229,11 +206,7 @@ groups:
             and on (cluster_name, node_name) path:votequorum_excluded:count
           )
 
-      # ==== 4. Pages ==================================================================================================
-      # Here and in the tickets, `unless (OTHER_ALERT unless THIS_ALERT)` keeps an alert from starting while another one
-      # covers the same fault. If it is already firing it continues, because it would otherwise be reported as resolved.
-      # `last_over_time(…) and THIS_ALERT` keeps a page firing through a failed scrape. It must not start one, because the
-      # last samples of a node that was fenced would outlast the `for`.
+      # ---- Pages (severity critical) ---------------------------------------------------------------------------------
 
       # No node of a known cluster reports quorum. The alert resolves as soon as one does, so that nobody is paged when a
       # maintenance silence expires. It does not read the :live series, which lasts 5 more minutes for a pushing node that
@@ -365,11 +338,7 @@ groups:
           description: "Do not reconnect the partitions yet. Two partitions of cluster {{ $labels.cluster_name }} have quorum at the same time. Both may be running the same services and writing to the same data."
           runbook_url: https://github.com/votequorum-exporter/votequorum-exporter/blob/main/docs/runbooks/CorosyncSplitBrain.md
 
-      # ==== 5. Tickets about the cluster ==============================================================================
-      # Most tickets wait 10 minutes, so that reboots and restarts do not raise one.
-      #
-      # `increase(x) and max_over_time(x) > min_over_time(x)` requires that a counter really changed. VictoriaMetrics takes
-      # the first value of a new series for an increase.
+      # ---- The ticket about a lost node ------------------------------------------------------------------------------
 
       # No node sees this one as a member. A node that is cut off but still scraped sees itself, and is CorosyncQuorumLost.
       # This ticket is in the group of the pages so that it resolves before CorosyncPeerVanished, which inhibits it.
@@ -399,11 +368,12 @@ groups:
           description: "Node {{ $labels.peer_name }} of cluster {{ $labels.cluster_name }} is down or cut off, or corosync is not running on it."
           runbook_url: https://github.com/votequorum-exporter/votequorum-exporter/blob/main/docs/runbooks/CorosyncNodeLost.md
 
-  # The other tickets can wait, so they are evaluated rarely to spare Prometheus. An alert expires four intervals after it was
-  # sent, and a restart takes three until it is sent again. With 1m, Prometheus would send it only at every second one.
+  # ==== Tickets about the cluster (severity warning) ==================================================================
   - name: corosync-tickets
     interval: 70s
     rules:
+      # ---- Faults ----------------------------------------------------------------------------------------------------
+
       # A quorum loss ended before any Alertmanager accepted the alert, and no rule has reported the node either.
       - alert: CorosyncQuorumLostUnnoticed
         expr: |
@@ -555,7 +525,7 @@ groups:
             {{- with query (printf "round(100 * max_over_time(cluster:corosync_totem_token_gap:max_ratio{cluster_name=%q}[1h])) > 0" $labels.cluster_name) }} The cluster's longest stall took {{ . | first | value }}% of the timeout.{{ end }}
           runbook_url: https://github.com/votequorum-exporter/votequorum-exporter/blob/main/docs/runbooks/CorosyncNotScheduled.md
 
-      # ==== 6. Tickets that warn early ================================================================================
+      # ---- Early warnings --------------------------------------------------------------------------------------------
       # One bad cable flaps, loses pings, causes retransmits and delays the token. Only the most specific alert starts.
       # The nodes use the same thresholds for `status` and their status pages.
 
@@ -693,10 +663,10 @@ groups:
             {{- end }} The longest stall took {{ $value }}% of the token timeout. A longer one can get a node fenced.
           runbook_url: https://github.com/votequorum-exporter/votequorum-exporter/blob/main/docs/runbooks/CorosyncTokenLate.md
 
+  # ==== Tickets about votes ===========================================================================================
   - name: corosync-votes
     interval: 70s
     rules:
-      # ==== 7. Tickets about votes ====================================================================================
       # The exporter compares votes and configuration. It allows for nodes that are added or removed, for a quorum device
       # and for last_man_standing. Exporters before 0.6.0 have no votequorum_finding, and raise none of these.
 
@@ -748,11 +718,10 @@ groups:
             {{- end }} Two partitions can have quorum at the same time.
           runbook_url: https://github.com/votequorum-exporter/votequorum-exporter/blob/main/docs/runbooks/CorosyncSplitBrainPossible.md
 
+  # ==== Tickets about the monitoring itself ===========================================================================
   - name: votequorum-exporter
     interval: 70s
     rules:
-      # ==== 8. Tickets about the monitoring itself ====================================================================
-
       # With scrapes more than a minute apart, a single sample outlasts the `for` of a page, and with push.rules.yml every
       # node is silent between two scrapes. A scrape every 60 s gives 10 samples, of which two may be late or fail. An
       # outage of the cluster or of Prometheus lowers the count too, but for less than 20 minutes.
@@ -880,11 +849,10 @@ groups:
           description: "The {{ $labels.certificate }} on node {{ $labels.node_name }} of cluster {{ $labels.cluster_name }} expires within two weeks, or has expired."
           runbook_url: https://github.com/votequorum-exporter/votequorum-exporter/blob/main/docs/runbooks/VotequorumCertificateExpiring.md
 
+  # ==== States for the dashboards =====================================================================================
   - name: corosync-states
     interval: 30s
     rules:
-      # ==== 9. States for the dashboards ==============================================================================
-
       # The state of each cluster, of which a higher one is worse. The first line that has a cluster decides.
       #
       #   10 split brain    8 no node has quorum    6 quorum is forced      4 quorum is at risk        2 a voter is missing

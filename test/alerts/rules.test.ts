@@ -107,6 +107,29 @@ test("a ticket waits for the next evaluation, so that a fault on nodes that are 
   for (const { name, interval } of groups) assert.ok(secondsOf(tickets.group_wait) > secondsOf(interval), name);
 });
 
+interface Route {
+  readonly matchers?: readonly string[];
+  readonly group_wait?: string;
+  readonly group_interval?: string;
+  readonly routes?: readonly Route[];
+}
+
+function routeMatching(matcher: string): Route {
+  const withChildren = (route: Route): readonly Route[] => [route, ...(route.routes ?? []).flatMap(withChildren)];
+  const { route } = readYaml(EXAMPLE) as { route: Route };
+  return withChildren(route).find(({ matchers }) => matchers?.includes(matcher)) ?? assert.fail(matcher);
+}
+
+test("a page about nodes waits for two more evaluations, so that it lists those that are scraped later", () => {
+  const { interval } = groups.find(({ name }) => name === "corosync") ?? assert.fail();
+  assert.ok(secondsOf(routeMatching('source="rules"').group_wait ?? "") > 2 * secondsOf(interval));
+});
+
+test("the pages of nodes are updated only after the third Alertmanager has waited for the other two", () => {
+  const peerTimeoutSeconds = 15;
+  assert.ok(secondsOf(routeMatching('source="node"').group_interval ?? "") > 2 * peerTimeoutSeconds);
+});
+
 test("no group has more rules than Mimir accepts by default", () => {
   for (const group of groups) assert.ok(group.rules.length <= 20);
 });
