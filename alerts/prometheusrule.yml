@@ -172,7 +172,7 @@ spec:
               No reachable node of cluster {{ $labels.cluster_name }} reports quorum. Any node that Prometheus cannot reach may still have it. Check corosync and the network between the nodes.
               {{- else -}}
               No node of cluster {{ $labels.cluster_name }} reports quorum. Either the cluster has lost power, its network or its quorum, or only its connection to Prometheus is down.
-              {{- end }}
+              {{- end }} Run 'votequorum-exporter status --cluster' on a node to see the current state.
             runbook_url: https://github.com/votequorum-exporter/votequorum-exporter/blob/main/docs/runbooks/CorosyncClusterDown.md
         - alert: CorosyncManyClustersDown
           expr: |
@@ -213,7 +213,7 @@ spec:
             source: rules
           annotations:
             summary: A cluster node has no quorum.
-            description: "Node {{ $labels.node_name }} of cluster {{ $labels.cluster_name }} has no quorum: its services are blocked, and it may be fenced."
+            description: "Node {{ $labels.node_name }} of cluster {{ $labels.cluster_name }} has no quorum: its services are blocked, and it may be fenced. Run 'votequorum-exporter status --cluster' on a node to see the current state."
             runbook_url: https://github.com/votequorum-exporter/votequorum-exporter/blob/main/docs/runbooks/CorosyncQuorumLost.md
         - alert: CorosyncMembershipStuck
           expr: max by (cluster_name, node_name) (last_over_time(instance:votequorum_sync_blocked_seconds:live[3m]) > 0)
@@ -222,7 +222,7 @@ spec:
             source: rules
           annotations:
             summary: Cluster membership is stuck.
-            description: Membership has been stuck for {{ humanizeDuration $value }} on node {{ $labels.node_name }} of cluster {{ $labels.cluster_name }}. Everything that depends on the cluster is blocked, even if corosync reports quorum, and nodes may be reset.
+            description: Membership has been stuck for {{ humanizeDuration $value }} on node {{ $labels.node_name }} of cluster {{ $labels.cluster_name }}. Everything that depends on the cluster is blocked, even if corosync reports quorum, and nodes may be reset. Run 'votequorum-exporter status --cluster' on a node to see the current state.
             runbook_url: https://github.com/votequorum-exporter/votequorum-exporter/blob/main/docs/runbooks/CorosyncMembershipStuck.md
         - alert: CorosyncQuorumAtRisk
           expr: |
@@ -246,7 +246,7 @@ spec:
             severity: critical
           annotations:
             summary: A cluster is one failure away from losing quorum.
-            description: Cluster {{ $labels.cluster_name }} has quorum, but {{ $value }} of its voters (nodes or the quorum device) are missing. One more failure stops the cluster.
+            description: Cluster {{ $labels.cluster_name }} has quorum, but {{ $value }} of its voters (nodes or the quorum device) are missing. One more failure stops the cluster. Run 'votequorum-exporter status --cluster' on a node to see the current state.
             runbook_url: https://github.com/votequorum-exporter/votequorum-exporter/blob/main/docs/runbooks/CorosyncQuorumAtRisk.md
         - alert: CorosyncSplitBrain
           expr: |
@@ -260,7 +260,7 @@ spec:
             severity: critical
           annotations:
             summary: Two partitions of one cluster have quorum.
-            description: Do not reconnect the partitions yet. Two partitions of cluster {{ $labels.cluster_name }} have quorum at the same time. Both may be running the same services and writing to the same data.
+            description: Do not reconnect the partitions yet. Two partitions of cluster {{ $labels.cluster_name }} have quorum at the same time. Both may be running the same services and writing to the same data. With two_node, fencing may have settled it since. First run 'votequorum-exporter status --cluster' on each side to see whether both still have quorum.
             runbook_url: https://github.com/votequorum-exporter/votequorum-exporter/blob/main/docs/runbooks/CorosyncSplitBrain.md
         - alert: CorosyncNodeLost
           expr: |
@@ -544,7 +544,7 @@ spec:
             severity: warning
           annotations:
             summary: A cluster's quorum was forced by hand.
-            description: The votes or expected votes of cluster {{ $labels.cluster_name }} were changed by hand, so a minority can have quorum. If the missing nodes run without a connection to the others, both sides can run the services.
+            description: The votes or expected votes of cluster {{ $labels.cluster_name }} were changed by hand, so a minority can have quorum. If the missing nodes run without a connection to the others, both sides can run the services. Run 'votequorum-exporter status --cluster' on a node to see the current state.
             runbook_url: https://github.com/votequorum-exporter/votequorum-exporter/blob/main/docs/runbooks/CorosyncQuorumForced.md
         - alert: CorosyncExpectedVotesTooHigh
           expr: |

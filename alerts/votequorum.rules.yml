@@ -235,7 +235,7 @@ groups:
             No reachable node of cluster {{ $labels.cluster_name }} reports quorum. Any node that Prometheus cannot reach may still have it. Check corosync and the network between the nodes.
             {{- else -}}
             No node of cluster {{ $labels.cluster_name }} reports quorum. Either the cluster has lost power, its network or its quorum, or only its connection to Prometheus is down.
-            {{- end }}
+            {{- end }} Run 'votequorum-exporter status --cluster' on a node to see the current state.
           runbook_url: https://github.com/votequorum-exporter/votequorum-exporter/blob/main/docs/runbooks/CorosyncClusterDown.md
 
       # Five or more clusters went down together, which usually has one cause. Alertmanager sends these alerts as one page,
@@ -282,7 +282,7 @@ groups:
         labels: { severity: critical, source: rules }
         annotations:
           summary: A cluster node has no quorum.
-          description: "Node {{ $labels.node_name }} of cluster {{ $labels.cluster_name }} has no quorum: its services are blocked, and it may be fenced."
+          description: "Node {{ $labels.node_name }} of cluster {{ $labels.cluster_name }} has no quorum: its services are blocked, and it may be fenced. Run 'votequorum-exporter status --cluster' on a node to see the current state."
           runbook_url: https://github.com/votequorum-exporter/votequorum-exporter/blob/main/docs/runbooks/CorosyncQuorumLost.md
 
       # The nodes send this alert as well (source="node"), because a cluster manager may reset all of them after a minute.
@@ -291,7 +291,7 @@ groups:
         labels: { severity: critical, source: rules }
         annotations:
           summary: Cluster membership is stuck.
-          description: "Membership has been stuck for {{ humanizeDuration $value }} on node {{ $labels.node_name }} of cluster {{ $labels.cluster_name }}. Everything that depends on the cluster is blocked, even if corosync reports quorum, and nodes may be reset."
+          description: "Membership has been stuck for {{ humanizeDuration $value }} on node {{ $labels.node_name }} of cluster {{ $labels.cluster_name }}. Everything that depends on the cluster is blocked, even if corosync reports quorum, and nodes may be reset. Run 'votequorum-exporter status --cluster' on a node to see the current state."
           runbook_url: https://github.com/votequorum-exporter/votequorum-exporter/blob/main/docs/runbooks/CorosyncMembershipStuck.md
 
       # Two or more voters are missing, and the next failure stops the cluster. One missing voter is only a ticket, so that
@@ -319,7 +319,7 @@ groups:
         labels: { severity: critical }
         annotations:
           summary: A cluster is one failure away from losing quorum.
-          description: "Cluster {{ $labels.cluster_name }} has quorum, but {{ $value }} of its voters (nodes or the quorum device) are missing. One more failure stops the cluster."
+          description: "Cluster {{ $labels.cluster_name }} has quorum, but {{ $value }} of its voters (nodes or the quorum device) are missing. One more failure stops the cluster. Run 'votequorum-exporter status --cluster' on a node to see the current state."
           runbook_url: https://github.com/votequorum-exporter/votequorum-exporter/blob/main/docs/runbooks/CorosyncQuorumAtRisk.md
 
       # Two nodes each have quorum without the other. The alert waits a minute because they are scraped at different times.
@@ -335,7 +335,7 @@ groups:
         labels: { severity: critical }
         annotations:
           summary: Two partitions of one cluster have quorum.
-          description: "Do not reconnect the partitions yet. Two partitions of cluster {{ $labels.cluster_name }} have quorum at the same time. Both may be running the same services and writing to the same data."
+          description: "Do not reconnect the partitions yet. Two partitions of cluster {{ $labels.cluster_name }} have quorum at the same time. Both may be running the same services and writing to the same data. With two_node, fencing may have settled it since. First run 'votequorum-exporter status --cluster' on each side to see whether both still have quorum."
           runbook_url: https://github.com/votequorum-exporter/votequorum-exporter/blob/main/docs/runbooks/CorosyncSplitBrain.md
 
       # ---- The ticket about a lost node ------------------------------------------------------------------------------
@@ -677,7 +677,7 @@ groups:
         labels: { severity: warning }
         annotations:
           summary: A cluster's quorum was forced by hand.
-          description: "The votes or expected votes of cluster {{ $labels.cluster_name }} were changed by hand, so a minority can have quorum. If the missing nodes run without a connection to the others, both sides can run the services."
+          description: "The votes or expected votes of cluster {{ $labels.cluster_name }} were changed by hand, so a minority can have quorum. If the missing nodes run without a connection to the others, both sides can run the services. Run 'votequorum-exporter status --cluster' on a node to see the current state."
           runbook_url: https://github.com/votequorum-exporter/votequorum-exporter/blob/main/docs/runbooks/CorosyncQuorumForced.md
 
       # Without a node list, votes can be missing although no known node is, so that CorosyncNodeLost cannot name one.

@@ -34,7 +34,7 @@ export const clusterStates: readonly State[] = [
 ];
 
 export const clusterStatesExplained =
-  "Unresponsive: no node reports its state, or one of several clusters with this name is down. No quorum: on any node that responds. Blocked: cluster membership is stuck, even if corosync reports quorum. Forced: votes were changed by hand, so the missing nodes must stay off. At risk: two or more voters (nodes or the quorum device) are missing, and one more failure stops the cluster. Misconfigured: expected votes are too high, or corosync.conf allows a split brain. Quorate: corosync reports quorum, and the current votequorum.rules.yml is needed to say more.";
+  "Unresponsive: no node reports its state, or one of several clusters with this name is down. No quorum: on any node that responds. Blocked: cluster membership is stuck, even if corosync reports quorum. Forced: votes were changed by hand, so the missing nodes could form a second partition with quorum. At risk: two or more voters (nodes or the quorum device) are missing, and one more failure stops the cluster. Misconfigured: expected votes are too high, or corosync.conf allows a split brain. Quorate: corosync reports quorum, and the current votequorum.rules.yml is needed to say more.";
 
 const FORCED = 'code="expected-votes-lowered"';
 

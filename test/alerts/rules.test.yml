@@ -35,14 +35,14 @@ tests:
               cluster_name: "off"
             exp_annotations:
               summary: A whole cluster is down, or Prometheus cannot reach it.
-              description: "No node of cluster off reports quorum. Either the cluster has lost power, its network or its quorum, or only its connection to Prometheus is down."
+              description: "No node of cluster off reports quorum. Either the cluster has lost power, its network or its quorum, or only its connection to Prometheus is down. Run 'votequorum-exporter status --cluster' on a node to see the current state."
               runbook_url: CorosyncClusterDown.md
           - exp_labels:
               severity: critical
               cluster_name: cut
             exp_annotations:
               summary: A whole cluster is down, or Prometheus cannot reach it.
-              description: "No reachable node of cluster cut reports quorum. Any node that Prometheus cannot reach may still have it. Check corosync and the network between the nodes."
+              description: "No reachable node of cluster cut reports quorum. Any node that Prometheus cannot reach may still have it. Check corosync and the network between the nodes. Run 'votequorum-exporter status --cluster' on a node to see the current state."
               runbook_url: CorosyncClusterDown.md
       - { <<: *clusterDown, eval_time: 20m }
 
@@ -85,7 +85,7 @@ tests:
               node_name: alone
             exp_annotations:
               summary: A cluster node has no quorum.
-              description: "Node alone of cluster c has no quorum: its services are blocked, and it may be fenced."
+              description: "Node alone of cluster c has no quorum: its services are blocked, and it may be fenced. Run 'votequorum-exporter status --cluster' on a node to see the current state."
               runbook_url: CorosyncQuorumLost.md
 
   - name: CorosyncQuorumAtRisk fires if two of five nodes die, but not for one of three or for a two-node cluster
@@ -119,7 +119,7 @@ tests:
               cluster_name: five
             exp_annotations:
               summary: A cluster is one failure away from losing quorum.
-              description: "Cluster five has quorum, but 2 of its voters (nodes or the quorum device) are missing. One more failure stops the cluster."
+              description: "Cluster five has quorum, but 2 of its voters (nodes or the quorum device) are missing. One more failure stops the cluster. Run 'votequorum-exporter status --cluster' on a node to see the current state."
               runbook_url: CorosyncQuorumAtRisk.md
 
   - name: CorosyncSplitBrain fires if both halves have quorum, but not if one has none or two clusters share a name
@@ -177,7 +177,7 @@ tests:
               cluster_name: split
             exp_annotations:
               summary: Two partitions of one cluster have quorum.
-              description: "Do not reconnect the partitions yet. Two partitions of cluster split have quorum at the same time. Both may be running the same services and writing to the same data."
+              description: "Do not reconnect the partitions yet. Two partitions of cluster split have quorum at the same time. Both may be running the same services and writing to the same data. With two_node, fencing may have settled it since. First run 'votequorum-exporter status --cluster' on each side to see whether both still have quorum."
               runbook_url: CorosyncSplitBrain.md
 
   - name: CorosyncMembershipStuck fires for stuck membership, but not for a slow membership change
@@ -199,7 +199,7 @@ tests:
               node_name: n1
             exp_annotations:
               summary: Cluster membership is stuck.
-              description: "Membership has been stuck for 45s on node n1 of cluster c. Everything that depends on the cluster is blocked, even if corosync reports quorum, and nodes may be reset."
+              description: "Membership has been stuck for 45s on node n1 of cluster c. Everything that depends on the cluster is blocked, even if corosync reports quorum, and nodes may be reset. Run 'votequorum-exporter status --cluster' on a node to see the current state."
               runbook_url: CorosyncMembershipStuck.md
 
   - name: CorosyncNodeLost fires for a node that is off, but not for one that is cut off and still runs
@@ -804,7 +804,7 @@ tests:
           - exp_labels: { severity: warning, cluster_name: c }
             exp_annotations:
               summary: A cluster's quorum was forced by hand.
-              description: "The votes or expected votes of cluster c were changed by hand, so a minority can have quorum. If the missing nodes run without a connection to the others, both sides can run the services."
+              description: "The votes or expected votes of cluster c were changed by hand, so a minority can have quorum. If the missing nodes run without a connection to the others, both sides can run the services. Run 'votequorum-exporter status --cluster' on a node to see the current state."
               runbook_url: CorosyncQuorumForced.md
 
   - name: CorosyncExpectedVotesTooHigh fires for raised votes, but not for a missing node that is known
