@@ -136,16 +136,17 @@ spec:
           expr: |
             count by (cluster_name) (
               abs(
-                max by (cluster_name, node_name, peer_name) (timestamp(path:votequorum_excluded:count))
+                max by (cluster_name, node_name, peer_name) (timestamp(path:votequorum_excluded:count) + 0 * path:votequorum_excluded:count)
                 - max by (cluster_name, node_name, peer_name) (
                   label_replace(label_replace(label_replace(
-                    timestamp(path:votequorum_excluded:count),
+                    timestamp(path:votequorum_excluded:count) + 0 * path:votequorum_excluded:count,
                     "other", "$1", "node_name", "(.*)"), "node_name", "$1", "peer_name", "(.*)"), "peer_name", "$1", "other", "(.*)")
                 )
               ) < 30
             )
             or count by (cluster_name) (
-              timestamp(votequorum_finding{code="split-brain"}) + 30 > ignoring (code, severity) group_left timestamp(votequorum_up)
+              timestamp(votequorum_finding{code="split-brain"}) + 0 * votequorum_finding{code="split-brain"}
+              > ignoring (code, severity) group_left timestamp(votequorum_up) - 30
               and on (cluster_name, node_name) path:votequorum_excluded:count
             )
         - alert: CorosyncClusterDown

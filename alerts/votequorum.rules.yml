@@ -188,21 +188,23 @@ groups:
       # If Prometheus reaches only one side, count the nodes whose exporter has found the other side instead.
       #
       # A series that ends while Prometheus restarts keeps its last sample for 5 minutes. So the two halves of a pair must
-      # be of about the same time, and so must a finding and the newest sample of its node.
+      # be of about the same time, and so must a finding and the newest sample of its node. `+ 0 * x` is for
+      # VictoriaMetrics, where `timestamp(x)` has a result for minutes after x has ended.
       - record: cluster:votequorum_split_brain_pairs:count
         expr: |
           count by (cluster_name) (
             abs(
-              max by (cluster_name, node_name, peer_name) (timestamp(path:votequorum_excluded:count))
+              max by (cluster_name, node_name, peer_name) (timestamp(path:votequorum_excluded:count) + 0 * path:votequorum_excluded:count)
               - max by (cluster_name, node_name, peer_name) (
                 label_replace(label_replace(label_replace(
-                  timestamp(path:votequorum_excluded:count),
+                  timestamp(path:votequorum_excluded:count) + 0 * path:votequorum_excluded:count,
                   "other", "$1", "node_name", "(.*)"), "node_name", "$1", "peer_name", "(.*)"), "peer_name", "$1", "other", "(.*)")
               )
             ) < 30
           )
           or count by (cluster_name) (
-            timestamp(votequorum_finding{code="split-brain"}) + 30 > ignoring (code, severity) group_left timestamp(votequorum_up)
+            timestamp(votequorum_finding{code="split-brain"}) + 0 * votequorum_finding{code="split-brain"}
+            > ignoring (code, severity) group_left timestamp(votequorum_up) - 30
             and on (cluster_name, node_name) path:votequorum_excluded:count
           )
 

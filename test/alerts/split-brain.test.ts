@@ -1,8 +1,10 @@
 // The page about a split brain when Prometheus reaches only one side, and when fencing settles the split.
+import assert from "node:assert/strict";
 import { test } from "node:test";
 import { needs } from "../needs.ts";
 import { finding, firedUntil, firingAt, type Node, play, sees, valueAt } from "./nodes.ts";
 import { WITH_PUSH_RULES, WITHOUT_PUSH_RULES } from "./promtool.ts";
+import { rules } from "./shipped.ts";
 
 const withPrometheus = needs("prometheus");
 const FOUND = finding("split-brain");
@@ -70,3 +72,9 @@ test(
     play([survivor("c", "_x2 1 1")], [firedUntil("3m", [])], { files: WITHOUT_PUSH_RULES });
   },
 );
+
+// promtool cannot show the difference. `npm run incidents -- two-node-split --setup=vm-scrape` does.
+test("evidence of a split brain is never read by timestamp() alone, which outlasts it in VictoriaMetrics", () => {
+  const { expr } = rules.find(({ record }) => record === "cluster:votequorum_split_brain_pairs:count") ?? assert.fail();
+  assert.deepEqual(expr.match(/timestamp\(([^)]+)\)(?! \+ 0 \* \1)/g), ["timestamp(votequorum_up)"]);
+});
