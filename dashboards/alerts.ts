@@ -1,7 +1,7 @@
 // The table of firing alerts on both dashboards.
 import type { Panel } from "@grafana/schema";
 import { clusterColumn, runbookLink } from "./dashboard.ts";
-import { current, knownClusters, THIS_CLUSTER } from "./queries.ts";
+import { knownClusters, THIS_CLUSTER } from "./queries.ts";
 import { table, textRow } from "./tables.ts";
 
 /** @param clusters a label matcher, such as cluster_name="shop" */
@@ -18,9 +18,15 @@ export function firingAlerts(clusters: string): Panel {
       { heading: "Alerts", label: "note", minWidth: 250 },
       ...(clusters === THIS_CLUSTER ? [] : [clusterColumn]),
       { heading: "Node", label: "node_name" },
-      { heading: "Instance", label: "instance" },
       { heading: "Severity", label: "severity", minWidth: 140 },
-      { heading: "Since", expr: startTimes(clusters), unit: "dateTimeFromNow", width: 150 },
+      {
+        heading: "Since",
+        expr: blankIfMissing(startTimes(clusters), ["node_name"]),
+        unit: "dateTimeFromNow",
+        width: 150,
+      },
+      // Few alerts have this label, so its column comes and goes. As the last one, it disturbs no other.
+      { heading: "Instance", label: "instance" },
     ],
     // An empty table cannot say "None", because it is also empty while Prometheus is down.
     moreRows: [
@@ -31,9 +37,19 @@ export function firingAlerts(clusters: string): Panel {
         `${knownClusters(`${clusters}, cluster_name!=""`)} unless on (cluster_name) ${recorded}`,
       ),
       textRow("note", "Unknown: no node is scraped", `absent(${knownClusters(clusters)})`),
-    ],
+    ].map((row) =>
+      blankIfMissing(row, [...(clusters === THIS_CLUSTER ? [] : ["cluster_name"]), "node_name", "severity"]),
+    ),
     sortBy: "Severity",
   });
+}
+
+/**
+ * If a refresh adds columns to a table, Grafana ignores their widths and fits them to their first content for good, which
+ * cuts off longer texts later. A space in each missing label keeps the number of columns the same.
+ */
+function blankIfMissing(expr: string, labels: readonly string[]): string {
+  return labels.reduce((filled, label) => `label_replace(${filled}, "${label}", " ", "${label}", "")`, expr);
 }
 
 /** In milliseconds. */
@@ -62,7 +78,7 @@ function forcedQuorum(clusters: string): string {
 function lossesOnNodes(clusters: string): string {
   return `min without (instance) (
     votequorum_last_quorum_loss_timestamp_seconds{${clusters}} > votequorum_last_quorum_gain_timestamp_seconds
-    and ${current("votequorum_quorate", clusters)} == 0
+    and last_over_time(votequorum_quorate{${clusters}}[2m]) == 0
     and ignoring (alertmanager) votequorum_alerts_pending
   )`;
 }

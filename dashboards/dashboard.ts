@@ -91,10 +91,11 @@ export function dashboardJson(dashboard: Dashboard): GrafanaDashboard {
     annotations: {
       list: isOfOneCluster
         ? [
-            mark("Quorum lost", "quorum_loss", colours.bad),
             mark("Quorum gained", "quorum_gain", colours.good),
             mark("Node reset", "reset", colours.unreachable),
             expectedVotesMark,
+            // Grafana draws the last mark on top. In a long time range, a loss shares its pixel with what follows it.
+            mark("Quorum lost", "quorum_loss", colours.bad),
           ]
         : [],
     },

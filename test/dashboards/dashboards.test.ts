@@ -139,7 +139,10 @@ test(
     // Sent by node1 itself, not by a rule.
     const [alert = "", ...others] = answers.get("cluster: Firing alerts") ?? [];
     assert.match(alert, /^CorosyncQuorumLost shop node1 critical /);
-    assert.deepEqual(others, ["shop Unknown: the rules are not loaded 1"]);
+    assert.deepEqual(
+      others.map((row) => row.replace(/ +/g, " ")),
+      ["shop Unknown: the rules are not loaded 1"],
+    );
 
     const lastLoss = answers.get("cluster: Last quorum loss");
     await prometheus.powerOff(1);

@@ -160,6 +160,10 @@ test("the list of clusters is read only when the dashboard is opened, and has th
 });
 
 // Each annotation that is not hidden has a switch, and four of them take a second line on a laptop.
+test("the mark of a quorum loss is the last annotation, which Grafana draws over the others", () => {
+  assert.equal(cluster.annotations.list.at(-1)?.name, "Quorum lost");
+});
+
 test("annotations have no switches", () => {
   for (const { name, hide } of cluster.annotations.list) assert.ok(hide, name);
 });

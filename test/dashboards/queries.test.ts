@@ -2,7 +2,7 @@
 import { test } from "node:test";
 import { assertRuleTests, WITH_PUSH_RULES, WITHOUT_PUSH_RULES } from "../alerts/promtool.ts";
 import { rulesFile } from "./rules.ts";
-import { cluster, fleet, interpolate, queryOf, seriesShownIn, stateOf } from "./shipped.ts";
+import { cluster, fleet, interpolate, queryOf, stateOf, seriesShownIn } from "./shipped.ts";
 
 /** Series with one value per minute, and what a query returns for them after 20 minutes. */
 function assertQuery(
@@ -38,10 +38,18 @@ test("the fleet dashboard lists every quorum device that is down, and the cluste
     'corosync_qnetd_up{instance="other"}': "1 0x19",
   };
   const down = (instance: string) => ({
-    [`{alertname="CorosyncQnetdDown",instance="${instance}",severity="warning"}`]: 60_000,
+    [`{alertname="CorosyncQnetdDown",instance="${instance}",node_name=" ",severity="warning"}`]: 60_000,
   });
   assertQuery(queryOf(fleet, "Firing alerts"), input, { ...down("used"), ...down("other") });
   assertQuery(queryOf(cluster, "Firing alerts"), input, down("used"));
+});
+
+test("the table of alerts keeps its columns while there is no alert, or Grafana would later cut off their texts", () => {
+  assertQuery(
+    `group without (note) (${seriesShownIn(cluster, "Firing alerts")})`,
+    { 'votequorum_up{cluster_name="shop"}': "1x20", 'votequorum_quorate{cluster_name="shop"}': "1x20" },
+    { '{node_name=" ",severity=" "}': 1 },
+  );
 });
 
 test("the fleet shows the lowest token headroom of the time range, and none for exporters that do not measure it", () => {
