@@ -50,6 +50,21 @@ test("corosync counts as hanging 100 ms after poll interval plus timeout, counte
   assert.match(corosync.log.slice(1).join("\n"), /^warn .*"TIMEOUT"\}$/);
 });
 
+test("an answer that is still queued when the time runs out prevents the timeout", async (t) => {
+  const { corosync, timeouts } = start(t);
+  await corosync.pass(3_000);
+  t.mock.method(corosync.votequorum(), "take", () => [poll(3_050, [1, 2, 3])], { times: 1 });
+  await corosync.pass(100);
+  assert.deepEqual(timeouts(), []);
+});
+
+test("a slow log does not move the time of a timeout past an answer that arrives meanwhile", async (t) => {
+  const { corosync, timeouts } = start(t);
+  t.mock.method(corosync.deps.log, "warn", () => corosync.skip(1_000));
+  await corosync.pass(3_100);
+  assert.deepEqual(timeouts(), [3_100]);
+});
+
 test("a corosync that is gone does not count as hanging while the addon waits up to 10 s to connect again", async (t) => {
   const { corosync, timeouts } = start(t);
   await corosync.votequorum().send(exit);

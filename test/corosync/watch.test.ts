@@ -119,28 +119,6 @@ test("after the exporter was paused, it waits a full timeout again before it rep
   assert.ok(at.monotonicMs - resumedMs > 0.9 * TIMEOUT_MS);
 });
 
-test("an answer that arrives while a timeout is being reported is dated after that timeout", async (t) => {
-  await using standin = await startStandin();
-  const { answers, calls } = standin;
-  const hangFile = join(folderOf(t), "hang");
-  const corosync = watched(standin.start([...watchArguments, hangFile, "hang-at-timeout"]));
-  await corosync.next("poll");
-  const getinfo = answers["votequorum_getinfo"] ?? hangs;
-  const polls = () => calls.filter((call) => call === "votequorum_getinfo 0").length;
-  const pollsBefore = polls();
-  answers["votequorum_getinfo"] = hangs;
-  await until("a poll hangs", () => polls() > pollsBefore);
-  writeFileSync(hangFile, "");
-  await corosync.next("log", ({ message }) => message.includes("does not answer"));
-  answers["votequorum_getinfo"] = getinfo;
-  standin.answerHanging(CS_ERR_TRY_AGAIN);
-  await until("an answer is queued", () => polls() > pollsBefore + 3);
-  rmSync(hangFile);
-  const timeout = await corosync.next("timeout");
-  const answer = await corosync.next("poll");
-  assert.ok(timeout.at.monotonicMs <= answer.at.monotonicMs);
-});
-
 test("a poll that is answered while the exporter is paused keeps the time at which it was sent", async () => {
   await using standin = await startStandin();
   const { answers } = standin;

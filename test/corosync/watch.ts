@@ -13,7 +13,6 @@ const logs =
   (level: string) =>
   (fields: object | string, message = fields) => {
     write({ kind: "log", level, message });
-    if (process.argv[3] === "hang-at-timeout" && JSON.stringify(fields).includes("TIMEOUT")) hang();
   };
 const log = { debug: logs("debug"), info: logs("info"), warn: logs("warn"), error: logs("error") };
 
@@ -34,11 +33,9 @@ const corosync = watchCorosync(
   },
 );
 process.on("SIGTERM", () => void corosync.close());
-process.on("SIGUSR2", hang);
-
-/** Hangs like a main thread that waits for a stuck disk, as long as the file exists. The native threads keep running. */
-function hang(): void {
+// Hangs like a main thread that waits for a stuck disk, as long as the file exists. The native threads keep running.
+process.on("SIGUSR2", () => {
   log.info("Hanging");
   const nothing = new Int32Array(new SharedArrayBuffer(4));
   while (existsSync(process.argv[2] ?? "")) Atomics.wait(nothing, 0, 0, 10);
-}
+});
