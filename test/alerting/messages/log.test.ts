@@ -108,3 +108,12 @@ test("without a node list, a node that corosync no longer lists gets no all-clea
   };
   assert.deepEqual([1, 0].map(allClearWith), [undefined, "shop: node3 was removed"]);
 });
+
+test("a dead quorum device that is removed is not said to vote again, although it stays registered", () => {
+  const current = currentQuorumState(healthyState, at(1_000)) ?? assert.fail();
+  const view = { ...healthy, quorum: { ...current, qdevice: { ...current.qdevice, isRegistered: true } } };
+  const dead = { subject: "qdevice", name: "the quorum device", kind: "qdevice", firingSinceMs: 0 } as const;
+  const { log } = step(emptyMessageLog, "fault", { ...view, symptoms: [dead] }, 0);
+  const later = step(log, "all-clear", view, MINUTE).log;
+  assert.equal(step(later, "all-clear", view, 10 * MINUTE).text?.title, "shop: the quorum device was removed");
+});
