@@ -95,6 +95,10 @@ export const upkeepAdviceRows: readonly Row[] = [
       await keepingQuorum(listed(), async () => {
         await change({ links: 2 });
         await untilConnected(old);
+        await stage.write({ replace: [`${old}\n`, `${moved}\n`] });
+        await assert.rejects(first.run("corosync-cfgtool -R"));
+        await says(first, "doctor", new RegExp(`${moved} instead of ${old} .* Put the old address back first`));
+        await change({ replace: ["", ""] });
         await change({ links: 1 });
         await first.run(`ip address add ${moved}/24 dev $(ip -o address show to ${old} | cut -d' ' -f2)`);
         await change({ links: 2, replace: [`${old}\n`, `${moved}\n`] });
