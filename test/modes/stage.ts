@@ -114,7 +114,11 @@ export async function startStage(mode: Mode, initial: Partial<Settings> = {}): P
     write,
     reload,
     async change(changes) {
-      const steps = sectionOf("runbooks/CorosyncConfigMismatch.md", "Change corosync.conf");
+      // The steps for Proxmox VE come first, and do not apply to the lab.
+      const steps = sectionOf("runbooks/CorosyncConfigMismatch.md", "Change corosync.conf").replace(
+        /^.*Elsewhere:/s,
+        "",
+      );
       await write(changes);
       await first.run(commandIn(steps, "corosync -t"));
       await reload(commandIn(steps, "corosync-cfgtool"));
