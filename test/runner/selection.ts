@@ -28,7 +28,7 @@ export const thoroughFiles: readonly RegExp[] = [
   /^test\/alerting\/delivery\/(alertmanager-failures|relabelling|send-lock|silence|webhook)\.test/,
   /^test\/alerting\/messages\/(examples|histories|judge)\.test/,
   /^test\/alerting\/rules\/saved\.test/,
-  /^test\/alerts\/(findings|pages|rules|setups|sites)\.test/,
+  /^test\/alerts\/(findings|pages|restarts|rules|setups|sites|split-brain)\.test/,
   /^test\/commands\/(commands|ok-to-stop|system-log\/evidence|test-alert)\.test/,
   /^test\/config\/(client\/http-client|receivers\/receivers-file|web\/web-config)\.test/,
   /^test\/corosync\/(cluster|versions|watch)\.test/,
