@@ -12,7 +12,7 @@ export const ROOT = fileURLToPath(new URL("../..", import.meta.url));
 
 /** The Markdown files of the manual, and those beside the README, the code and the tests. */
 export function readPages(): readonly Page[] {
-  const below = ["docs", "demo", "lab", "src", "test"].flatMap((folder) =>
+  const below = ["alerts", "docs", "demo", "lab", "src", "test"].flatMap((folder) =>
     readdirSync(join(ROOT, folder), { recursive: true, encoding: "utf8" }).map((path) => join(folder, path)),
   );
   return [...readdirSync(ROOT), ...below]
