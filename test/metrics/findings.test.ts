@@ -66,3 +66,9 @@ test("expected_votes is a warning if exactly half of the votes are enough for qu
   const read = { ...config([1, 2, 3, 4]), quorum: { "quorum.expected_votes": "3" } };
   assert.ok((await findingsAfter([{ ...cmap(1100), config: read }])).includes("expected-votes-overridden warning 1"));
 });
+
+test("a code that holds with two severities has that of the first finding, because the worst comes first", async () => {
+  const [finding = assert.fail()] = configFindings(["A typo."]);
+  const exporterFindings = () => [finding, { ...finding, severity: "info" } as const];
+  assert.deepEqual(await findingsAfter([cmap(1100)], { exporterFindings }), ["config-invalid warning 1"]);
+});
