@@ -3,7 +3,7 @@ import type { Change } from "../../state/quorum/change.ts";
 import type { Instant } from "../../instant.ts";
 import type { CurrentQuorum } from "../../state/quorum/current.ts";
 import { isDownSinceReset } from "../../state/health/down-reason.ts";
-import { quorumFindingTexts, nonMemberNames, nonMemberIds, quorumSummaryText } from "../../state/health/explain.ts";
+import { findingsAboutQuorum, nonMemberNames, nonMemberIds, quorumSummaryText } from "../../state/health/explain.ts";
 import type { Severity } from "../../state/health/finding.ts";
 import { hasFlag } from "../../state/quorum/flags.ts";
 import { ownClusterAndNodeName } from "../../state/quorum/names.ts";
@@ -197,7 +197,8 @@ function describeQuorumLoss(
   const sentences = [`${subject}: ${quorumSummaryText(quorum)}.`];
   if (!quorum.quorate) sentences.push("Its services are blocked, and it may be fenced.");
   if (absent.length > 0) sentences.push(`Missing: ${nodeListText(absent, state)}.`);
-  const findings = quorumFindingTexts(state, quorum, now);
+  // The next steps are left out, because they can stop services, and may be wrong by the time that the alert is read.
+  const findings = findingsAboutQuorum(state, quorum, now).map(({ message }) => message);
   return [
     ...sentences,
     ...explainer.whyMissing(nonMemberIds(quorum), state),

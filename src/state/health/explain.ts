@@ -56,19 +56,12 @@ export function detectAllFindings(
   ]);
 }
 
-/**
- * The findings about quorum as text. Those about the ring are left out, because their figures would change an alert every
- * second. So are the next steps, which can stop services and may be wrong by the time that an alert is read.
- */
-export function quorumFindingTexts(state: State, quorum: CurrentQuorum, now: Instant): readonly string[] {
-  return findingsAboutQuorum(state, quorum, now, []).map(({ message }) => message);
-}
-
-function findingsAboutQuorum(
+/** Alerts use only these findings, because the figures of those about the ring would change an alert every second. */
+export function findingsAboutQuorum(
   state: State,
   quorum: CurrentQuorum,
   now: Instant,
-  absences: readonly MissingNodesReason[],
+  absences: readonly MissingNodesReason[] = [],
 ): readonly Finding<FindingCode>[] {
   const config = currentConfig(state, now);
   const stats = currentStats(state, now);

@@ -5,7 +5,8 @@ import { currentQuorumState } from "../../../src/state/quorum/current.ts";
 import type { ClusterConfig } from "../../../src/state/cmap/cluster-config.ts";
 import type { CmapStats, KnetLink } from "../../../src/state/cmap/cmap-stats.ts";
 import type { CorosyncEvent, NodeInfo } from "../../../src/state/quorum/corosync-event.ts";
-import { quorumFindingTexts, nonMemberNames, quorumSummaryText } from "../../../src/state/health/explain.ts";
+import { findingsAboutQuorum, nonMemberNames, quorumSummaryText } from "../../../src/state/health/explain.ts";
+import { findingText } from "../../../src/state/health/finding.ts";
 import { flagBits } from "../../../src/state/quorum/flags.ts";
 import { at, cmap, config, healthy, membership, poll, run } from "../quorum/events.ts";
 
@@ -46,7 +47,7 @@ function said(facts: Facts): string {
   const shown = currentQuorumState(state, at(LOST_MS + 1));
   assert.ok(shown !== undefined);
   const absent = nonMemberNames(shown).join(", ");
-  const known = quorumFindingTexts(state, shown, at(LOST_MS + 1));
+  const known = findingsAboutQuorum(state, shown, at(LOST_MS + 1)).map(findingText);
   return [`${quorumSummaryText(shown)}.`, absent && `Missing: ${absent}.`, ...known]
     .filter((text) => text !== "")
     .join(" ");
@@ -107,7 +108,7 @@ test("if a peer's higher expected votes raise the quorum, the status text gives 
   const shown = currentQuorumState(state, at(2000));
   assert.ok(shown !== undefined);
   assert.match(quorumSummaryText(shown), /2 of 3 votes, 3 needed/);
-  assert.match(quorumFindingTexts(state, shown, at(2000)).join(), /another node expected 4/);
+  assert.match(findingsAboutQuorum(state, shown, at(2000)).map(findingText).join(), /another node expected 4/);
 });
 
 test("an expected_votes that differs from the node list is reported, with a split brain warning if two halves could both get quorum", () => {
