@@ -54,6 +54,7 @@ const line = fc
       hasCrashed: flag,
       quorate: flag,
       members: [1, 2],
+      sides: [[1], [2, 3]],
       previous: { clusterName: "old", nodeId: 1 },
       current: { clusterName: "prod", nodeId: 1 },
       isFromJournal: flag,
