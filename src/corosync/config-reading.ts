@@ -30,7 +30,8 @@ export type CmapKeyReader = (map: CmapName, names: readonly string[]) => Promise
 export interface ConfigReading extends CmapReply {
   /** The values of `changeIndicatorKeys`, as of the last complete read. */
   readonly changes: CmapReply;
-  readonly seenNodeIds: readonly number[];
+  /** The nodes that this reading has taken into account: those of the node list, and those that votequorum knew. */
+  readonly nodeIds: readonly number[];
 }
 
 /** Everything is read again this often, to notice keys that are set by hand and that corosync ignores. */
@@ -61,8 +62,10 @@ export async function readCmapConfig(
     if (values === undefined) return undefined;
     // A reload can come between any two requests, so check that the configuration has not changed during this read.
     const after = await ask("icmap", changeIndicatorKeys);
-    if (after && isDeepStrictEqual(after.values, before.values))
-      return { at: after.at, values: { ...values, ...after.values }, changes: after, seenNodeIds };
+    if (after && isDeepStrictEqual(after.values, before.values)) {
+      const nodeIds = [...configuredNodes(values).map(({ nodeId }) => nodeId), ...seenNodeIds];
+      return { at: after.at, values: { ...values, ...after.values }, changes: after, nodeIds };
+    }
     before = after;
   }
   return undefined;
@@ -75,7 +78,7 @@ function isCachedConfigCurrent(
 ): boolean {
   const { changes } = last;
   return (
-    seenNodeIds.every((nodeId) => last.seenNodeIds.includes(nodeId)) &&
+    seenNodeIds.every((nodeId) => last.nodeIds.includes(nodeId)) &&
     isDeepStrictEqual(values, changes.values) &&
     at.monotonicMs - changes.at.monotonicMs < COMPLETE_READ_INTERVAL_MS
   );

@@ -1,7 +1,7 @@
 // cmap is read with few requests, and no change of a link or setting waits for that.
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { type ClusterConfig, parseClusterConfig } from "../../src/state/cmap/cluster-config.ts";
+import { changeIndicatorKeys, type ClusterConfig, parseClusterConfig } from "../../src/state/cmap/cluster-config.ts";
 import { type CmapKeyReader, type ConfigReading, readCmapConfig } from "../../src/corosync/config-reading.ts";
 import { readCmapStats, type StatsReading } from "../../src/corosync/stats-reading.ts";
 import { type SyncState, syncStateAfterMembershipCount } from "../../src/corosync/sync.ts";
@@ -67,6 +67,22 @@ test("a reload at any point during a read of cmap gives the old or the new node 
   }
   const kept = "2 10.0.0.2 10.0.1.2,3 10.0.0.3 10.0.1.3";
   assert.deepEqual([...seen], [kept, `1 10.0.0.1 10.0.1.1,${kept}`]);
+});
+
+test("the configuration is not read again when votequorum first reports nodes that the node list has", async () => {
+  const values = cmapOf(3);
+  const requestsFor = async (last: ConfigReading, seenNodeIds: readonly number[]) => {
+    let requests = 0;
+    const counting = asking(() => {
+      requests += 1;
+      return values;
+    });
+    await readCmapConfig(counting, last, true, seenNodeIds);
+    return requests;
+  };
+  const beforeFirstPoll = await configOf(() => values);
+  assert.equal(await requestsFor(beforeFirstPoll, [1, 2, 3]), changeIndicatorKeys.length);
+  assert.ok((await requestsFor(beforeFirstPoll, [1, 2, 3, 4])) > changeIndicatorKeys.length);
 });
 
 test("a configuration that changes during every read is not reported", async () => {

@@ -8,6 +8,7 @@ import { type Exporter, startExporter, untilConfigured } from "../../../lab/expo
 import { runCommand } from "../../../lab/launcher.ts";
 import { kill } from "../../../lab/process.ts";
 import { writeLayout } from "../../../lab/reload.ts";
+import type { Scrape } from "../../../lab/samples.ts";
 import { until } from "../../../lab/until.ts";
 import { requestsPerSecond } from "../../../lab/usage.ts";
 import { privateMiB } from "../../bench/measure.ts";
@@ -133,8 +134,12 @@ test("during corosync reloads and freezes, the exporter causes no leak or extra 
 test("with three nodes, corosync serves about 20 requests a second for the exporter", async (t) => {
   await using cluster = await startCluster({ nodes: 3, timers: "default" });
   const node = cluster.node(1);
-  const { service } = await watch(node);
-  const rate = await requestsPerSecond(node, service, 15_000);
+  const exporter = await watch(node);
+  // The exporter can read cmap twice as it connects, which is not part of the steady rate.
+  const pings = (scrape: Scrape) => scrape.all("corosync_knet_link_pings_sent_total").at(0)?.value ?? 0;
+  const pingsAtStart = pings(await exporter.scrape());
+  await exporter.shows("a later read of the statistics", (scrape) => pings(scrape) > pingsAtStart);
+  const rate = await requestsPerSecond(node, exporter.service, 15_000);
   t.diagnostic(`${rate.toFixed(1)} requests per second`);
   // The time can include one more read.
   assert.ok(rate > 0 && rate < 25, String(rate));
