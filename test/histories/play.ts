@@ -40,10 +40,13 @@ export async function play(
   const faults = schedule(history.faults);
   const all = [...faults, lastCut(history, faults)];
   const times = new Set(all.flatMap(({ fromMs, untilMs }) => [fromMs, untilMs]));
+  // A quick series of faults must not put off the first poll after each, because only a poll shows that membership has
+  // settled.
+  const firstPolls = [...times].map((ms) => ms + Math.min(...pollsAfterSeconds) * 1_000);
   for (const nextMs of [...times].sort((a, b) => a - b)) {
     const ms = clock.nowMs();
     world.inject(all.filter((each) => each.fromMs <= ms && ms < each.untilMs));
-    for (const pollMs of pollsBetween(ms, nextMs, pollsAfterSeconds)) {
+    for (const pollMs of pollsBetween(ms, nextMs, pollsAfterSeconds, firstPolls)) {
       await clock.runUntil(pollMs);
       world.poll();
     }
@@ -53,12 +56,19 @@ export async function play(
   return world.recording();
 }
 
-function pollsBetween(fromMs: number, untilMs: number, afterSeconds: readonly number[]): readonly number[] {
+function pollsBetween(
+  fromMs: number,
+  untilMs: number,
+  afterSeconds: readonly number[],
+  firstPolls: readonly number[],
+): readonly number[] {
   const isLong = untilMs - fromMs > TOLD_WITHIN_MS;
-  return [
-    ...afterSeconds.map((seconds) => fromMs + seconds * 1_000).filter((ms) => ms < untilMs),
+  const polls = new Set([
+    ...firstPolls,
+    ...afterSeconds.map((seconds) => fromMs + seconds * 1_000),
     ...(isLong ? POLLS_BEFORE_MS.map((ms) => untilMs - ms) : []),
-  ].sort((a, b) => a - b);
+  ]);
+  return [...polls].filter((ms) => ms > fromMs && ms < untilMs).sort((a, b) => a - b);
 }
 
 function lastCut({ nodes }: History, faults: readonly Injection[]): Injection {

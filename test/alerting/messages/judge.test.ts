@@ -147,3 +147,8 @@ for (const [situation, history] of Object.entries({
     assert.match(found, /urgent means now: .* node3 at 106.6 s/);
   });
 }
+
+test("the judge allows an all-clear after a mistaken reset only if that message has called a node missing", async () => {
+  const history = historyOf(5, ["kill exporter", [1], 100, 200], ["reboot", [1], 110, 150], ["reboot", [3], 120, 500]);
+  assert.match(await objections(history, replace("Still missing: node3.\n", "")), /planned work is silent/);
+});

@@ -20,11 +20,17 @@ export function judgeMessages(played: Played): readonly string[] {
   const { recording, messages } = played;
   const nodeIds = nodeIdsOf(recording);
   // Whether it names the right nodes is a matter of statements.ts.
-  const isFalseReset = ({ text, ms }: Word) =>
-    text.includes(" reset and ") && nodeIds.some((nodeId) => isMistakenForReset(recording, nodeId, ms));
+  const isFalseReset = (title: string, ms: number) =>
+    title.includes(" reset and ") && nodeIds.some((nodeId) => isMistakenForReset(recording, nodeId, ms));
+  // If such a message has called a stopped node missing, its reader has to be told that the node is back.
+  const endsFalseReset = ({ isOpen, ms }: Word) => {
+    const previous = messages.findLast((message) => message.ms < ms);
+    return !isOpen && previous?.body.includes("Still missing") === true && isFalseReset(previous.title, previous.ms);
+  };
+  const isExcused = (word: Word) => isFalseReset(word.text, word.ms) || endsFalseReset(word);
   const words = messages
     .flatMap((message) => wordsOf(message, nodeIds))
-    .filter((word, index, all) => !isFalseReset(word) || all.slice(0, index).some(({ isOpen }) => isOpen));
+    .filter((word, index, all) => !isExcused(word) || all.slice(0, index).some(({ isOpen }) => isOpen));
   const lost = played.lost.flatMap((message) => wordsOf(message, nodeIds));
   const phone: Told = { name: PHONE, kind: "phone", words, lost };
   return [
