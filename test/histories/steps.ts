@@ -21,7 +21,7 @@ const nodeSteps: Readonly<Record<string, Step>> = {
   off: { begins: "reset" },
   "boot-host": { begins: "stop corosync", ends: ["reset", "reboot", ...network] },
   shutdown: { begins: "reboot" },
-  boot: { ends: ["reset", "reboot", "kill exporter", ...network, ...corosync] },
+  boot: { ends: ["reset", "reboot", "kill exporter", "stop qdevice", ...network, ...corosync] },
   kill: { begins: "crash corosync" },
   stop: { begins: "stop corosync" },
   start: { ends: corosync },

@@ -37,6 +37,7 @@ interface ProblemPhrases {
 const RUN_WHY_ADVICE = 'Run "votequorum-exporter why" on any node.';
 const RUN_DOCTOR_ADVICE = 'Run "votequorum-exporter doctor" on any node.';
 const RUN_STATUS_ADVICE = 'Run "votequorum-exporter status --cluster" to see the present state.';
+const CHECK_DATA_ADVICE = "Check the data to which both sides could write.";
 const MAX_NAMES_IN_TITLE = 3;
 
 const WAS_AWAY_PHRASE = { one: "was away", many: "were away" };
@@ -145,6 +146,7 @@ export function allClearText(
   return buildMessageText(view, allClearTitle(problems, { isWhole, isLate }, view), [
     ...cleanStopLine(over, view),
     ...historySentences(problems, view),
+    ...(problems.some(({ kind }) => kind === "split-brain") ? [CHECK_DATA_ADVICE] : []),
     ...(missing.length > 0 ? [`Still missing: ${missing.join(", ")}.`] : []),
     ...(remaining.length > 0 ? [`Not over: ${listText(remaining)}.`] : []),
     ...(remaining.length > 0 ? ['Do not stop a node before "votequorum-exporter ok-to-stop" allows it.'] : []),
@@ -243,11 +245,7 @@ function problemDetailSentences(
   const votes = `${quorum.totalVotes} of ${quorum.expectedVotes} votes`;
   const absent = missingNodeNames(view);
   const missing = absent.length > 0 ? [`Missing: ${absent.join(", ")}.`] : [];
-  const status = [
-    `The cluster has ${quorumText(view)} with ${votes}.`,
-    ...(quorum.nodeFailuresTolerated === 0 ? ["The next failure stops it."] : []),
-    ...missing,
-  ];
+  const status = [...remainingQuorumSentences(votes, view), ...missing];
   const isAlone = problems.length === 1;
   // Say how and when the nodes left only if they were observed throughout. Otherwise one may have come back and left
   // again.
@@ -270,6 +268,16 @@ function problemDetailSentences(
     case "split-brain":
       return view.splitBrainSides === undefined ? [] : [splitBrainSentence(view.splitBrainSides)];
   }
+}
+
+/** With two_node, the missing node may have quorum too and be the one that survives, so a node speaks only for itself. */
+function remainingQuorumSentences(votes: string, view: ClusterView): readonly string[] {
+  const hasQuorum = `has ${quorumText(view)} with ${votes}.`;
+  if (isTwoNode(view)) return [`${view.self.name} ${hasQuorum}`];
+  return [
+    `The cluster ${hasQuorum}`,
+    ...(view.quorum?.nodeFailuresTolerated === 0 ? ["The next failure stops it."] : []),
+  ];
 }
 
 function quorumText({ forcedVotes }: ClusterView): string {

@@ -52,8 +52,14 @@ function rowsFor({ name, nodes, mode }: SmallCluster): readonly Row[] {
   }[name];
   const forcedIds = { "two-node": [], device: [2], plain: [1, 2], three: [2] }[name];
   const shutDownInTurn = all.toReversed().flatMap((id) => [`shutdown ${id}`, "wait 10"]);
-  // Without two_node or a device, the last node is left without quorum.
-  const afterShutdown = mode === undefined ? [lost("node1"), ALL_BACK] : [];
+  // Only with two_node does the last node keep quorum to the end. With a device, it loses quorum between the stops of
+  // corosync-qdevice and corosync, which can be too short for an urgent message, or even for corosync to report it.
+  const afterShutdown = {
+    "two-node": [],
+    device: [`(${lost("node1")}${ALL_BACK}|${normal("node1 had no quorum and is back")})?`],
+    plain: [lost("node1"), ALL_BACK],
+    three: [lost("node1"), ALL_BACK],
+  }[name];
   return [
     {
       name: "cut",
@@ -106,6 +112,12 @@ function rowsFor({ name, nodes, mode }: SmallCluster): readonly Row[] {
       steps: [...shutDownInTurn, "wait 30", `boot 1 ${others}`, CALM],
       story: afterShutdown,
     },
+    ...withDevice({
+      name: "slow-stop",
+      what: "all nodes are shut down in turn, and the last stops corosync 5 s after corosync-qdevice",
+      steps: ["shutdown 2", "wait 10", "stop-qdevice 1", "wait 5", "shutdown 1", "wait 30", "boot 1 2", CALM],
+      story: [lost("node1"), ALL_BACK],
+    }),
     {
       name: "alone",
       what: "after a power failure, node1 boots alone and has no quorum",

@@ -167,7 +167,12 @@ const sentences: readonly Statement[] = [
   },
   {
     form: `The cluster has quorum with ${VOTES}`,
-    isTrue: (scene, votes) => mayHaveQuorum(own(scene)) && hasVotes(scene, votes),
+    isTrue: (scene, votes) => mayHaveQuorum(own(scene)) && hasVotes(scene, votes) && !isTwoNode(scene),
+  },
+  {
+    form: String.raw`node(\d+) has quorum with ${VOTES}`,
+    isTrue: (scene, id, votes) =>
+      Number(id) === scene.message.sender && mayHaveQuorum(own(scene)) && hasVotes(scene, votes),
   },
   {
     form: "The next failure stops it",
@@ -175,7 +180,7 @@ const sentences: readonly Statement[] = [
   },
   {
     form: "With two_node, a node that is only cut off keeps quorum too|Fencing should settle that, and can hit either node",
-    isTrue: (scene) => own(scene).votes.expected === 2 && own(scene).votes.needed === 1,
+    isTrue: isTwoNode,
   },
   { form: `This has lasted for at least (${DURATION})`, isTrue: hasLasted },
   { form: `(?:Missing|Still missing): (${NODES})`, isTrue: (scene, names) => isSame(nodesIn(names), missing(scene)) },
@@ -209,6 +214,7 @@ const sentences: readonly Statement[] = [
     form: String.raw`The cluster had a split brain(?: (\d+) times)?`,
     isTrue: (scene, count = "1") => countPeriods(scene, isSplit) >= Number(count) && !lately(scene, isSplit, 0),
   },
+  { form: "Check the data to which both sides could write", isTrue: (scene) => countPeriods(scene, isSplit) > 0 },
   { form: "Do not reconnect the partitions yet", isTrue: hasSplitLasted },
   {
     form: String.raw`Expected votes are (\d+) instead of the (\d+) in corosync\.conf, as after .*`,
@@ -381,6 +387,11 @@ function mayHaveQuorum({ isQuorate, hasEnoughVotes }: ModelFacts): boolean {
 
 function mayLackQuorum({ isQuorate, hasEnoughVotes }: ModelFacts): boolean {
   return !isQuorate || !hasEnoughVotes;
+}
+
+function isTwoNode(scene: Scene): boolean {
+  const { expected, needed } = own(scene).votes;
+  return expected === 2 && needed === 1;
 }
 
 function hasVotes(scene: Scene, text: string): boolean {
