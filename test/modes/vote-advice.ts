@@ -140,7 +140,10 @@ export const voteAdviceRows: readonly Row[] = [
     async play(stage) {
       const { listed, first } = stage;
       const section = sectionOf("operate/maintenance.md", "A node in maintenance for longer than 10 minutes");
-      assert.match(section, /more than two nodes, no quorum device and no options in `quorum`, .* `quorum_votes: 0`/);
+      assert.match(
+        section,
+        /more than two nodes including the spare, no quorum device and no options in `quorum`, .* `quorum_votes: 0`/,
+      );
       await keepingQuorum([first], async () => {
         await stage.change({ votes: listed().map((node) => Number(node !== listed().at(-1))) });
         await assertNormal(stage);
