@@ -142,7 +142,7 @@ export const voteAdviceRows: readonly Row[] = [
       const section = sectionOf("operate/maintenance.md", "A node in maintenance for longer than 10 minutes");
       assert.match(
         section,
-        /more than two nodes including the spare, no quorum device and no options in `quorum`, .* `quorum_votes: 0`/,
+        /`quorum_votes: 0`.* only with more than two nodes .* no quorum device, and nothing but `provider`/,
       );
       await keepingQuorum([first], async () => {
         await stage.change({ votes: listed().map((node) => Number(node !== listed().at(-1))) });
