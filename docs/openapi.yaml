@@ -1526,7 +1526,7 @@ components:
             - time
             - kind
             - sides
-          description: This partition and another have both had quorum for a minute, according to the exporters there
+          description: This partition and another have both had quorum for 30 seconds, according to the exporters there
         - type: object
           properties:
             id:

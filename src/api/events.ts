@@ -92,7 +92,7 @@ export const eventSchemas: EventSchemas = {
   ),
   "votes-restored": eventSchemaOfKind("votes-restored", {}),
   "split-brain-seen": described(
-    "This partition and another have both had quorum for a minute, according to the exporters there",
+    "This partition and another have both had quorum for 30 seconds, according to the exporters there",
     eventSchemaOfKind("split-brain-seen", {
       sides: described("The node IDs of each partition", v.array(v.array(countSchema))),
     }),

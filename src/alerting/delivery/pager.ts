@@ -126,7 +126,7 @@ export function createPager(firstConfig: ReceiversConfig, deps: PagerDeps): Page
     nowMs,
     onError,
     onAnswered: evaluateAgain,
-    onLasting: (sides) => deps.record?.({ kind: "split-brain-seen", at: now(), sides }),
+    onConfirmed: (sides) => deps.record?.({ kind: "split-brain-seen", at: now(), sides }),
   });
   const resetWatch = createResetWatch({ askStatus, nowMs, onError });
 

@@ -13,6 +13,11 @@ const CONFIRM_INTERVAL_MS = 5_000;
 /** With two_node both sides have quorum until one is fenced, which needs no person. Prometheus' rule waits as long. */
 const LASTING_AFTER_MS = 60_000;
 /**
+ * Each node counts from its own first answer, and the side that sends the message may be the one that is then powered
+ * off. So the journal gets a split brain two queries before it lasts.
+ */
+const CONFIRMED_AFTER_MS = LASTING_AFTER_MS - 2 * QUERY_INTERVAL_MS;
+/**
  * A split brain that shows again within this time is the same one. Otherwise a lost answer, a restart of an exporter or
  * a flapping node would keep it from ever lasting.
  */
@@ -28,7 +33,8 @@ interface ObservedSplitBrain {
 /** The times of one split brain, on the monotonic clock. */
 interface Episode {
   readonly sinceMs: number;
-  readonly isLasting: boolean;
+  /** From the first answer that showed it to the latest. */
+  readonly lengthMs: number;
   /** Set while it does not show. */
   readonly unseenSinceMs?: number;
 }
@@ -40,14 +46,14 @@ interface SplitBrainWatch {
 }
 
 interface SplitBrainWatchDeps extends Omit<PeerWatchDeps, "receivers"> {
-  /** Called when answers have confirmed a split brain, or no longer do. */
+  /** Called when answers show a split brain, or no longer do. */
   readonly onAnswered: () => void;
-  /** Called once for each split brain that lasts. */
-  readonly onLasting: (sides: readonly PartitionIds[]) => void;
+  /** Called once for each split brain that has gone on for long enough to be recorded. */
+  readonly onConfirmed: (sides: readonly PartitionIds[]) => void;
 }
 
 export function createSplitBrainWatch(deps: SplitBrainWatchDeps): SplitBrainWatch {
-  const { askStatus, nowMs, onAnswered, onLasting, onError } = deps;
+  const { askStatus, nowMs, onAnswered, onConfirmed, onError } = deps;
   /** The members of this partition, or undefined unless the cluster works here. */
   let ownSide: PartitionIds | undefined;
   /** The members that the missing nodes have last reported, for those on which the cluster works. */
@@ -61,9 +67,9 @@ export function createSplitBrainWatch(deps: SplitBrainWatchDeps): SplitBrainWatc
   }
 
   function noteSeen(): void {
-    const { sinceMs = nowMs(), isLasting: wasLasting = false } = episode ?? {};
-    episode = { sinceMs, isLasting: nowMs() - sinceMs >= LASTING_AFTER_MS };
-    if (episode.isLasting && !wasLasting) onLasting(sides());
+    const { sinceMs = nowMs(), lengthMs: earlierLengthMs = 0 } = episode ?? {};
+    episode = { sinceMs, lengthMs: nowMs() - sinceMs };
+    if (earlierLengthMs < CONFIRMED_AFTER_MS && episode.lengthMs >= CONFIRMED_AFTER_MS) onConfirmed(sides());
   }
 
   function noteUnseen(): void {
@@ -100,7 +106,7 @@ export function createSplitBrainWatch(deps: SplitBrainWatchDeps): SplitBrainWatc
     },
     current() {
       const found = sides();
-      return found.length > 0 ? { sides: found, isLasting: episode?.isLasting === true } : undefined;
+      return found.length > 0 ? { sides: found, isLasting: (episode?.lengthMs ?? 0) >= LASTING_AFTER_MS } : undefined;
     },
   };
 }

@@ -21,7 +21,7 @@ export type ChangePayload =
   | { readonly kind: "expected-votes-changed" | "total-votes-changed"; readonly from: number; readonly to: number }
   /** The votes let fewer nodes have quorum than corosync.conf requires, or no longer do. */
   | { readonly kind: "votes-forced" | "votes-restored" }
-  /** Exporters have reported for a minute that each of these partitions works. corosync itself cannot show that. */
+  /** Exporters have reported for 30 seconds that each of these partitions works. corosync itself cannot show that. */
   | { readonly kind: "split-brain-seen"; readonly sides: readonly (readonly number[])[] }
   | ({ readonly kind: "node-joined" } & MemberEventFields)
   | ({

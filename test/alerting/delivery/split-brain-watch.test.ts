@@ -43,7 +43,7 @@ async function after(...rounds: readonly Round[]) {
     },
     nowMs: () => round * ROUND_MS,
     onAnswered: () => undefined,
-    onLasting: (sides) => recorded.push(sides),
+    onConfirmed: (sides) => recorded.push(sides),
     onError: assert.ifError,
   });
   for (const { own = majority } of rounds) {
@@ -56,11 +56,18 @@ async function after(...rounds: readonly Round[]) {
 }
 
 test("a missing node that works is a split brain at once, which does not last before a minute is over", async () => {
-  assert.deepEqual(await after(lost, seen, seen, seen, seen), {
-    asked: [3, 3, 3, 3, 3],
-    recorded: [],
-    splitBrain: { sides: SIDES, isLasting: false },
-  });
+  const { asked, splitBrain } = await after(lost, seen, seen, seen, seen);
+  assert.deepEqual(asked, [3, 3, 3, 3, 3]);
+  assert.deepEqual(splitBrain, { sides: SIDES, isLasting: false });
+});
+
+test("a node that notices a split brain two queries late has recorded it when the other side reports it", async () => {
+  assert.equal((await after(seen, seen, seen, seen, seen)).splitBrain?.isLasting, true);
+  assert.deepEqual((await after(lost, lost, seen, seen, seen)).recorded, [SIDES]);
+});
+
+test("a split that fencing settles within half a minute is not recorded", async () => {
+  assert.deepEqual((await after(seen, seen, lost, lost, lost)).recorded, []);
 });
 
 test("a split brain that has lasted is recorded once, even if an answer is lost", async () => {

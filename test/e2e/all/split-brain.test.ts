@@ -47,11 +47,6 @@ test("a split brain is urgent on the phone, and every command has the advice of 
   }
   await says(cluster.node(1), "status", /^VOTEQUORUM CRITICAL: .* 2$/);
 
-  // Each node counts its own minute, and node1 can notice the forced quorum one query later than node3.
-  await until("node1 has recorded the split brain", async () => {
-    const response = await exporters[0]?.get("/api/v1/events?kind=split-brain-seen");
-    return response?.ok === true && (await response.text()).includes('"sides"');
-  });
   await type("off node3");
   await says(cluster.node(1), "why", /Split brain: node1 and node2 were separated from node3/);
   await type("boot node3");
