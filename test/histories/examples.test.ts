@@ -42,6 +42,12 @@ const examples: Readonly<Record<string, History>> = {
     ["restarts", RECEIVERS, 20, 85],
   ),
   "a rejected page is sent again": historyOf(3, ["answers 404", RECEIVERS, 5, 30], ["cut", [3], 10, 300]),
+  "a page that was rejected during a stuck sync is sent at once when corosync declares the loss": historyOf(
+    2,
+    ["answers 404", RECEIVERS, 5, 123],
+    ["hang in sync", [1], 10, 125],
+    ["cut", [1], 70, 400],
+  ),
   "nothing resolves while the token is lost": historyOf(3, ["cut", [3], 10, 30], ["cut", [3], 59, 90]),
   "an undelivered resolved message is held back while the node is down again": historyOf(
     3,

@@ -164,10 +164,10 @@ export function createPager(firstConfig: ReceiversConfig, deps: PagerDeps): Page
       hasQuoratePeer: resetWatch.current().hasQuoratePeer,
     });
     ({ evaluation } = updated);
-    const { alerts, routes } = evaluation;
+    const { alerts, routes, availability } = evaluation;
     const hasChanged = alerts !== before.alerts || routes !== before.routes;
     if (hasChanged) updateAlertmanagers();
-    for (const each of ofKind("webhook")) each.update(alerts, routes, updated.resolved);
+    for (const each of ofKind("webhook")) each.update(alerts, routes, updated.resolved, availability);
     running = { ...running, unlisted: queueResolvedMessages(running.unlisted, updated.resolved, evaluation) };
     splitBrainWatch.update(observed.quorum);
     if (ofKind("notify").length > 0) updateMessages(observed);

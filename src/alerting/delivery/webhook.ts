@@ -1,5 +1,6 @@
 // Delivers to one webhook: a message when an alert fires, and one when it resolves.
 import { type Alert, alertKey, isOpen, type Notification } from "../rules/alert.ts";
+import { type ClusterAvailability, unknownAvailability } from "../rules/availability.ts";
 import {
   addUnconfirmedAttempt,
   type UnconfirmedAttempts,
@@ -44,7 +45,12 @@ const TEST_ALERT_DURATION_MS = 30_000;
 export interface Webhook extends ConfiguredReceiver<WebhookConfig>, Recorder<"webhooks"> {
   readonly kind: "webhook";
   /** Call after each evaluation of the rules. @param resolved the alerts that it has resolved */
-  readonly update: (alerts: readonly Alert[], routes: AlertRoutes, resolved: readonly Alert[]) => void;
+  readonly update: (
+    alerts: readonly Alert[],
+    routes: AlertRoutes,
+    resolved: readonly Alert[],
+    availability?: ClusterAvailability,
+  ) => void;
 }
 
 export interface WebhookDeps extends ReceiverDeps, WebhookStandInDeps {
@@ -53,7 +59,6 @@ export interface WebhookDeps extends ReceiverDeps, WebhookStandInDeps {
 }
 
 interface DueWebhookRequest extends DueRequest {
-  readonly version: string;
   readonly message: WebhookMessage;
 }
 
@@ -66,9 +71,10 @@ export function startWebhook(config: WebhookConfig, deps: WebhookDeps): Webhook 
   let alerts: readonly Alert[] = [];
   let outbox = emptyOutbox;
   let routes: AlertRoutes = new Map();
+  let isLossDeclared = false;
   let { sendResolved } = config;
   /** The unconfirmed attempts for the last message about each alert, by its key. */
-  const unconfirmedByKey = new Map<string, UnconfirmedAttempts & { readonly version: string }>();
+  const unconfirmedByKey = new Map<string, UnconfirmedAttempts & { readonly period: string }>();
   const dispatcher = startDispatcher(
     {
       due,
@@ -102,34 +108,32 @@ export function startWebhook(config: WebhookConfig, deps: WebhookDeps): Webhook 
 
   function due(): readonly DueWebhookRequest[] {
     return dueMessages(outbox, alerts, ownRoutes(alerts)).map((message) => {
-      const { key, startsAtMs, endsAtMs } = message;
-      const version = `${startsAtMs} ${endsAtMs}`;
+      const { key, endsAtMs } = message;
+      const urgency = urgencyOf(message);
       return {
         key,
-        version,
+        version: { period: periodOf(message), isLossDeclared: urgency.isUrgent && isLossDeclared },
         message,
         isFiring: endsAtMs === undefined,
         groupWaitMs: WAIT_FOR_DETAILS_MS,
-        notBeforeMs: nextResendTimeMs(unconfirmedOf(key, version), urgencyOf(message)),
+        notBeforeMs: nextResendTimeMs(unconfirmedOf(message), urgency),
       };
     });
   }
 
-  function unconfirmedOf(key: string, version: string): UnconfirmedAttempts | undefined {
-    const unconfirmed = unconfirmedByKey.get(key);
-    return unconfirmed?.version === version ? unconfirmed : undefined;
+  function unconfirmedOf(message: WebhookMessage): UnconfirmedAttempts | undefined {
+    const unconfirmed = unconfirmedByKey.get(message.key);
+    return unconfirmed?.period === periodOf(message) ? unconfirmed : undefined;
   }
 
-  function record({ key, version, message }: DueWebhookRequest, { kind }: DeliveryOutcome): void {
+  function record({ key, message }: DueWebhookRequest, { kind }: DeliveryOutcome): void {
     if (kind === "failed" || kind === "rejected") return;
     const unconfirmed =
-      kind === "unconfirmed"
-        ? addUnconfirmedAttempt(unconfirmedOf(key, version), urgencyOf(message), nowMs())
-        : undefined;
+      kind === "unconfirmed" ? addUnconfirmedAttempt(unconfirmedOf(message), urgencyOf(message), nowMs()) : undefined;
     if (unconfirmed === undefined) {
       unconfirmedByKey.delete(key);
       saveOutbox(markMessageDone(outbox, message));
-    } else unconfirmedByKey.set(key, { ...unconfirmed, version });
+    } else unconfirmedByKey.set(key, { ...unconfirmed, period: periodOf(message) });
   }
 
   function queue(message: ResolvedMessage | undefined): void {
@@ -181,9 +185,10 @@ export function startWebhook(config: WebhookConfig, deps: WebhookDeps): Webhook 
       ({ sendResolved } = next);
     },
     remove: dispatcher.cancel,
-    update(latestAlerts, latestRoutes, resolved) {
+    update(latestAlerts, latestRoutes, resolved, availability = unknownAvailability) {
       alerts = latestAlerts;
       routes = latestRoutes;
+      ({ isLossDeclared } = availability);
       for (const alert of resolved) queue(resolvedMessage(outbox, alert, ownRoutes(resolved)));
       outbox = pruneClosedAlerts(outbox, alerts);
       for (const key of unconfirmedByKey.keys()) if (!isAwaitingAnswer(key, outbox)) unconfirmedByKey.delete(key);
@@ -212,6 +217,11 @@ export function startWebhook(config: WebhookConfig, deps: WebhookDeps): Webhook 
       return dispatcher.close();
     },
   };
+}
+
+/** Tells the messages about one alert apart: "firing" from "resolved", and one incident from the next. */
+function periodOf({ startsAtMs, endsAtMs }: Notification): string {
+  return `${startsAtMs} ${endsAtMs}`;
 }
 
 function urgencyOf({ labels, endsAtMs }: Notification): MessageUrgency {

@@ -95,6 +95,7 @@ function outageMessage(input: MessageInput): DueMessage | undefined {
   return {
     text: problemText(own, alike, view),
     priority: "urgent",
+    version: view.isLossDeclared ? "loss declared" : "no loss declared",
     notBeforeMs: Math.max(earliestResendTimeMs("outage", [own], log), ...groupEndsMs),
     entries: sentLogEntries("outage", alike, input),
   };

@@ -58,6 +58,8 @@ export interface ClusterView {
   readonly hasJustResumed?: boolean;
   /** When the present outage of this node began, on the monotonic clock. */
   readonly downSinceMs: number | undefined;
+  /** Whether corosync has declared in that outage that this node has no quorum. */
+  readonly isLossDeclared: boolean;
   /** The nodes that are not members, as "node/ID", and "qdevice" if that does not vote, whether or not an alert fires. */
   readonly absent: readonly string[];
   /**
@@ -126,6 +128,7 @@ export function buildClusterView(sources: ClusterViewSources): ClusterView | und
     hasJustResumed: now.monotonicMs - availability.failures.endedAtMs < NOT_ANSWERING_AFTER_MS,
     corosyncFailures: availability.failures.inARow,
     downSinceMs: availability.downSince?.monotonicMs,
+    isLossDeclared: availability.isLossDeclared,
     absent: [...missing, ...(anyMemberLacksQdevice(state) ? [QDEVICE_SUBJECT] : [])].map(({ subject }) => subject),
     stopped: cleanlyStoppedNodeIds(ownId, sources).map((id) => nodeOf(id).subject),
     isClone: sources.changes.some(revealsClonedHost),

@@ -30,6 +30,11 @@ export interface ClusterAvailability {
   /** Whether the outage has lasted longer than a normal cluster start, or corosync keeps crashing or hanging. */
   readonly isLasting: boolean;
   /**
+   * Whether corosync has declared in this outage that the node has no quorum. A page that has failed before, as during a
+   * stuck sync, is then tried at once. It stays true, so that further syncs do not repeat a refused login.
+   */
+  readonly isLossDeclared: boolean;
+  /**
    * Replaces the condition of any alert whose own cause is gone, so that alerts resolve only while the cluster works and
    * shows no sign of another failure.
    */
@@ -41,6 +46,7 @@ export const unknownAvailability: ClusterAvailability = {
   isWorking: false,
   downSince: undefined,
   isLasting: false,
+  isLossDeclared: false,
   condition: "unknown",
   failures: noCorosyncFailures,
 };
@@ -59,7 +65,8 @@ export function updateAvailability(
   if (quorum ? outageFindings(quorum).length > 0 : hasCorosyncFailed(state) || isLeftDown) {
     const { downSince = now } = before;
     const isLasting = hasLasted({ since: downSince }, LASTING_OUTAGE_MS, now) || isCorosyncFlapping(failures);
-    return { isWorking: false, downSince, isLasting, condition: "unclear", failures };
+    const isLossDeclared = before.isLossDeclared || (quorum?.quorate === false && state.sync !== "running");
+    return { isWorking: false, downSince, isLasting, isLossDeclared, condition: "unclear", failures };
   }
   if (quorum !== undefined) {
     const condition = hasEarlyFailureSigns(quorum) ? "unclear" : "gone";

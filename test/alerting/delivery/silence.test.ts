@@ -193,6 +193,16 @@ test("a rejected page is sent at once and repeated every minute, although a quie
   assert.deepEqual(minutes, [11, 21, 30, 31, 32]);
 });
 
+test("a rejected page is repeated only once a minute while a node without quorum goes through sync after sync", async () => {
+  const minutes = await refusedAttempts(401, async (cluster) => {
+    for (let round = 0; round < 6; round += 1) {
+      await cluster.pass(0.25, { reset: [2] });
+      await cluster.pass(0.25, { reset: [2], "hang in sync": [1] });
+    }
+  });
+  assert.deepEqual(minutes, [1, 2, 3]);
+});
+
 test("a peer reports that alerting fails on a node", async () => {
   using cluster = startPhoneCluster(3, onlyPhone, withFailedAlerting([2]));
   await cluster.pass(30);

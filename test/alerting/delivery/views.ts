@@ -12,6 +12,7 @@ export const working: ClusterView = {
   isWorking: true,
   isSteady: true,
   downSinceMs: undefined,
+  isLossDeclared: false,
   absent: [],
   stopped: [],
   symptoms: [],

@@ -14,6 +14,10 @@ interface Example {
 }
 
 const examples: Readonly<Record<string, Example>> = {
+  "a loss of quorum does not wait for the retry of a rejected message about stuck membership": {
+    history: historyOf(2, ["answers 404", [1], 5, 123], ["hang in sync", [2], 10, 300], ["cut", [1], 119, 400]),
+    says: /node1 has lost quorum/,
+  },
   "an incident is not called over while a node is still missing": {
     history: historyOf(3, ["reset", [2, 3], 80, 200], ["reset", [1], 110, 1_000]),
     says: /Still missing: node1\.\nRun/,
