@@ -109,7 +109,9 @@ function updateRecovery(problem: TrackedProblem, view: ClusterView, nowMs: numbe
   if (view.quorum === undefined) return afterObservationGap(problem, nowMs);
   const next = withPhase(problem, phaseWithoutSymptom(problem, view, nowMs), nowMs);
   const health = observedHealthOf(subject, view);
-  if (health === "unknown") return afterObservationGap(next, nowMs);
+  // The wait for quorum after a restart would make a failure of corosync seem longer, so its duration is left out.
+  const isWaitingForQuorum = problem.overallKind === "not-answering" && health === "out of order";
+  if (health === "unknown" || isWaitingForQuorum) return afterObservationGap(next, nowMs);
   // If the quorum device fails again during the incident, count that at once, although its alert waits another 10
   // minutes.
   if (kind === "qdevice" && beganMs === null && isAbsent(subject, view))

@@ -38,6 +38,16 @@ const examples: Readonly<Record<string, Example>> = {
     history: historyOf(3, ["freeze corosync", [1, 2, 3], 60, 660], ["freeze corosync", [1, 2, 3], 690, 1_290]),
     says: /2 times \(20 min in all\)/,
   },
+  "the wait for quorum after repeated crashes does not count as time without a working corosync": {
+    history: historyOf(
+      2,
+      ["crash corosync", [1, 2], 20, 40],
+      ["crash corosync", [1, 2], 60, 80],
+      ["crash corosync", [1], 100, 130],
+      ["crash corosync", [2], 100, 190],
+    ),
+    says: /^node1 .*had no working corosync\.$/m,
+  },
   "a node that is cut off and then stopped is reported as having had no quorum": {
     history: historyOf(3, ["cut", [3], 60, 400], ["stop corosync", [3], 200, 500]),
     route: "nowhere",
