@@ -3,6 +3,7 @@ import assert from "node:assert/strict";
 import { test } from "node:test";
 import {
   hasExpired,
+  isDownAfterMistakenReset,
   isFiredByClock,
   isForgotten,
   isLeftToLowerIds,
@@ -139,6 +140,20 @@ test("the judge lets a reboot be reported as a reset only if the exporter was ki
   assert.ok(!isMistakenForReset(recording, 1, 100_000));
   assert.ok(!isMistakenForReset(recording, 2, 100_000));
   assert.ok(!isMistakenForReset(recording, 3, 1_070_000));
+});
+
+test("the judge lets a node page after a mistaken reset only until corosync has been started there", async () => {
+  const { recording } = await record(
+    5,
+    ["kill exporter", [3], 10, 60],
+    ["stop corosync", [2, 3], 20, 300],
+    ["reboot", [2, 3], 30, 90],
+    ["stop corosync", [3], 330, 500],
+  );
+  assert.ok(isDownAfterMistakenReset(recording, pageOf(3, 220)));
+  assert.ok(!isDownAfterMistakenReset(recording, pageOf(2, 220)));
+  assert.ok(!isDownAfterMistakenReset(recording, { ...pageOf(2, 220), sender: 3 }));
+  assert.ok(!isDownAfterMistakenReset(recording, pageOf(3, 460)));
 });
 
 test("the judge lets a reset be reported as a shutdown only if the exporter was stopped before it", async () => {

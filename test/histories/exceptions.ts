@@ -135,6 +135,14 @@ export function isMistakenForReset(recording: Recording, nodeId: number, ms: num
   return wentDownUnseen(recording, nodeId, ms, "shut down");
 }
 
+/** If corosync is not started on such a host, it pages as it would after a real reset. */
+export function isDownAfterMistakenReset(recording: Recording, { id, sender, ms }: Word): boolean {
+  if (id !== `node${sender} CorosyncQuorumLost` || !isMistakenForReset(recording, sender, ms)) return false;
+  const facts = during(recording, 0, ms).map((moment) => factsOf(moment, sender));
+  const sinceShutdown = facts.slice(facts.findLastIndex(({ model }) => model?.host === "shut down"));
+  return sinceShutdown.every(({ corosync }) => corosync === "stopped");
+}
+
 /** A host that is reset after its exporter was stopped seems to have been shut down. */
 export function isMistakenForShutdown(recording: Recording, nodeId: number, ms: number): boolean {
   return wentDownUnseen(recording, nodeId, ms, "reset");

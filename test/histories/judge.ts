@@ -1,6 +1,7 @@
 // The rules that hold in every history. It imports nothing from src/: its figures are those of the manual.
 import {
   hasExpired,
+  isDownAfterMistakenReset,
   isFiredByClock,
   isForgotten,
   isLeftToLowerIds,
@@ -209,11 +210,17 @@ function noise(recording: Recording, receiver: Told): readonly string[] {
   const plannedUntilMs = Math.min(unplanned?.ms ?? Infinity, ...overdue);
   // Whoever was told that something began has to be told that it ended, so only the beginning can be noise.
   const isOwedEnd = ({ id, isOpen, ms }: Word) => !isOpen && openAt(receiver, ms - 1).some((open) => open.id === id);
+  // On the phone, "all nodes are back" has a word for each node, even if only one was reported.
+  const wordsOfMessage = (word: Word) =>
+    receiver.kind === "phone"
+      ? receiver.words.filter(({ ms, sender, text }) => ms === word.ms && sender === word.sender && text === word.text)
+      : [word];
   return receiver.words
     .filter(
       (word) =>
         word.ms < plannedUntilMs &&
-        !isOwedEnd(word) &&
+        !wordsOfMessage(word).some(isOwedEnd) &&
+        !isDownAfterMistakenReset(recording, word) &&
         !(word.id.endsWith("CorosyncNodeReset") && isMistakenForReset(recording, word.sender, word.ms)) &&
         !isReturnUnseen(recording, word),
     )

@@ -152,3 +152,9 @@ test("the judge allows an all-clear after a mistaken reset only if that message 
   const history = historyOf(5, ["kill exporter", [1], 100, 200], ["reboot", [1], 110, 150], ["reboot", [3], 120, 500]);
   assert.match(await objections(history, replace("Still missing: node3.\n", "")), /planned work is silent/);
 });
+
+test("the judge allows an all-clear during planned work only if it ends something that was reported", async () => {
+  const history = historyOf(3, ["reboot", [3], 10, 300], ["stop exporter", [1], 290, 350], ["reboot", [3], 330, 700]);
+  const withoutTicket = drop(({ title }) => title.endsWith("has not come back"));
+  assert.match(await objections(history, withoutTicket), /planned work is silent/);
+});
