@@ -112,6 +112,12 @@ const examples: Readonly<Record<string, History>> = {
     ["reboot", [1], 213, 215],
     ["restarts", RECEIVERS, 255, 256],
   ),
+  "an exporter that starts with its clock ahead does not page for a quorum loss that is long over": historyOf(
+    2,
+    ["cut", [1], 10, 30],
+    ["stop exporter", [2], 450, 550],
+    ["clock ahead", [2], 460, 700],
+  ),
   "after the clock was set back, a quorum loss that is already over does not page": historyOf(
     3,
     ["refuses", RECEIVERS, 20, 638],

@@ -78,7 +78,7 @@ export interface Alert extends AlertSubject {
    * Labels and annotations, or undefined while there is nothing to send, or the names of cluster and node are unknown.
    */
   readonly text?: Pick<Notification, "labels" | "annotations"> | undefined;
-  /** When the condition first began in this incident. */
+  /** When the condition first began in this incident. An idle alert resolves with this time as its end. */
   readonly openedAtMs: number;
   /** When the condition last began. Alertmanager gets this time, because it skips `group_wait` for an older alert. */
   readonly beganAt: Instant;

@@ -143,8 +143,11 @@ function restoreAlert(subject: AlertSubject, saved: SavedAlert, now: Instant): A
   const idle = idleAlert(subject, now);
   const accepted = { ...idle, acceptedLabels };
   // Restore a resolved alert as idle, so that it is resolved once more. The previous process may have fired it again, and
-  // been killed before it could save that.
-  if (endsAtMs !== undefined) return now.realtimeMs - endsAtMs < KEEP_RESOLVED_MS ? accepted : idle;
+  // been killed before it could save that. It keeps its end, because a clock that is ahead after a boot would give it one
+  // in Alertmanager's future, and so make it fire.
+  if (endsAtMs !== undefined) {
+    return now.realtimeMs - endsAtMs < KEEP_RESOLVED_MS ? { ...accepted, openedAtMs: endsAtMs } : idle;
+  }
   // Do not reopen an alert that never began. Version 0.1.0 saved those too, and they look open if `endsAtMs` is damaged.
   const hasBegun =
     subject.name === "CorosyncNodeReset" ? details !== undefined : life !== undefined || saved.isForWebhooks === true;
