@@ -8,6 +8,8 @@ import { assertRules } from "./property.ts";
 import type { Word } from "./recording.ts";
 import { historyOf, RECEIVERS, type Row } from "./rows.ts";
 
+const ALERTMANAGER = [2];
+
 const flapping = historyOf(3, ...[1, 2, 3, 4, 5, 6].map((n): Row => ["cut", [3], n * 100, n * 100 + 20]));
 
 const examples: Readonly<Record<string, History>> = {
@@ -169,6 +171,15 @@ const examples: Readonly<Record<string, History>> = {
     ["disk full", [3], 120, 300],
     ["kill exporter", [3], 150, 160],
   ),
+  "Alertmanager may pass on a page about stuck membership with the text of the recovery": historyOf(
+    3,
+    ["reset", [2], 30, 1_724],
+    ["answers 429", ALERTMANAGER, 31, 420],
+    ["stop corosync", [1], 121, 122],
+    ["cut", [1], 151, 152],
+    ["hang in sync", [1], 166, 431],
+    ["stop exporter", [1], 167, 168],
+  ),
 };
 
 for (const [title, history] of Object.entries(examples)) test(title, () => assertRules(history));
@@ -194,3 +205,13 @@ for (const [rule, [history, forge]] of Object.entries(forgeries)) {
     assert.ok(judge({ ...recording, receivers }).some((each) => each.rule === rule));
   });
 }
+
+test("the judge allows a page for the time in which membership settles only if it was stuck", async () => {
+  const recording = await play(longCut);
+  const receivers = recording.receivers.map((told) => {
+    const page = told.words.find(({ id }) => id === "node3 CorosyncQuorumLost") ?? assert.fail();
+    const late = { ...page, ms: 423_000, text: "Node node3 was without quorum, and has it again" };
+    return told.kind === "alertmanager" ? { ...told, words: [...told.words, late].sort((a, b) => a.ms - b.ms) } : told;
+  });
+  assert.ok(judge({ ...recording, receivers }).some(({ rule }) => rule === "nothing urgent about a node that works"));
+});

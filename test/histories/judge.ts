@@ -270,8 +270,15 @@ function falsePages(recording: Recording, receiver: Told): readonly string[] {
     .filter(({ id, text, ms, sender, peers: [nodeId = sender] }) => {
       // A node that writes about itself, straight to the receiver, knows the present.
       const isFirstHand = nodeId === sender && kind !== "alertmanager";
+      // Alertmanager notifies with the latest text of an alert, which may no longer name the reason for the page.
+      const wasStuck =
+        kind === "alertmanager" &&
+        text.includes("and has it again") &&
+        during(recording, ms - LAG_MS[kind] - SETTLES_MS, ms).some(
+          (moment) => factsOf(moment, nodeId).corosync === "stuck",
+        );
       // An open CorosyncQuorumLost stands for stuck membership too.
-      const isStuck = id.endsWith("Stuck") || text.includes("membership is stuck");
+      const isStuck = id.endsWith("Stuck") || text.includes("membership is stuck") || wasStuck;
       const lagMs = (isFirstHand ? 1 : LAG_MS[kind]) + (isStuck ? SETTLES_MS : 0);
       return during(recording, ms - lagMs, ms).every((moment) => factsOf(moment, nodeId).corosync === "works");
     })
