@@ -13,6 +13,7 @@ import { until } from "../../lab/until.ts";
 import { readJournalFile } from "../../src/journal/file.ts";
 
 const child = fileURLToPath(new URL("child.ts", import.meta.url));
+const PAGE_BYTES = 4_096;
 
 const rounds = fc.sample(
   fc.record({
@@ -32,13 +33,15 @@ test("every quorum loss is written without waiting for a timer, and counted once
   let isQuorate = true;
   let losses = 0;
   let certainLosses = 0;
+  let truncatedLines = 0;
   const flip = (): void => {
     isQuorate = !isQuorate;
     if (!isQuorate) losses += 1;
   };
 
   for (const { written, racing, changesWhileDown } of rounds) {
-    const exporter = spawn(process.execPath, ["--import", "tsx", child, path], { stdio: ["pipe", "pipe", "inherit"] });
+    const args = ["--import", "tsx", child, path, String(truncatedLines)];
+    const exporter = spawn(process.execPath, args, { stdio: ["pipe", "pipe", "inherit"] });
     context.after(() => exporter.kill("SIGKILL"));
     const lines = createInterface(exporter.stdout);
     const scrape = async (): Promise<number> => {
@@ -69,6 +72,7 @@ test("every quorum loss is written without waiting for a timer, and counted once
     await change(racing);
     exporter.kill("SIGKILL");
     await once(exporter, "exit");
+    if (endsWithTruncatedLine(path)) truncatedLines += 1;
     if (changesWhileDown) flip();
     if (racing === 0) certainLosses = losses;
   }
@@ -96,3 +100,16 @@ test("a kill at any step of a compaction leaves the old or the new journal", asy
   }
   assert.deepEqual([...afterKills], ["old", "new"]);
 });
+
+/** Linux can end the write of a killed process between two pages. A line that is cut off elsewhere is a fault. */
+function endsWithTruncatedLine(path: string): boolean {
+  const content = readFileSync(path);
+  const last = content.toString().split("\n").at(-1) ?? "";
+  try {
+    JSON.parse(last);
+    return false;
+  } catch {
+    assert.equal(content.length % PAGE_BYTES, 0, last);
+    return last !== "";
+  }
+}
