@@ -25,7 +25,7 @@ const roles = [
 
 /** The same holds for the folders within a role. */
 const stepsOfRoles = [
-  [["state/health/", "state/history/"], ["state/quorum/"], ["state/ring/"], ["state/cmap/"]],
+  [["state/health/", "state/history/"], ["state/quorum/"], ["state/verdict/", "state/ring/"], ["state/cmap/"]],
   [["alerting/delivery/"], ["alerting/formats/"], ["alerting/messages/"], ["alerting/rules/"]],
   [["why/text/"], ["why/incidents/"], ["why/causes/"], ["why/timeline/"], ["why/clocks/"]],
   [["commands/doctor/", "commands/help/", "commands/system-log/"], ["commands/cluster/"]],

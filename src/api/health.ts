@@ -13,8 +13,6 @@ import type { StatusDocument } from "./status.ts";
 
 export type NagiosHealth = "OK" | "WARNING" | "CRITICAL" | "UNKNOWN";
 
-type QuorumStatus = Pick<StatusDocument, "quorum" | "findings">;
-
 export const healthOfSeverity: Readonly<Record<Severity, NagiosHealth>> = {
   critical: "CRITICAL",
   warning: "WARNING",
@@ -47,19 +45,6 @@ export function healthSummary(status: StatusDocument): string {
 export function subjectsOf(findings: readonly Finding[], code: string): string {
   const subjects = findings.flatMap((each) => (each.code === code ? (each.subject ?? []) : []));
   return abbreviatedListText([...new Set(subjects)], MAX_SUBJECTS);
-}
-
-/** Whether the services that need corosync can work on this node. */
-export function isClusterWorking({ quorum, findings }: QuorumStatus): boolean {
-  return quorum !== null && findings.every((finding) => findingDefinitionOf(finding).effect !== "outage");
-}
-
-/**
- * Whether the node has quorum and works with it. During a sync it does not: corosync delivers no messages then, and shows
- * the old vote of a quorum device until that has chosen a side.
- */
-export function hasWorkingQuorum(status: QuorumStatus): boolean {
-  return status.quorum?.syncInProgress === false && isClusterWorking(status);
 }
 
 /** The most urgent finding, or undefined if no finding has an effect. */

@@ -16,6 +16,8 @@ import {
 import { displayName } from "../state/quorum/names.ts";
 import { countsAsQdevice } from "../state/quorum/qdevice.ts";
 import type { ReceivedStatus, StatusDocument, StatusQuorum } from "./status.ts";
+import { lacksOwnQdeviceVote } from "../state/verdict/voters.ts";
+import { partitionViewOf } from "./verdict.ts";
 
 const qdeviceNotVotingFinding: DetectedFinding = {
   code: "qdevice-not-voting",
@@ -86,7 +88,8 @@ function addMissingFields(status: ReceivedStatus): StatusDocument {
  */
 function addMissingFindings({ findings, config, links }: StatusDocument, quorum: StatusQuorum): readonly Finding[] {
   const { quorate, blockedSince, nodeFailuresTolerated } = quorum;
-  const isQdeviceMissing = quorum.qdevice?.voting === false;
+  const view = partitionViewOf(quorum, findings);
+  const isQdeviceMissing = lacksOwnQdeviceVote(view);
   const reported = findings.map((finding): Finding =>
     hasCode(finding, "node-missing") ? { ...finding, severity: "warning" } : finding,
   );
@@ -97,18 +100,12 @@ function addMissingFindings({ findings, config, links }: StatusDocument, quorum:
       isQdeviceMissing ? qdeviceNotVotingFinding : undefined,
     ]),
     ...redundancyFindings({
-      quorate,
+      view,
       nodeFailuresTolerated,
       isQdeviceMissing,
-      nodes: quorum.nodes.map(({ nodeId, state, votes }) => ({
-        nodeId,
-        name: displayName(config ?? undefined, nodeId),
-        isMember: state === "member",
-        isVoter: votes !== 0,
-      })),
+      nameOf: (nodeId) => displayName(config ?? undefined, nodeId),
       links,
       absences: [],
-      unknownVotes: quorum.unknownVotes ?? 0,
     }),
   ];
   const isNew = ({ code }: Finding<FindingCode>) =>

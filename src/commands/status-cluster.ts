@@ -1,11 +1,10 @@
 // What `status --cluster` prints below its first line.
-import { hasWorkingQuorum } from "../api/health.ts";
 import type { StatusDocument } from "../api/status.ts";
 import type { ClusterState } from "./cluster/compare-views.ts";
-import { conclusionText, explainUnreadableCorosync, availableNodeViews } from "./cluster/compare.ts";
+import { conclusionText, explainUnreadableCorosync } from "./cluster/compare.ts";
 import { explainFailures } from "../peers/failure.ts";
 import { formatFindingNotes } from "./cluster/findings.ts";
-import { memberIds, cleanlyStoppedNodeIds } from "../api/members.ts";
+import { cleanlyStoppedNodeIds, conditionOfAnswer, memberIdsOfAnswer } from "../api/verdict.ts";
 import type { NodeStatusResult } from "../peers/peers.ts";
 import { downHeadlines } from "../state/health/down-text.ts";
 import type { CheckResult } from "./doctor/check.ts";
@@ -43,7 +42,7 @@ function conclusionNotes({ headline, conclusions }: ClusterState): readonly stri
 
 /** The last column lists the members that a node sees, such as "1 2 - 4", or why that is unknown. */
 function nodeRows(nodes: readonly NodeStatusResult[]): readonly Row[] {
-  const seenByAny = new Set(availableNodeViews(nodes).flatMap(({ quorum }) => memberIds(quorum)));
+  const seenByAny = new Set(nodes.flatMap(({ status }) => memberIdsOfAnswer(status)));
   const stopped = cleanlyStoppedNodeIds(nodes);
   const noteOn = (nodeId: number) => {
     if (seenByAny.has(nodeId)) return " (others see it)";
@@ -57,7 +56,7 @@ function nodeRows(nodes: readonly NodeStatusResult[]): readonly Row[] {
         return [nodeId, name, "?", "", "", reason + noteOn(nodeId)];
       }
       const { quorum, config } = status;
-      const members = memberIds(quorum);
+      const members = memberIdsOfAnswer(status);
       const sees = nodes.map(({ nodeId: id }) => (members.includes(id) ? String(id) : "-".padStart(String(id).length)));
       return [
         nodeId,
@@ -65,7 +64,7 @@ function nodeRows(nodes: readonly NodeStatusResult[]): readonly Row[] {
         quorum.quorate ? "yes" : "NO",
         `${quorum.totalVotes} of ${quorum.expectedVotes}`,
         config?.version ?? "-",
-        sees.join(" ") + (quorum.quorate && !hasWorkingQuorum(status) ? " (blocked)" : ""),
+        sees.join(" ") + (quorum.quorate && conditionOfAnswer(status) !== "works" ? " (blocked)" : ""),
       ];
     }),
   ];

@@ -1,8 +1,8 @@
 // Quorum and votes.
-import { isMember } from "../state/quorum/current.ts";
 import { type VotequorumFlag, hasFlag } from "../state/quorum/flags.ts";
 import { configuredVotes } from "../state/quorum/margin.ts";
 import type { ScrapeSnapshot, MetricSection } from "./section.ts";
+import { countMissingVoters } from "../state/verdict/voters.ts";
 
 /** The flags that `votequorum_flag` exports. The other flags of votequorum have metrics of their own. */
 const votequorumOptionFlags = [
@@ -55,7 +55,7 @@ export const quorumSection: MetricSection = {
     },
     votequorum_missing_voters: {
       help: "Nodes that are not members of this partition, plus 1 if a quorum device is configured and does not vote; without a node list, each expected vote of an unknown node counts as one (votequorum_info.node_state, VOTEQUORUM_INFO_QDEVICE_CAST_VOTE).",
-      read: countMissingVoters,
+      read: ({ quorum }) => quorum && countMissingVoters(quorum),
     },
     votequorum_flag: {
       help: "Whether an option of votequorum(5) is in force (votequorum_info.flags).",
@@ -103,15 +103,4 @@ function isSyncing({ quorum, config }: ScrapeSnapshot): boolean | undefined {
   if (quorum === undefined) return undefined;
   const awaitsCmap = config === undefined && quorum.observedSeconds < FIRST_CMAP_READ_SECONDS;
   return awaitsCmap && !quorum.isSyncing ? undefined : quorum.isSyncing;
-}
-
-function countMissingVoters({ quorum, state }: ScrapeSnapshot): number | undefined {
-  if (quorum === undefined) return undefined;
-  // Fall back on the configured votes, because votequorum does not know those of a node that never joined.
-  const configured = new Map(state.config?.nodes.map(({ nodeId, votes }) => [nodeId, votes]));
-  const missingNodes = quorum.nodes.filter(
-    (node) => !isMember(node) && (node.votes ?? configured.get(node.nodeId)) !== 0,
-  );
-  const isQdeviceMissing = quorum.hasQdevice && !quorum.qdevice.castsVote;
-  return missingNodes.length + quorum.unknownVotes + Number(isQdeviceMissing);
 }

@@ -6,7 +6,8 @@ import { type ClusterRecords, type CurrentNodeView, isTwoNode, type NodeId, type
 import { fetchExporterStatus, type ReachedExporter } from "./exporter.ts";
 import type { QueryFailure } from "./failure.ts";
 import { fetchPeerJournal } from "./journal-paging.ts";
-import { memberIds } from "../api/members.ts";
+import { viewOfAnswer } from "../api/verdict.ts";
+import { lacksOwnQdeviceVote, memberIds } from "../state/verdict/voters.ts";
 import type { NodeStatusResult } from "./peers.ts";
 
 export interface ClusterJournals {
@@ -90,11 +91,12 @@ async function remeasureClockIfOff(first: ReachedExporter): Promise<ReachedExpor
   return second.clock.uncertaintyMs < first.clock.uncertaintyMs ? second : first;
 }
 
-function currentView({ quorum, links }: StatusDocument): CurrentNodeView {
+function currentView(status: StatusDocument): CurrentNodeView {
+  const view = viewOfAnswer(status);
   return {
-    isQuorate: quorum?.quorate === true,
-    lacksQdeviceVote: quorum?.qdevice?.voting === false,
-    members: quorum ? memberIds(quorum) : [],
-    links,
+    isQuorate: view?.quorate === true,
+    lacksQdeviceVote: view !== undefined && lacksOwnQdeviceVote(view),
+    members: view ? memberIds(view) : [],
+    links: status.links,
   };
 }

@@ -2,7 +2,7 @@
 import { isIPv6 } from "node:net";
 import { findNodesByName, type NamedNode, namedNodes, ownNodeId } from "../api/node-names.ts";
 import type { NodeIdentity } from "../api/identity.ts";
-import { cleanlyStoppedNodeIds } from "../api/members.ts";
+import { cleanlyStoppedNodeIds } from "../api/verdict.ts";
 import type { StatusDocument, StatusListener } from "../api/status.ts";
 import type { PeerAddress } from "../config/client/client-file.ts";
 import type { QueryResult } from "./ask.ts";

@@ -6,7 +6,6 @@ import {
   type CurrentQuorum,
   currentQuorumState,
   currentStats,
-  isMember,
   lastExit,
   type SeenNode,
 } from "../state/quorum/current.ts";
@@ -139,15 +138,15 @@ function statusQuorum(
       state: nodeState(node),
       votes: node.votes ?? null,
       expectedVotes: node.expectedVotes ?? null,
-      ...(hasQdevice && isMember(node) && { qdeviceVoting: node.hasQdeviceVote }),
-      ...(!isMember(node) && wasNodeStoppedCleanly(absences, node.nodeId) && { stopped: true }),
+      ...(hasQdevice && node.isMember && { qdeviceVoting: node.hasQdeviceVote }),
+      ...(!node.isMember && wasNodeStoppedCleanly(absences, node.nodeId) && { stopped: true }),
     })),
     unknownVotes: quorum.unknownVotes,
   };
 }
 
 function nodeState(node: SeenNode): StatusNode["state"] {
-  if (isMember(node)) return "member";
+  if (node.isMember) return "member";
   if (node.state === DEAD) return "dead";
   return node.state === LEAVING ? "leaving" : "unknown";
 }

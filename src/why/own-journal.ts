@@ -25,6 +25,9 @@ import {
 } from "./records.ts";
 import { type ExplainedIncident, explainFault, explainIncident } from "./text/text.ts";
 import { buildTimeline } from "./timeline/build.ts";
+import type { Instant } from "../instant.ts";
+import { currentQuorumState } from "../state/quorum/current.ts";
+import { lacksOwnQdeviceVote } from "../state/verdict/voters.ts";
 
 const MAX_EVENTS_FOR_ALERTS = 300;
 export const MAX_EVENTS_FOR_STATUS_PAGE = 500;
@@ -110,7 +113,7 @@ function localAnalysisInput(state: State, events: NodeJournal, limit: number): L
     clockOffsetMs: 0,
     monotonicZeroMs: now.realtimeMs - now.monotonicMs,
     isNotStarted: downReasonOf(state).code === "not-started",
-    view: currentView(state),
+    view: currentView(state, now),
   };
   const cluster = {
     nodeIds: nodes.map(({ nodeId }) => nodeId),
@@ -126,12 +129,13 @@ function localAnalysisInput(state: State, events: NodeJournal, limit: number): L
   return { cluster, nameOf: createNodeNameLookup([self, ...named], cluster) };
 }
 
-function currentView(state: State): CurrentNodeView | undefined {
+function currentView(state: State, now: Instant): CurrentNodeView | undefined {
   const { connection, known, stats } = state;
   if (connection.kind !== "answering") return undefined;
+  const quorum = currentQuorumState(state, now);
   return {
     isQuorate: known.quorate === true,
-    lacksQdeviceVote: clusterHasQdevice(state) && known.isQdeviceVoting !== true,
+    lacksQdeviceVote: quorum !== undefined && lacksOwnQdeviceVote(quorum),
     members: known.members ?? [],
     links: stats?.links ?? [],
   };

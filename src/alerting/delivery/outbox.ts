@@ -86,11 +86,11 @@ function isStillResolved(key: string, alerts: readonly Alert[]): boolean {
   const hasFailedAgain =
     active.some((alert) => alertKey(alert) === key) ||
     (peerIds.length > 0 && peerIds.every((id) => awayIds.includes(Number(id))));
-  return isClusterWorking(alerts) && !hasFailedAgain;
+  return isQuorumLossGone(alerts) && !hasFailedAgain;
 }
 
 /** The condition of CorosyncQuorumLost is gone only while the cluster works on this node. */
-export function isClusterWorking(alerts: readonly Alert[]): boolean {
+export function isQuorumLossGone(alerts: readonly Alert[]): boolean {
   return alerts.every(({ name, condition }) => name !== "CorosyncQuorumLost" || condition === "gone");
 }
 

@@ -3,7 +3,7 @@
 // turn. So it usually watches one member, in a cluster of any size.
 import { silentExporterFindings } from "../../state/health/exporter-findings.ts";
 import { hasCode } from "../../state/health/table.ts";
-import { type CurrentQuorum, isMember, type SeenNode } from "../../state/quorum/current.ts";
+import type { CurrentQuorum, SeenNode } from "../../state/quorum/current.ts";
 import { errorText } from "../../text.ts";
 import type { WarningCandidate } from "../messages/warnings.ts";
 import { canPage, type NamedReceiver, type PeerStatus, type PeerStatusFetcher } from "./can-page.ts";
@@ -133,7 +133,7 @@ export function createPeerWatch({ askStatus, receivers, nowMs, onError }: PeerWa
       // What peers answered before an outage of this node says nothing about the time since.
       if (nowMs() - nextQuestionMs > QUERY_INTERVAL_MS) answers.clear();
       nextQuestionMs = nowMs() + QUERY_INTERVAL_MS;
-      const members = quorum.nodes.filter(isMember);
+      const members = quorum.nodes.filter(({ isMember }) => isMember);
       successors = [
         ...members.filter(({ nodeId }) => nodeId > ownId),
         ...members.filter(({ nodeId }) => nodeId < ownId),

@@ -1,10 +1,9 @@
 // Notices a split brain. Neither side can see one in corosync, so a node on which the cluster works asks the exporters of
 // the nodes that it misses whether it works there too. A node that does not answer is no evidence.
-import { hasWorkingQuorum } from "../../api/health.ts";
-import { memberIds } from "../../api/members.ts";
-import { outageFindings } from "../../state/health/outages.ts";
-import { findSplitBrainSides, type PartitionIds } from "../../state/health/split-brain.ts";
-import { type CurrentQuorum, isMember } from "../../state/quorum/current.ts";
+import { workingSideOfAnswer } from "../../api/verdict.ts";
+import type { CurrentQuorum } from "../../state/quorum/current.ts";
+import { findSplitBrainSides, type PartitionIds, workingSideOf } from "../../state/verdict/sides.ts";
+import { missingNodeIds } from "../../state/verdict/voters.ts";
 import type { PeerWatchDeps } from "./peer-watch.ts";
 
 /** A node can be off for months, so it is asked rarely until it turns out to have quorum. */
@@ -56,8 +55,8 @@ export function createSplitBrainWatch(deps: SplitBrainWatchDeps): SplitBrainWatc
   const { askStatus, nowMs, onAnswered, onConfirmed, onError } = deps;
   /** The members of this partition, or undefined unless the cluster works here. */
   let ownSide: PartitionIds | undefined;
-  /** The members that the missing nodes have last reported, for those on which the cluster works. */
-  let otherSides: readonly PartitionIds[] = [];
+  /** The members that the missing nodes have last reported, or undefined unless the cluster works there. */
+  let otherSides: readonly (PartitionIds | undefined)[] = [];
   let episode: Episode | undefined;
   let answeredMs = -Infinity;
   let isAsking = false;
@@ -78,12 +77,10 @@ export function createSplitBrainWatch(deps: SplitBrainWatchDeps): SplitBrainWatc
   }
 
   async function ask(nodeIds: readonly number[]): Promise<void> {
-    const statuses = await Promise.all(nodeIds.map((nodeId) => askStatus(nodeId).catch(() => undefined)));
+    const statuses = await Promise.all(nodeIds.map((nodeId) => askStatus(nodeId).catch(() => null)));
     isAsking = false;
     answeredMs = nowMs();
-    otherSides = statuses.flatMap((status) =>
-      status?.quorum && hasWorkingQuorum(status) ? [memberIds(status.quorum)] : [],
-    );
+    otherSides = statuses.map(workingSideOfAnswer);
     if (sides().length > 0) noteSeen();
     else noteUnseen();
     if (episode !== undefined) onAnswered();
@@ -91,18 +88,17 @@ export function createSplitBrainWatch(deps: SplitBrainWatchDeps): SplitBrainWatc
 
   return {
     update(quorum) {
-      const missing = quorum?.quorate === true ? quorum.nodes.filter((node) => !isMember(node)) : [];
+      const missing = quorum?.quorate === true ? missingNodeIds(quorum) : [];
       if (missing.length === 0 || nowMs() - (episode?.unseenSinceMs ?? Infinity) > LONGEST_GAP_MS) episode = undefined;
-      if (quorum === undefined || missing.length === 0 || quorum.isSyncing || outageFindings(quorum).length > 0) {
-        ownSide = undefined;
+      ownSide = missing.length > 0 ? workingSideOf(quorum) : undefined;
+      if (ownSide === undefined) {
         noteUnseen();
         return;
       }
-      ownSide = quorum.nodes.filter(isMember).map(({ nodeId }) => nodeId);
       const intervalMs = episode === undefined ? QUERY_INTERVAL_MS : CONFIRM_INTERVAL_MS;
       if (isAsking || nowMs() < answeredMs + intervalMs) return;
       isAsking = true;
-      ask(missing.map(({ nodeId }) => nodeId)).catch(onError);
+      ask(missing).catch(onError);
     },
     current() {
       const found = sides();

@@ -20,7 +20,7 @@ import {
   enqueueResolvedMessage,
   findAnnouncedAlert,
   isAwaitingAnswer,
-  isClusterWorking,
+  isQuorumLossGone,
   markAttempted,
   markMessageDone,
   mergeOutboxes,
@@ -84,7 +84,7 @@ export function startWebhook(config: WebhookConfig, deps: WebhookDeps): Webhook 
           return undefined;
         }),
       record,
-      isWorking: () => isClusterWorking(alerts),
+      isWorking: () => isQuorumLossGone(alerts),
     },
     endpoint,
     nowMs,

@@ -6,7 +6,7 @@ import { type Group, groupBy } from "../../groups.ts";
 import { findingText } from "../../state/health/finding.ts";
 import { DO_NOT_RECONNECT_ADVICE, splitBrainSentence } from "../../state/health/split-brain.ts";
 import { findingDefinitionOf } from "../../state/health/table.ts";
-import { isMember, lacksQdeviceVote } from "../../state/quorum/current.ts";
+import { lacksOwnQdeviceVote, memberIdsWithoutQdeviceVote } from "../../state/verdict/voters.ts";
 import { durationText, listNames, listText, printable } from "../../text.ts";
 import {
   corosyncFlappingSentences,
@@ -166,9 +166,9 @@ function withoutDoubtfulAbsences(problems: readonly TrackedProblem[], view: Clus
 
 /** For example " for node2", if the quorum device votes for the other members. */
 function qdeviceSuffix({ quorum, nodes }: ClusterView): string {
-  const seen = quorum?.nodes ?? [];
-  const without = nodes.filter(({ nodeId }) => seen.some((each) => each.nodeId === nodeId && lacksQdeviceVote(each)));
-  return without.length > 0 && seen.some(({ hasQdeviceVote }) => hasQdeviceVote) ? ` for ${listNames(without)}` : "";
+  if (quorum?.nodes.some(({ hasQdeviceVote }) => hasQdeviceVote) !== true) return "";
+  const without = nodes.filter(({ nodeId }) => memberIdsWithoutQdeviceVote(quorum).includes(nodeId));
+  return without.length > 0 ? ` for ${listNames(without)}` : "";
 }
 
 export function warningText(first: Warning, warnings: readonly Warning[], view: ClusterView): MessageText {
@@ -208,7 +208,7 @@ function quorumLossSentences(who: string, votes: string, view: ClusterView): rea
   const missing = view.nodes.filter(({ isMember }) => !isMember);
   const stopped = missing.filter(({ subject }) => view.stopped.includes(subject));
   const silent = missing.filter((node) => !stopped.includes(node));
-  const isQdeviceMissing = view.absent.includes("qdevice") && view.quorum?.qdevice.castsVote === false;
+  const isQdeviceMissing = view.quorum !== undefined && lacksOwnQdeviceVote(view.quorum);
   return [
     votesSentence(who, votes, silent, view),
     ...(stopped.length > 0 ? [`${listNames(stopped)} ${singularOrPlural(WAS_STOPPED_PHRASE, stopped)}.`] : []),
@@ -225,7 +225,7 @@ function votesSentence(who: string, votes: string, silent: readonly NamedSubject
 
 /** Whether none of the missing nodes has joined since corosync started, so that there may have been no quorum to lose. */
 function isWaitingSinceStart({ quorum }: ClusterView): boolean {
-  const missing = quorum?.nodes.filter((node) => !isMember(node)) ?? [];
+  const missing = quorum?.nodes.filter((node) => !node.isMember) ?? [];
   return missing.length > 0 && missing.every(({ votes }) => votes === undefined);
 }
 

@@ -6,20 +6,21 @@ import type { ClusterAvailability } from "../rules/availability.ts";
 import { isCorosyncFlapping } from "../rules/corosync-failures.ts";
 import type { NodeDepartures } from "../rules/departures.ts";
 import { FLAP_WINDOW_MS } from "../rules/flapping.ts";
-import { anyMemberLacksQdevice } from "../rules/qdevice.ts";
 import { isHostReset, revealsClonedHost } from "../rules/rules.ts";
 import { nodeLabels } from "../rules/text.ts";
 import type { TrackedProblem, ProblemKind } from "../../api/messages.ts";
 import type { Instant } from "../../instant.ts";
 import { isDownSinceReset } from "../../state/health/down-reason.ts";
 import { detectForcedVotes } from "../../state/health/quorum-findings.ts";
-import { type PartitionIds, sidesText } from "../../state/health/split-brain.ts";
+import { sidesText } from "../../state/health/split-brain.ts";
 import type { Change } from "../../state/quorum/change.ts";
-import { type CurrentQuorum, isMember } from "../../state/quorum/current.ts";
+import type { CurrentQuorum } from "../../state/quorum/current.ts";
 import { hasFlag } from "../../state/quorum/flags.ts";
 import { currentForcedVotes } from "../../state/quorum/forced.ts";
 import { displayName } from "../../state/quorum/names.ts";
 import type { State } from "../../state/quorum/state.ts";
+import type { PartitionIds } from "../../state/verdict/sides.ts";
+import { anyMemberLacksQdeviceVote, memberIds } from "../../state/verdict/voters.ts";
 
 interface ClusterViewSources {
   readonly alerts: readonly Alert[];
@@ -108,12 +109,12 @@ export function buildClusterView(sources: ClusterViewSources): ClusterView | und
   const clusterName = nodeLabels(state, sources.externalLabels)?.["cluster_name"];
   const ownId = state.infos[0]?.nodeId ?? state.config?.ownNodeId;
   if (ownId === undefined || clusterName === undefined) return undefined;
-  const memberIds = confirmedMemberIds(sources);
+  const confirmedIds = confirmedMemberIds(sources);
   const nodeOf = (nodeId: number): ClusterViewNode => ({
     nodeId,
     subject: subjectOfNode(nodeId),
     name: displayName(state.config, nodeId),
-    isMember: nodeId === ownId || memberIds.includes(nodeId),
+    isMember: nodeId === ownId || confirmedIds.includes(nodeId),
   });
   const listed = quorum?.nodes ?? state.config?.nodes ?? [];
   const nodes = listed.map(({ nodeId }) => nodeOf(nodeId));
@@ -129,8 +130,10 @@ export function buildClusterView(sources: ClusterViewSources): ClusterView | und
     corosyncFailures: availability.failures.inARow,
     downSinceMs: availability.downSince?.monotonicMs,
     isLossDeclared: availability.isLossDeclared,
-    absent: [...missing, ...(anyMemberLacksQdevice(state) ? [QDEVICE_SUBJECT] : [])].map(({ subject }) => subject),
-    stopped: cleanlyStoppedNodeIds(ownId, sources).map((id) => nodeOf(id).subject),
+    absent: [...missing, ...(quorum && anyMemberLacksQdeviceVote(quorum) ? [QDEVICE_SUBJECT] : [])].map(
+      ({ subject }) => subject,
+    ),
+    stopped: stoppedIdsWithOwn(ownId, sources).map((id) => nodeOf(id).subject),
     isClone: sources.changes.some(revealsClonedHost),
     isDownSinceReset: isDownSinceReset(state),
     forcedVotes: isQuorumForced(sources) ? detectForcedVotes(state)?.message : undefined,
@@ -174,7 +177,7 @@ export function isAbsent(subject: string, view: ClusterView): boolean {
   return isForgotten || absent.includes(subject);
 }
 
-function cleanlyStoppedNodeIds(ownId: number, { departures, changes }: ClusterViewSources): readonly number[] {
+function stoppedIdsWithOwn(ownId: number, { departures, changes }: ClusterViewSources): readonly number[] {
   const hasStopped = changes.some(
     (change) =>
       (change.kind === "host-booted" && change.wasStopped) ||
@@ -188,10 +191,7 @@ function cleanlyStoppedNodeIds(ownId: number, { departures, changes }: ClusterVi
  * times.
  */
 function confirmedMemberIds({ state, quorum }: ClusterViewSources): readonly number[] {
-  return (quorum?.nodes ?? [])
-    .filter(isMember)
-    .map(({ nodeId }) => nodeId)
-    .filter((nodeId) => state.known.members?.includes(nodeId));
+  return quorum ? memberIds(quorum).filter((nodeId) => state.known.members?.includes(nodeId)) : [];
 }
 
 /** Forced votes that a majority does not need are left to the ticket, because the other nodes cannot have quorum too. */

@@ -1,7 +1,7 @@
 // Tracks whether the cluster works on this node, and for how long it has not, whatever the cause. Alerts resolve and
 // all-clears are sent only while it works.
 import { isDownSinceReset } from "../../state/health/down-reason.ts";
-import { hasEarlyFailureSigns, outageFindings } from "../../state/health/outages.ts";
+import { hasEarlyFailureSigns } from "../../state/health/outages.ts";
 import type { Instant } from "../../instant.ts";
 import type { CurrentQuorum } from "../../state/quorum/current.ts";
 import type { State } from "../../state/quorum/state.ts";
@@ -13,6 +13,7 @@ import {
   isCorosyncFlapping,
   noCorosyncFailures,
 } from "./corosync-failures.ts";
+import { conditionOf, isWorking } from "../../state/verdict/condition.ts";
 
 /**
  * An outage of any kind pages after this time. The delay is needed because every node starts without quorum, and after a
@@ -62,7 +63,7 @@ export function updateAvailability(
   const isLeftDown = isDownSinceReset(state);
   // The nodes that have quorum report this one as missing, which need not wake anybody.
   if (isLeftDown && hasQuoratePeer) return { ...unknownAvailability, condition: "unclear", failures };
-  if (quorum ? outageFindings(quorum).length > 0 : hasCorosyncFailed(state) || isLeftDown) {
+  if (quorum ? !isWorking(conditionOf(quorum)) : hasCorosyncFailed(state) || isLeftDown) {
     const { downSince = now } = before;
     const isLasting = hasLasted({ since: downSince }, LASTING_OUTAGE_MS, now) || isCorosyncFlapping(failures);
     const isLossDeclared = before.isLossDeclared || (quorum?.quorate === false && state.sync !== "running");

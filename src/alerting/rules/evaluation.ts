@@ -2,11 +2,10 @@
 import { isDeepStrictEqual } from "node:util";
 import type { Change } from "../../state/quorum/change.ts";
 import type { Instant } from "../../instant.ts";
-import { isMember } from "../../state/quorum/current.ts";
 import { type Alert, hasResolvedRecently, idleAlert, isOpen, alertKey, type Labels, nextPhase } from "./alert.ts";
 import { type NodeDepartures, updateDepartures, noDepartures } from "./departures.ts";
 import { updateAvailability, type ClusterAvailability, unknownAvailability } from "./availability.ts";
-import { anyMemberLacksQdevice } from "./qdevice.ts";
+import { anyMemberLacksQdeviceVote } from "../../state/verdict/voters.ts";
 import { updateAlertRoutes, routeOfAlert, type AlertRoutes } from "./routes.ts";
 import {
   findPreviousAlert,
@@ -87,7 +86,7 @@ export function evaluateAlerts(before: AlertEvaluation, update: EvaluationInput)
  * saves most of an idle exporter's work.
  */
 function canSkipRules(input: RuleInput): boolean {
-  const { changes, vanished, availability, state, quorum, alerts, now } = input;
+  const { changes, vanished, availability, quorum, alerts, now } = input;
   const isLongResolved = (alert: Alert) =>
     alert.phase.kind === "resolved" &&
     alert.condition === "gone" &&
@@ -97,8 +96,8 @@ function canSkipRules(input: RuleInput): boolean {
     changes.length === 0 &&
     vanished.length === 0 &&
     availability.condition === "gone" &&
-    quorum?.nodes.every(isMember) === true &&
-    !anyMemberLacksQdevice(state) &&
+    quorum?.nodes.every(({ isMember }) => isMember) === true &&
+    !anyMemberLacksQdeviceVote(quorum) &&
     alerts.length > 0 &&
     alerts.every(isLongResolved)
   );

@@ -1,7 +1,7 @@
 // One rule per alert: when its condition begins, and whether it holds now.
 import type { Change } from "../../state/quorum/change.ts";
 import type { Instant } from "../../instant.ts";
-import { type CurrentQuorum, isMember, type SeenNode } from "../../state/quorum/current.ts";
+import type { CurrentQuorum, SeenNode } from "../../state/quorum/current.ts";
 import { hasFlag } from "../../state/quorum/flags.ts";
 import {
   type Alert,
@@ -16,7 +16,8 @@ import {
   type AlertSubject,
 } from "./alert.ts";
 import { type ClusterAvailability } from "./availability.ts";
-import { anyPeerHasQdeviceVote, anyMemberLacksQdevice } from "./qdevice.ts";
+import { anyPeerHasQdeviceVote } from "../../state/quorum/qdevice.ts";
+import { anyMemberLacksQdeviceVote } from "../../state/verdict/voters.ts";
 import { describeReset, type AlertFacts } from "./text.ts";
 
 /**
@@ -234,7 +235,7 @@ function observeNodeLost(input: RuleInput): readonly RuleObservation[] {
       alert.name === name && (isOpen(alert) || (alert.phase.kind === "pending" && alert.peers.every(isUnreported))),
   );
   const absent = (quorum?.quorate ? quorum.nodes : [])
-    .filter((node) => !isMember(node) && isUnreported(node))
+    .filter((node) => !node.isMember && isUnreported(node))
     .map((node): AlertSubject => ({ name, peers: [peerOf(node)] }));
   return lastPerAlertKey([...known, ...absent]).map(({ peers }) =>
     observeLastingCondition({ name, peers }, peerAbsenceCondition(peers, quorum), input),
@@ -250,7 +251,7 @@ function peerAbsenceCondition(peers: readonly PeerNode[], quorum: CurrentQuorum 
   const isAbsent = peers.some(({ nodeId }) => {
     const node = quorum.nodes.find((each) => each.nodeId === nodeId);
     // Without a node list, a restarted corosync has forgotten a node that is away, but still expects its vote.
-    return node === undefined ? quorum.unknownVotes > 0 : !isMember(node);
+    return node === undefined ? quorum.unknownVotes > 0 : !node.isMember;
   });
   if (!isAbsent) return "gone";
   return quorum.quorate ? "present" : "unclear";
@@ -266,7 +267,7 @@ function qdeviceAbsenceCondition({ state, quorum }: RuleInput): AlertCondition {
   if (!quorum.hasQdevice) return "gone";
   // The device is supposed to refuse its vote to the losing partition.
   if (!quorum.quorate) return "unclear";
-  return anyMemberLacksQdevice(state) ? "present" : "gone";
+  return anyMemberLacksQdeviceVote(quorum) ? "present" : "gone";
 }
 
 /** Observes a condition that fires only after ten minutes. A restart of corosync restarts that wait. */

@@ -3,10 +3,10 @@ import type { Change } from "../../state/quorum/change.ts";
 import type { Instant } from "../../instant.ts";
 import type { CurrentQuorum } from "../../state/quorum/current.ts";
 import { isDownSinceReset } from "../../state/health/down-reason.ts";
-import { findingsAboutQuorum, nonMemberNames, nonMemberIds, quorumSummaryText } from "../../state/health/explain.ts";
+import { findingsAboutQuorum, nonMemberNames, quorumSummaryText } from "../../state/health/explain.ts";
 import type { Severity } from "../../state/health/finding.ts";
 import { hasFlag } from "../../state/quorum/flags.ts";
-import { ownClusterAndNodeName } from "../../state/quorum/names.ts";
+import { nodeName, ownClusterAndNodeName } from "../../state/quorum/names.ts";
 import type { State } from "../../state/quorum/state.ts";
 import { dateText } from "../../text.ts";
 import { type Alert, type AlertName, peersStillAway, type Labels } from "./alert.ts";
@@ -14,7 +14,7 @@ import type { CauseExplainer } from "./explainer.ts";
 import { hasCorosyncFailed } from "./corosync-failures.ts";
 import { isFlapping } from "./flapping.ts";
 import { clusterHasQdevice } from "../../state/quorum/qdevice.ts";
-import { membersWithoutQdeviceVote } from "./qdevice.ts";
+import { memberIdsWithoutQdeviceVote, missingNodeIds } from "../../state/verdict/voters.ts";
 import { RUNBOOKS_URL } from "./runbooks-url.ts";
 
 /** What the text of an alert is derived from. */
@@ -201,7 +201,7 @@ function describeQuorumLoss(
   const findings = findingsAboutQuorum(state, quorum, now).map(({ message }) => message);
   return [
     ...sentences,
-    ...explainer.whyMissing(nonMemberIds(quorum), state),
+    ...explainer.whyMissing(missingNodeIds(quorum), state),
     ...findings,
     ...(findings.length > 0 ? ['Run "votequorum-exporter doctor" there for the next steps.'] : []),
   ].join(" ");
@@ -263,7 +263,8 @@ function describeQdevice(alert: Alert, { self }: DescriptionNames, { state, quor
     const news = clusterHasQdevice(state) ? "is voting again" : "was removed";
     return `${self}: the quorum device ${news}. ${statusSentence(quorum)}`;
   }
-  const members = nodeListText(membersWithoutQdeviceVote(state), state);
+  const names = (quorum ? memberIdsWithoutQdeviceVote(quorum) : []).map((nodeId) => nodeName(state.config, nodeId));
+  const members = nodeListText(names, state);
   return `${self}: the quorum device has not voted${members && ` for ${members}`} since ${dateText(alert.beganAt.realtimeMs)} UTC or earlier. ${statusSentence(quorum)}`;
 }
 

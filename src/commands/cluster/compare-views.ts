@@ -17,7 +17,7 @@ import {
 } from "./compare.ts";
 import { detectSplitBrain } from "./split-brain.ts";
 import { hasNode } from "./stop-votes.ts";
-import { cleanlyStoppedNodeIds, memberIds } from "../../api/members.ts";
+import { cleanlyStoppedNodeIds } from "../../api/verdict.ts";
 import { listNames } from "../../text.ts";
 
 type ClusterProblemCode =
@@ -110,7 +110,7 @@ function worstFindingHeadline(findings: readonly NodeFinding[]): Conclusion | un
  * read before and after a membership change.
  */
 export function detectMembershipMismatch(views: readonly NodeView[]): OptionalConclusion {
-  const membersOf = ({ quorum }: NodeView) => memberIds(quorum).join();
+  const membersOf = ({ members }: NodeView) => members.join();
   const sides = groupByValue(views, membersOf).map(({ items }) => joinNodeNames(items));
   if (sides.length < 2) return undefined;
   const isSettled = views.every((a) => views.every((b) => membersOf(a) === membersOf(b) || haveNoCommonMember(a, b)));
@@ -130,7 +130,7 @@ export function detectMembershipMismatch(views: readonly NodeView[]): OptionalCo
  * nodes may be the ones that are cut off.
  */
 function isMissingFromCluster({ nodeId }: NodeStatus, views: readonly NodeView[]): boolean {
-  return views.some(({ quorum }) => quorum.quorate) && views.every(({ quorum }) => !memberIds(quorum).includes(nodeId));
+  return views.some(({ quorum }) => quorum.quorate) && views.every(({ members }) => !members.includes(nodeId));
 }
 
 function reportMissingNodes(

@@ -2,7 +2,8 @@
 import type { StatusDocument, StatusQuorum } from "../../api/status.ts";
 import { groupBy } from "../../groups.ts";
 import { capitalized, type Severity } from "../../state/health/finding.ts";
-import { memberIds } from "../../api/members.ts";
+import { memberIdsOfAnswer } from "../../api/verdict.ts";
+import { areSidesApart, type PartitionIds } from "../../state/verdict/sides.ts";
 
 export interface NodeStatus {
   readonly nodeId: number;
@@ -15,6 +16,7 @@ export interface NodeStatus {
 export interface NodeView extends NodeStatus {
   readonly status: StatusDocument;
   readonly quorum: StatusQuorum;
+  readonly members: PartitionIds;
 }
 
 /** A problem that was found by comparing the status of several nodes. */
@@ -34,14 +36,13 @@ interface ValueGroup<Item> {
 
 export function availableNodeViews(nodes: readonly NodeStatus[]): readonly NodeView[] {
   return nodes.flatMap(({ nodeId, name, status }) =>
-    status?.quorum ? [{ nodeId, name, status, quorum: status.quorum }] : [],
+    status?.quorum ? [{ nodeId, name, status, quorum: status.quorum, members: memberIdsOfAnswer(status) }] : [],
   );
 }
 
 /** Whether two views have no member in common. */
 export function haveNoCommonMember(a: NodeView, b: NodeView): boolean {
-  const members = new Set(memberIds(a.quorum));
-  return a !== b && !memberIds(b.quorum).some((id) => members.has(id));
+  return areSidesApart(a.members, b.members);
 }
 
 /** Why exporters that answer cannot read corosync, in one paragraph for each reason. */

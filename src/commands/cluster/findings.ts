@@ -1,5 +1,5 @@
 // Collects the findings of all nodes, and drops those that the status of another node supersedes.
-import { cleanlyStoppedNodeIds } from "../../api/members.ts";
+import { cleanlyStoppedNodeIds } from "../../api/verdict.ts";
 import type { StatusDocument } from "../../api/status.ts";
 import type { Finding } from "../../state/health/finding.ts";
 import { withoutNextSteps } from "../../state/health/split-brain.ts";

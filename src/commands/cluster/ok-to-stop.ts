@@ -1,13 +1,13 @@
 // Decides whether nodes may be stopped. YES needs proof: whatever no exporter can confirm counts against it.
-import { hasFinding, hasWorkingQuorum } from "../../api/health.ts";
+import { hasFinding } from "../../api/health.ts";
 import { findNodesByName, type NamedNode } from "../../api/node-names.ts";
 import type { StatusDocument } from "../../api/status.ts";
 import { listNames } from "../../text.ts";
 import { SPLIT_BRAIN_ADVICE } from "../../state/health/split-brain.ts";
 import { hasCode, needsAttention, findingDefinitionOf } from "../../state/health/table.ts";
-import { availableNodeViews } from "./compare.ts";
+import { availableNodeViews, type NodeView } from "./compare.ts";
 import { formatFindingNotes } from "./findings.ts";
-import { memberIds, cleanlyStoppedNodeIds } from "../../api/members.ts";
+import { cleanlyStoppedNodeIds, conditionOfAnswer } from "../../api/verdict.ts";
 import { adviceForTooFewVotes, listAbsentNodes } from "./stop-advice.ts";
 import {
   couldBeQuorate,
@@ -16,7 +16,6 @@ import {
   mayDeviceVoteBeStale,
   type Partition,
   sumVotes,
-  type VoterView,
   type RemainingVotes,
   type Voter,
 } from "./stop-votes.ts";
@@ -113,7 +112,7 @@ export function stopWarnings(reports: readonly NodeReport[]): readonly string[] 
   );
 }
 
-function findPartition(reports: readonly NodeReport[], all: readonly VoterView[]): Partition | undefined {
+function findPartition(reports: readonly NodeReport[], all: readonly NodeView[]): Partition | undefined {
   const views = all
     .filter(({ quorum }) => quorum.quorate)
     .sort((a, b) => b.quorum.expectedVotes - a.quorum.expectedVotes);
@@ -147,14 +146,14 @@ function findPartition(reports: readonly NodeReport[], all: readonly VoterView[]
  * Returns a verdict if the membership is changing, stuck or split. Votes can be counted only when all quorate nodes see
  * the same members.
  */
-function requireStableMembership(all: readonly VoterView[], partition: Partition): StopVerdict | undefined {
+function requireStableMembership(all: readonly NodeView[], partition: Partition): StopVerdict | undefined {
   const { views } = partition;
   const changing: StopVerdict = {
     code: "membership-changing",
     reason: "nodes are joining or leaving.",
     advice: ASK_AGAIN_ADVICE,
   };
-  const split: StopVerdict = views.every(({ status }) => hasWorkingQuorum(status))
+  const split: StopVerdict = views.every(({ status }) => conditionOfAnswer(status) === "works")
     ? {
         code: "split-brain",
         reason: "the cluster is split, and two partitions have quorum.",
@@ -171,7 +170,7 @@ function requireStableMembership(all: readonly VoterView[], partition: Partition
   // A link that is down explains more than the sync does, so it is reported first.
   if (isSyncing) return requireMemberLinksUp(partition) ?? changing;
 
-  const memberships = views.map(({ quorum }) => memberIds(quorum));
+  const memberships = views.map(({ members }) => members);
   const overlap = (a: readonly number[], b: readonly number[]) => a.some((id) => b.includes(id));
   if (new Set(memberships.map(String)).size > 1) {
     // Overlapping member lists are no split brain: an exporter can lag briefly, even after its corosync has stopped.
@@ -270,14 +269,14 @@ function requireAcceptedConfig({ views }: Partition, stopping: readonly Voter[])
  * Returns "up" if at least one link to one of these nodes is connected, and "unknown" if no link is reported, as with
  * transports other than knet.
  */
-function linkState(from: VoterView, to: readonly Voter[]): "up" | "down" | "unknown" {
+function linkState(from: NodeView, to: readonly Voter[]): "up" | "down" | "unknown" {
   const links = from.status.links.filter((link) => link.nodeId !== from.nodeId && hasNode(to, link));
   if (links.length === 0) return "unknown";
   return links.some(({ connected }) => connected) ? "up" : "down";
 }
 
 function verdictForNonMembers(
-  views: readonly VoterView[],
+  views: readonly NodeView[],
   { nodes }: Partition,
   stopping: readonly Voter[],
 ): StopVerdict {
@@ -295,7 +294,7 @@ function verdictForNonMembers(
 }
 
 /** Whether a non-member may be about to join: it has a link to a member, or its corosync has only just started. */
-function mayBeJoining(view: VoterView, members: readonly Voter[]): boolean {
+function mayBeJoining(view: NodeView, members: readonly Voter[]): boolean {
   const links = linkState(view, members);
   const { observedSeconds } = view.quorum;
   const totem = view.status.config?.totem;

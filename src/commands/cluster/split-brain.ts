@@ -1,13 +1,13 @@
 // Finds a split brain in the status of several nodes.
-import { hasWorkingQuorum } from "../../api/health.ts";
-import { memberIds } from "../../api/members.ts";
-import { findSplitBrainSides, sidesText, SPLIT_BRAIN_ADVICE } from "../../state/health/split-brain.ts";
+import { conditionOfAnswer, workingSideOfAnswer } from "../../api/verdict.ts";
+import { sidesText, SPLIT_BRAIN_ADVICE } from "../../state/health/split-brain.ts";
 import { hasCode } from "../../state/health/table.ts";
+import { findSplitBrainSides } from "../../state/verdict/sides.ts";
 import { availableNodeViews, type Conclusion, type NodeStatus } from "./compare.ts";
 
 export function detectSplitBrain(nodes: readonly NodeStatus[]): Conclusion<"split-brain"> | undefined {
-  const working = availableNodeViews(nodes).filter(({ status }) => hasWorkingQuorum(status));
-  const found = findSplitBrainSides(working.map(({ quorum }) => memberIds(quorum)));
+  const working = availableNodeViews(nodes).filter(({ status }) => conditionOfAnswer(status) === "works");
+  const found = findSplitBrainSides(nodes.map(({ status }) => workingSideOfAnswer(status)));
   const nameOf = (id: number) => nodes.find(({ nodeId }) => nodeId === id)?.name ?? `node ${id}`;
   // An exporter may reach the other side although this command does not.
   const reported = working.flatMap(({ status }) => status.findings).find((each) => hasCode(each, "split-brain"));

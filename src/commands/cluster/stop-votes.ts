@@ -1,8 +1,9 @@
 // The votes that remain when nodes stop. Counts like corosync (exec/votequorum.c) and corosync-qnetd
 // (qdevices/qnetd-algo-*.c).
 import type { NamedNode } from "../../api/node-names.ts";
-import type { StatusConfig, StatusDocument, StatusQuorum } from "../../api/status.ts";
+import type { StatusConfig, StatusQuorum } from "../../api/status.ts";
 import { mayVoteWithoutQnetd, qdeviceAlgorithm } from "../../state/cmap/qdevice.ts";
+import type { NodeView } from "./compare.ts";
 
 export interface Voter extends Omit<NamedNode, "addresses"> {
   readonly votes: number;
@@ -16,14 +17,6 @@ export interface Voter extends Omit<NamedNode, "addresses"> {
   readonly lacksDeviceVote: boolean | undefined;
 }
 
-/** What the exporter of a node reports while its corosync answers. */
-export interface VoterView {
-  readonly nodeId: number;
-  readonly name: string;
-  readonly status: StatusDocument;
-  readonly quorum: StatusQuorum;
-}
-
 /** The partition whose votes are counted: the quorate one, or an inquorate one if no node reports quorum. */
 export interface Partition {
   /** All nodes of the cluster, in the order of their IDs. */
@@ -31,7 +24,7 @@ export interface Partition {
   /** The quorum as the node with the highest expected votes reports it, because corosync uses the highest. */
   readonly quorum: StatusQuorum;
   /** The views of the nodes that report quorum. */
-  readonly views: readonly VoterView[];
+  readonly views: readonly NodeView[];
   readonly settings: StatusConfig["quorum"];
 }
 
@@ -129,7 +122,7 @@ function nodeCount({ nodes, quorum }: Partition): number {
 
 function countNeededVotes(
   { nodes, quorum }: Partition,
-  deciding: readonly VoterView[],
+  deciding: readonly NodeView[],
   remaining: readonly Voter[],
 ): Pick<RemainingVotes, "neededVotes" | "leastNeededVotes"> {
   if (deciding.every((view) => view.quorum.flags.includes("two_node"))) {
@@ -149,7 +142,7 @@ function countNeededVotes(
 type TieBreaker = Voter | "none" | "unknown";
 
 /** Returns the tie breaker node of auto_tie_breaker. Its partition needs only half of the votes. */
-function tieBreakerOf({ status, quorum }: VoterView, members: readonly Voter[]): TieBreaker {
+function tieBreakerOf({ status, quorum }: NodeView, members: readonly Voter[]): TieBreaker {
   const settings = status.config?.quorum ?? {};
   switch (Number(settings["runtime.votequorum.atb_type"])) {
     case ATB_NONE:

@@ -1,7 +1,8 @@
 // Checks based on the status of the running exporter. Unlike a test run as root, it shows whether corosync and the
 // receivers can be reached with the service's user and sandbox.
 import { type ConfigReport, invalidConfigProblem } from "../../api/config.ts";
-import { isClusterWorking } from "../../api/health.ts";
+import { conditionOfAnswer } from "../../api/verdict.ts";
+import { isWorking } from "../../state/verdict/condition.ts";
 import type { AlertmanagerStatus, ReceiverStatus, StatusDocument } from "../../api/status.ts";
 import { conclusionText, type NodeStatus } from "../cluster/compare.ts";
 import { withoutSupersededFindings } from "../cluster/findings.ts";
@@ -25,7 +26,7 @@ const outcomeByEffect: Readonly<Record<FindingEffect, CheckOutcome>> = {
 export function checkQuorum(status: StatusDocument, nodes: readonly NodeStatus[] = []): readonly CheckResult[] {
   const { quorum, summary } = status;
   if (quorum === null) return [failed("quorum", `${capitalized(summary)}.`)];
-  const works = isClusterWorking(status);
+  const works = isWorking(conditionOfAnswer(status));
   const split = detectSplitBrain(nodes);
   return [
     ...(split ? [failed(split.code, conclusionText(split))] : []),

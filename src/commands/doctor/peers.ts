@@ -1,5 +1,6 @@
 // Checks the exporters of the other nodes, which `status --cluster`, `why`, `ok-to-stop` and molly-guard depend on.
-import { isClusterWorking } from "../../api/health.ts";
+import { conditionOfAnswer } from "../../api/verdict.ts";
+import { isWorking } from "../../state/verdict/condition.ts";
 import type { StatusDocument } from "../../api/status.ts";
 import { compareSettings } from "../cluster/compare-settings.ts";
 import { detectMembershipMismatch } from "../cluster/compare-views.ts";
@@ -27,7 +28,7 @@ const NO_ANSWER_CODES: readonly FailureCode[] = [
 
 export function checkPeers(status: StatusDocument, nodes: readonly NodeStatusResult[]): readonly CheckResult[] {
   const peers = nodes.filter((node) => node.status !== status);
-  const report = isClusterWorking(status) ? warning : failed;
+  const report = isWorking(conditionOfAnswer(status)) ? warning : failed;
   const views = availableNodeViews(nodes);
   const differences = [
     detectBrokenPaths(views) ?? [],

@@ -7,7 +7,7 @@ import { COROSYNC_CONF } from "../../corosync/installation.ts";
 import { PROXMOX_EDIT_ADVICE } from "../../state/health/conf-advice.ts";
 import { type NodeStatus, type NodeView, availableNodeViews } from "../cluster/compare.ts";
 import { detectSplitBrain } from "../cluster/split-brain.ts";
-import { memberIds } from "../../api/members.ts";
+import { memberIdsOfAnswer } from "../../api/verdict.ts";
 import { type CheckResult, failed, warning } from "./check.ts";
 import { parseCorosyncConf } from "./corosync-conf.ts";
 import type { HostAccess } from "./host.ts";
@@ -32,7 +32,7 @@ export async function checkRingAddresses(
   const checks = found.flat().filter(({ code }) => !(isLoopbackReported && code === "ring-address-loopback"));
   // Report only warnings if the node has joined the cluster. It then works over another link, or with the address that
   // the name had when corosync started.
-  const hasJoined = memberIds(status.quorum).length > 1;
+  const hasJoined = memberIdsOfAnswer(status).length > 1;
   return hasJoined ? checks.map(({ code, text }) => warning(code, text)) : checks;
 }
 

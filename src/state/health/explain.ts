@@ -1,15 +1,16 @@
 // Describes the state to people: a summary, who is missing, and what this node's own facts show. Used by alerts, the
 // status page and commands.
 import type { Instant } from "../../instant.ts";
-import { type CurrentQuorum, currentConfig, currentStats, isMember, lacksQdeviceVote } from "../quorum/current.ts";
+import { type CurrentQuorum, currentConfig, currentStats } from "../quorum/current.ts";
 import type { Finding } from "./finding.ts";
 import { displayName, nameWithIdIfAmbiguous } from "../quorum/names.ts";
 import { quorumFindings } from "./quorum-findings.ts";
 import { ringFindings } from "./ring-findings.ts";
 import { outageFindings } from "./outages.ts";
-import { type MissingNodesReason, type RedundancyFacts, redundancyFindings } from "./redundancy-findings.ts";
+import { type MissingNodesReason, redundancyFindings } from "./redundancy-findings.ts";
 import { type FindingCode, sortFindingsWorstFirst } from "./table.ts";
 import type { State } from "../quorum/state.ts";
+import { anyMemberLacksQdeviceVote } from "../verdict/voters.ts";
 
 /** For example "quorate, 4 of 5 votes, tolerates 1 failure" or "no quorum, 2 of 5 votes, 3 needed". */
 export function quorumSummaryText(quorum: CurrentQuorum): string {
@@ -31,11 +32,7 @@ export function quorumSummaryText(quorum: CurrentQuorum): string {
 
 /** Names of the nodes that are not members of this partition. */
 export function nonMemberNames({ nodes }: CurrentQuorum): readonly string[] {
-  return nodes.filter((node) => !isMember(node)).map((node) => nameWithIdIfAmbiguous(node, nodes));
-}
-
-export function nonMemberIds({ nodes }: CurrentQuorum): readonly number[] {
-  return nodes.filter((node) => !isMember(node)).map(({ nodeId }) => nodeId);
+  return nodes.filter((node) => !node.isMember).map((node) => nameWithIdIfAmbiguous(node, nodes));
 }
 
 /**
@@ -50,7 +47,14 @@ export function detectAllFindings(
 ): readonly Finding<FindingCode>[] {
   return sortFindingsWorstFirst([
     ...outageFindings(quorum),
-    ...redundancyFindings({ ...collectRedundancyFacts(state, quorum, now), absences }),
+    ...redundancyFindings({
+      view: quorum,
+      nodeFailuresTolerated: quorum.nodeFailuresTolerated,
+      isQdeviceMissing: anyMemberLacksQdeviceVote(quorum),
+      nameOf: (nodeId) => displayName(state.config, nodeId),
+      links: currentStats(state, now)?.links ?? [],
+      absences,
+    }),
     ...findingsAboutQuorum(state, quorum, now, absences),
     ...ringFindings(state, quorum, now),
   ]);
@@ -66,23 +70,4 @@ export function findingsAboutQuorum(
   const config = currentConfig(state, now);
   const stats = currentStats(state, now);
   return quorumFindings({ state, quorum, config, stats, absences });
-}
-
-function collectRedundancyFacts(state: State, quorum: CurrentQuorum, now: Instant): Omit<RedundancyFacts, "absences"> {
-  const { config } = state;
-  // corosync does not know the votes of a node that never joined.
-  const configuredVotes = new Map(config?.nodes.map(({ nodeId, votes }) => [nodeId, votes]));
-  return {
-    quorate: quorum.quorate,
-    nodeFailuresTolerated: quorum.nodeFailuresTolerated,
-    isQdeviceMissing: quorum.hasQdevice && quorum.nodes.some(lacksQdeviceVote),
-    nodes: quorum.nodes.map((node) => ({
-      nodeId: node.nodeId,
-      name: displayName(config, node.nodeId),
-      isMember: isMember(node),
-      isVoter: (node.votes ?? configuredVotes.get(node.nodeId)) !== 0,
-    })),
-    unknownVotes: quorum.unknownVotes,
-    links: currentStats(state, now)?.links ?? [],
-  };
 }

@@ -3,7 +3,7 @@ import { listText } from "../../text.ts";
 import type { ClusterConfig } from "../cmap/cluster-config.ts";
 import type { CmapStats } from "../cmap/cmap-stats.ts";
 import { mayVoteWithoutQnetd, qdeviceAlgorithm } from "../cmap/qdevice.ts";
-import { type CurrentQuorum, isMember, lacksQdeviceVote } from "../quorum/current.ts";
+import type { CurrentQuorum } from "../quorum/current.ts";
 import { PROXMOX_EDIT_ADVICE } from "./conf-advice.ts";
 import type { Finding } from "./finding.ts";
 import { type MissingNodesReason, wasNodeStoppedCleanly } from "./redundancy-findings.ts";
@@ -14,6 +14,7 @@ import { currentForcedVotes, type ForcedVotes, typedExpectedVotes } from "../quo
 import { configuredExpectedVotes, configuredVotes, nodeListVotes, trackedExpectedVotes } from "../quorum/margin.ts";
 import { displayName } from "../quorum/names.ts";
 import type { State } from "../quorum/state.ts";
+import { lacksOwnQdeviceVote, memberIds, memberIdsWithoutQdeviceVote } from "../verdict/voters.ts";
 
 interface QuorumFacts {
   readonly state: State;
@@ -85,7 +86,7 @@ function detectReloadRefused({ config }: QuorumFacts): OptionalFinding {
 function detectBoundToLoopback({ config, quorum }: QuorumFacts): OptionalFinding {
   // Ignore a loopback address if other nodes are members: cmap can still show it after corosync has bound to
   // the right address.
-  if (quorum.nodes.filter(isMember).length > 1) return undefined;
+  if (memberIds(quorum).length > 1) return undefined;
   if (config === undefined || config.nodes.length < 2) return undefined;
   const loopback = config.boundAddresses?.find((address) => address.startsWith("127.") || address === "::1");
   if (loopback === undefined) return undefined;
@@ -286,11 +287,13 @@ function detectQdeviceNotRunning({ config, quorum: { hasQdevice, qdevice } }: Qu
   };
 }
 
-function detectQdeviceNotVoting({ config, quorum: { hasQdevice, qdevice } }: QuorumFacts): OptionalFinding {
-  if (config === undefined || !hasQdevice || qdevice.castsVote) return undefined;
+function detectQdeviceNotVoting({ config, quorum }: QuorumFacts): OptionalFinding {
+  if (config === undefined || !lacksOwnQdeviceVote(quorum)) return undefined;
   const host = config.quorum["quorum.device.net.host"] ?? "its host";
   const port = config.quorum["quorum.device.net.port"] ?? QNETD_PORT;
-  const otherReason = qdevice.isAlive ? "qnetd withholds the vote from this partition" : "it has crashed or hangs";
+  const otherReason = quorum.qdevice.isAlive
+    ? "qnetd withholds the vote from this partition"
+    : "it has crashed or hangs";
   return {
     code: "qdevice-not-voting",
     message: `The quorum device does not vote: either corosync-qdevice is not connected to corosync-qnetd, or ${otherReason}.`,
@@ -303,10 +306,10 @@ function detectQdeviceNotVoting({ config, quorum: { hasQdevice, qdevice } }: Quo
 
 /** Reports members that lack the quorum device's vote, except during a sync, when nodes get that vote one by one. */
 function detectPeersWithoutQdeviceVote({ state, quorum }: QuorumFacts): OptionalFinding {
-  if (!quorum.hasQdevice || !isQdeviceVoting(quorum.flags) || quorum.isSyncing) return undefined;
-  const peers = quorum.nodes.filter(lacksQdeviceVote);
+  if (!isQdeviceVoting(quorum.flags) || quorum.isSyncing) return undefined;
+  const peers = memberIdsWithoutQdeviceVote(quorum);
   if (peers.length === 0) return undefined;
-  const names = listText(peers.map(({ nodeId }) => displayName(state.config, nodeId)));
+  const names = listText(peers.map((nodeId) => displayName(state.config, nodeId)));
   return {
     code: "qdevice-not-voting-for-peer",
     subject: `not for ${names}`,

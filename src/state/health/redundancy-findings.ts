@@ -3,23 +3,18 @@ import { groupBy } from "../../groups.ts";
 import { listNames } from "../../text.ts";
 import type { Finding } from "./finding.ts";
 import { type DetectedFinding, type FindingCode, toFindings } from "./table.ts";
+import type { PartitionView } from "../verdict/view.ts";
+import { countMissingVoters, memberIds, missingNodeIds } from "../verdict/voters.ts";
 
 /** The input of the redundancy checks. It is limited to facts that every exporter version reports in its status. */
 export interface RedundancyFacts {
-  readonly quorate: boolean;
+  readonly view: PartitionView;
   readonly nodeFailuresTolerated: number;
   readonly isQdeviceMissing: boolean;
-  readonly nodes: readonly {
-    readonly nodeId: number;
-    readonly name: string;
-    readonly isMember: boolean;
-    readonly isVoter: boolean;
-  }[];
+  readonly nameOf: (nodeId: number) => string;
   readonly links: readonly { readonly nodeId: number; readonly link: number; readonly connected: boolean }[];
   /** What the journal says about the missing nodes, if anything. */
   readonly absences: readonly MissingNodesReason[];
-  /** Expected votes of nodes that are not in `nodes`. Each counts as one voter. */
-  readonly unknownVotes: number;
 }
 
 /** Why some nodes are missing. */
@@ -42,9 +37,11 @@ export function redundancyFindings(facts: RedundancyFacts): readonly Finding<Fin
 }
 
 function detectMissingNodes(facts: RedundancyFacts): readonly DetectedFinding[] {
-  const { nodes, absences, unknownVotes } = facts;
+  const { view, nameOf, absences } = facts;
+  const { unknownVotes } = view;
+  const missing = missingNodeIds(view).map((nodeId) => ({ nodeId, name: nameOf(nodeId) }));
   const explainedIds = absences.flatMap(({ nodeIds }) => nodeIds);
-  const unexplained = nodes.filter(({ nodeId, isMember }) => !isMember && !explainedIds.includes(nodeId));
+  const unexplained = missing.filter(({ nodeId }) => !explainedIds.includes(nodeId));
   const messages = absences.map(({ message }) => message);
   if (unexplained.length > 0) {
     const verb = unexplained.length === 1 ? "is" : "are";
@@ -57,7 +54,7 @@ function detectMissingNodes(facts: RedundancyFacts): readonly DetectedFinding[] 
         : `${unknownVotes} expected votes belong to nodes that have`;
     messages.push(`${votes} not joined since corosync started on this node.`);
   }
-  const subject = listNames(nodes.filter(({ isMember }) => !isMember));
+  const subject = listNames(missing);
   return messages.map((message) => ({
     code: "node-missing",
     ...(subject !== "" && { subject }),
@@ -67,12 +64,9 @@ function detectMissingNodes(facts: RedundancyFacts): readonly DetectedFinding[] 
 }
 
 function detectNoFailureTolerated(facts: RedundancyFacts): DetectedFinding | undefined {
-  const { quorate, nodeFailuresTolerated, nodes, isQdeviceMissing } = facts;
-  if (!quorate || nodeFailuresTolerated > 0) return undefined;
-  const missingVoters =
-    nodes.filter(({ isMember, isVoter }) => isVoter && !isMember).length +
-    facts.unknownVotes +
-    Number(isQdeviceMissing);
+  const { view, nodeFailuresTolerated, isQdeviceMissing } = facts;
+  if (!view.quorate || nodeFailuresTolerated > 0) return undefined;
+  const missingVoters = countMissingVoters(view, isQdeviceMissing);
   if (missingVoters >= MISSING_VOTERS_AT_RISK) {
     return {
       code: "quorum-at-risk",
@@ -91,12 +85,12 @@ function detectNoFailureTolerated(facts: RedundancyFacts): DetectedFinding | und
 }
 
 /** Reports failed links to members that still have a working link. `member-unreachable` covers members without any. */
-function detectLinksDown({ nodes, links }: RedundancyFacts): readonly DetectedFinding[] {
+function detectLinksDown({ view, nameOf, links }: RedundancyFacts): readonly DetectedFinding[] {
   const linksTo = groupBy(links, ({ nodeId }) => nodeId);
-  const down = nodes.flatMap(({ nodeId, name, isMember }) => {
+  const down = memberIds(view).flatMap((nodeId) => {
     const toNode = linksTo.get(nodeId) ?? [];
-    if (!isMember || !toNode.some(({ connected }) => connected)) return [];
-    return toNode.filter(({ connected }) => !connected).map(({ link }) => ({ link, name }));
+    if (!toNode.some(({ connected }) => connected)) return [];
+    return toNode.filter(({ connected }) => !connected).map(({ link }) => ({ link, name: nameOf(nodeId) }));
   });
   return [...groupBy(down, ({ link }) => link)].map(([link, peers]) => ({
     code: "link-down",

@@ -1,4 +1,5 @@
-// What a split brain is, and what to do about it. The commands and the service both judge by this.
+// The words for a split brain, which ../verdict/sides.ts finds.
+import type { PartitionIds } from "../verdict/sides.ts";
 import type { Finding } from "./finding.ts";
 import { type FindingCode, toFindings } from "./table.ts";
 
@@ -17,23 +18,6 @@ const SPLIT_BRAIN_STEPS: readonly string[] = [
 ];
 
 export const SPLIT_BRAIN_ADVICE = SPLIT_BRAIN_STEPS.join(" ");
-
-/** The IDs of the members of one partition. */
-export type PartitionIds = readonly number[];
-
-/**
- * Returns the sides of a split brain, the one with the lowest ID first, or none. Member lists that overlap were read
- * before and after a membership change, and are one side.
- * @param working the members that each node sees on which the cluster works. A blocked side runs no services.
- */
-export function findSplitBrainSides(working: readonly PartitionIds[]): readonly PartitionIds[] {
-  const areApart = (a: PartitionIds, b: PartitionIds) => a !== b && !a.some((nodeId) => b.includes(nodeId));
-  const first = working.find((a) => working.some((b) => areApart(a, b)));
-  if (first === undefined) return [];
-  const sides = [first];
-  for (const members of working) if (sides.every((side) => areApart(side, members))) sides.push(members);
-  return sides.sort((a, b) => Math.min(...a) - Math.min(...b));
-}
 
 /** For example "node1, node2 / node3". */
 export function sidesText(sides: readonly PartitionIds[], nameOf: (nodeId: number) => string): string {

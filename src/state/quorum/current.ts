@@ -10,9 +10,9 @@ import { displayName, nodeName } from "./names.ts";
 import { clusterHasQdevice } from "./qdevice.ts";
 import type { State } from "./state.ts";
 import { type CurrentToken, describeToken } from "../ring/token.ts";
+import type { NodeInView, PartitionView } from "../verdict/view.ts";
 
-export interface CurrentQuorum {
-  readonly quorate: boolean;
+export interface CurrentQuorum extends PartitionView {
   /**
    * Whether a membership change is running with too few votes so far, while corosync still reports the old quorum.
    * corosync declares the result only at the end of the sync, which a quorum device can delay.
@@ -31,7 +31,6 @@ export interface CurrentQuorum {
   readonly nodeFailuresTolerated: number;
   /** Bits `VOTEQUORUM_INFO_*`, see flags.ts. */
   readonly flags: number;
-  readonly hasQdevice: boolean;
   /** What corosync reports, which can be left over from a device that was removed. */
   readonly qdevice: {
     readonly isRegistered: boolean;
@@ -40,8 +39,6 @@ export interface CurrentQuorum {
     readonly votes: number;
   };
   readonly ringNodeId: number | undefined;
-  /** Whether membership is changing, so that members and votes are provisional. */
-  readonly isSyncing: boolean;
   /** Since when membership has been stuck. undefined while a membership change takes no longer than normal. */
   readonly blockedSince: Instant | undefined;
   /** How long the exporter has been connected to this corosync process. */
@@ -52,20 +49,16 @@ export interface CurrentQuorum {
   readonly unreachable: readonly string[];
   /** Configured nodes and other members, including this node; sorted by node ID. */
   readonly nodes: readonly SeenNode[];
-  /** Expected votes that belong to none of `nodes`. Without a node list, corosync knows only the nodes that it has seen. */
-  readonly unknownVotes: number;
 }
 
 /** A node as this node sees it. */
-export interface SeenNode {
-  readonly nodeId: number;
+export interface SeenNode extends NodeInView {
   readonly name: string;
   /** MEMBER, DEAD, LEAVING or an unknown number. */
   readonly state: number;
   /** The node's votes, or undefined if corosync has not seen the node since its start. */
   readonly votes: number | undefined;
   readonly expectedVotes: number | undefined;
-  /** Whether it is a member for which the quorum device votes. */
   readonly hasQdeviceVote: boolean;
 }
 
@@ -83,9 +76,13 @@ export function currentQuorumState(state: State, now: Instant): CurrentQuorum | 
   if (!isCorosyncAnswering(state, now) || own === undefined || quorate === undefined) {
     return undefined;
   }
+  const isQuorumPending = quorate && isMembershipChanging(state) && lacksVotes(own);
+  const blockedSince = membershipStuckSince(state);
+  const token = currentToken(state, now);
   return {
     quorate,
-    isQuorumPending: quorate && isMembershipChanging(state) && lacksVotes(own),
+    isBlocked: isQuorumPending || blockedSince !== undefined || token?.state === "lost",
+    isQuorumPending,
     expectedVotes: own.expectedVotes,
     highestExpectedVotes: own.highestExpected,
     totalVotes: own.totalVotes,
@@ -102,9 +99,9 @@ export function currentQuorumState(state: State, now: Instant): CurrentQuorum | 
     },
     ringNodeId: state.ringNodeId,
     isSyncing: isMembershipChanging(state) || state.areInfosProvisional || state.token.loss !== undefined,
-    blockedSince: membershipStuckSince(state),
+    blockedSince,
     observedSeconds: Math.max(0, now.monotonicMs - state.connectedAt.monotonicMs) / 1e3,
-    token: currentToken(state, now),
+    token,
     unreachable: unreachableMembers(state, now),
     nodes: listKnownNodes(state),
     unknownVotes: votesOfUnseenNodes(state, own),
@@ -176,8 +173,12 @@ function listKnownNodes(state: State): readonly SeenNode[] {
     .sort((a, b) => a - b)
     .map((nodeId) => {
       const info = infos.find((each) => each.nodeId === nodeId);
+      // corosync does not know the votes of a node that never joined.
+      const votes = info?.votes ?? config?.nodes.find((each) => each.nodeId === nodeId)?.votes;
       return {
         nodeId,
+        isMember: info?.state === MEMBER,
+        isVoter: votes !== 0,
         name: nodeName(config, nodeId),
         state: info?.state ?? DEAD,
         votes: info?.votes,
@@ -191,14 +192,6 @@ function votesOfUnseenNodes({ config, infos }: State, own: NodeInfo): number {
   if (config === undefined || config.nodes.length > 0) return 0;
   const knownVotes = infos.reduce((sum, { votes }) => sum + votes, 0);
   return Math.max(0, own.expectedVotes - own.qdeviceVotes - knownVotes);
-}
-
-export function isMember({ state }: SeenNode): boolean {
-  return state === MEMBER;
-}
-
-export function lacksQdeviceVote(node: SeenNode): boolean {
-  return isMember(node) && !node.hasQdeviceVote;
 }
 
 function isCmapCurrent(state: State, readAt: Instant | undefined, now: Instant): boolean {

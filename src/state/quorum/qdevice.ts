@@ -1,5 +1,6 @@
 // Whether the cluster has a quorum device. Findings, alerts, messages and commands all take their answer from here.
-import { hasFlag } from "./flags.ts";
+import { MEMBER } from "./corosync-event.ts";
+import { hasFlag, isQdeviceVoting } from "./flags.ts";
 import type { State } from "./state.ts";
 
 interface QdeviceEvidence {
@@ -22,4 +23,9 @@ export function clusterHasQdevice({ config, infos: [own] }: State): boolean {
     isRegistered: hasFlag(own?.flags ?? 0, "qdevice_registered"),
     votes: own?.qdeviceVotes ?? 0,
   });
+}
+
+/** By the last poll, which still counts when corosync has exited since. */
+export function anyPeerHasQdeviceVote({ infos: [, ...peers] }: State): boolean {
+  return peers.some(({ state, flags }) => state === MEMBER && isQdeviceVoting(flags));
 }

@@ -77,7 +77,7 @@ test("a split brain that has lasted is recorded once, even if an answer is lost"
 });
 
 const syncing: Round = { ...seen, own: { ...majority, isSyncing: true } };
-const stuck: Round = { ...seen, own: { ...majority, blockedSince: at(0) } };
+const stuck: Round = { ...seen, own: { ...majority, isBlocked: true, blockedSince: at(0) } };
 
 const interruptions: readonly (readonly [what: string, rounds: readonly Round[], isLasting: boolean])[] = [
   ["a lost answer", [lost], true],

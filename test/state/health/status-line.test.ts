@@ -1,7 +1,8 @@
 // What one line says about a node: who is affected, whether it works, and how corosync exited.
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { hasWorkingQuorum, healthOf, healthSummary, isClusterWorking } from "../../../src/api/health.ts";
+import { healthOf, healthSummary } from "../../../src/api/health.ts";
+import { conditionOfAnswer, workingSideOfAnswer } from "../../../src/api/verdict.ts";
 import { statusPageVerdict } from "../../../src/service/pages/verdict.ts";
 import type { CorosyncEvent } from "../../../src/state/quorum/corosync-event.ts";
 import { flagBits } from "../../../src/state/quorum/flags.ts";
@@ -20,10 +21,10 @@ test("a node whose membership is changing with too few votes is blocked, althoug
   const withFlags = (flags: number) =>
     statusIn({ last: [nodelist(END_MS, [1, 2]), poll(END_MS, [1, 2], { flags, expectedVotes: 4, quorum: 3 })] });
   assert.equal(healthOf(withFlags(flagBits.quorate)), "CRITICAL");
-  assert.ok(!hasWorkingQuorum(withFlags(flagBits.quorate)));
+  assert.equal(conditionOfAnswer(withFlags(flagBits.quorate)), "blocked");
   const withTieBreaker = withFlags(flagBits.quorate | flagBits.auto_tie_breaker);
-  assert.ok(isClusterWorking(withTieBreaker), "half of the votes can be enough with auto_tie_breaker");
-  assert.ok(!hasWorkingQuorum(withTieBreaker), "a node in a sync is no side of a split brain");
+  assert.equal(conditionOfAnswer(withTieBreaker), "syncing", "half of the votes can be enough with auto_tie_breaker");
+  assert.equal(workingSideOfAnswer(withTieBreaker), undefined, "a node in a sync is no side of a split brain");
 });
 
 function refused(afterMs: number, hasPidFile?: boolean, code = "CS_ERR_LIBRARY"): CorosyncEvent {

@@ -1,0 +1,54 @@
+// Puts the questions of state/verdict/ to the answers of exporters.
+import { findingDefinitionOf } from "../state/health/table.ts";
+import { conditionOf, type NodeCondition } from "../state/verdict/condition.ts";
+import { type PartitionIds, workingSideOf } from "../state/verdict/sides.ts";
+import type { PartitionView } from "../state/verdict/view.ts";
+import { memberIds } from "../state/verdict/voters.ts";
+import type { StatusDocument, StatusQuorum } from "./status.ts";
+
+/** The status of an exporter, or null if it could not be asked. */
+type Answer = Pick<StatusDocument, "quorum" | "findings"> | null;
+
+/** @param findings those of the same status. They say whether the node is blocked, even for a reason that is new. */
+export function partitionViewOf(quorum: StatusQuorum, findings: StatusDocument["findings"]): PartitionView {
+  return {
+    quorate: quorum.quorate,
+    isBlocked: findings.some((finding) => findingDefinitionOf(finding).effect === "outage"),
+    isSyncing: quorum.syncInProgress,
+    hasQdevice: quorum.qdevice !== null,
+    qdevice: { castsVote: quorum.qdevice?.voting === true },
+    nodes: quorum.nodes.map(({ nodeId, state, votes, qdeviceVoting }) => ({
+      nodeId,
+      isMember: state === "member",
+      isVoter: votes !== 0,
+      hasQdeviceVote: qdeviceVoting,
+    })),
+    unknownVotes: quorum.unknownVotes ?? 0,
+  };
+}
+
+export function viewOfAnswer(answer: Answer): PartitionView | undefined {
+  return answer?.quorum ? partitionViewOf(answer.quorum, answer.findings) : undefined;
+}
+
+export function conditionOfAnswer(answer: Answer): NodeCondition {
+  return answer === null ? "unanswered" : conditionOf(viewOfAnswer(answer));
+}
+
+export function workingSideOfAnswer(answer: Answer): PartitionIds | undefined {
+  return workingSideOf(viewOfAnswer(answer));
+}
+
+export function memberIdsOfAnswer(answer: Answer): readonly number[] {
+  const view = viewOfAnswer(answer);
+  return view === undefined ? [] : memberIds(view);
+}
+
+/** The nodes that some exporter saw stop cleanly, and that no exporter lists as a member. */
+export function cleanlyStoppedNodeIds(answers: readonly { readonly status: Answer }[]): readonly number[] {
+  const members = new Set(answers.flatMap(({ status }) => memberIdsOfAnswer(status)));
+  return answers
+    .flatMap(({ status }) => status?.quorum?.nodes ?? [])
+    .filter(({ nodeId, stopped }) => stopped === true && !members.has(nodeId))
+    .map(({ nodeId }) => nodeId);
+}
