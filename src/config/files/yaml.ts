@@ -1,5 +1,6 @@
 // Parses YAML files. Scalars are kept as strings for the caller to interpret, because `00123` can be a user name, and
 // `True` a password.
+import type * as Yaml from "yaml";
 import type { ErrorCode, Node, Pair } from "yaml";
 import { decodeText, readBytes, readErrorText, type ReadFile } from "./read.ts";
 import { readMapEntries, type YamlItem, readList, invalidItemError, readString } from "./item.ts";
@@ -8,6 +9,15 @@ import { UsageError } from "../usage-error.ts";
 
 /** Parsing a file of this size takes 0.2 s, during which a running exporter does nothing else. */
 const MAX_YAML_FILE_KIB = 256;
+/**
+ * The parser needs up to 1 KiB for each key, value and punctuation mark, so a dense file below the size limit could fill
+ * the heap. A prometheus.yml of the full size stays below this.
+ */
+const MAX_TOKENS = 60_000;
+/** The library reads nested lists and maps by recursion. */
+const MAX_DEPTH = 100;
+/** An alias repeats everything below its anchor, so a few lines can stand for millions of values. */
+const MAX_EXPANDED_VALUES = 100_000;
 /** YAML's merge key `<<` may copy at most this many keys. */
 const MAX_MERGED_KEYS = 10_000;
 
@@ -42,6 +52,12 @@ export interface ReadOptions {
   readonly skipsMistakes?: boolean;
 }
 
+interface Anchor {
+  readonly value: YamlItem["value"];
+  /** The number of keys and values in it, with its own aliases expanded. */
+  readonly size: number;
+}
+
 /** Rejects with a `UsageError`. */
 export async function readYaml(
   path: string,
@@ -60,8 +76,8 @@ export async function readYaml(
   // Load the parser lazily, because it takes memory that a setup without files does not need.
   const yaml = await loadYamlModule();
   const lineCounter = new yaml.LineCounter();
-  const options = { lineCounter, prettyErrors: false, uniqueKeys: false };
-  const anchors = new Map<string, YamlItem["value"]>();
+  const anchors = new Map<string, Anchor>();
+  let expandedValues = 0;
   let copied = 0;
 
   function at(offset = 0): YamlItem {
@@ -71,15 +87,19 @@ export async function readYaml(
   function itemOf(node: Node | null): YamlItem {
     const item = at(node?.range?.[0]);
     if (yaml.isAlias(node)) {
-      const value = anchors.get(node.source);
-      if (value !== undefined) return { ...item, value };
-      throw invalidItemError(item, "a text that starts with * in 'quotes'");
+      const anchor = anchors.get(node.source);
+      if (anchor?.value === undefined) throw invalidItemError(item, "a text that starts with * in 'quotes'");
+      expandedValues += anchor.size;
+      if (expandedValues <= MAX_EXPANDED_VALUES) return { ...item, value: anchor.value };
+      throw invalidItemError(item, `aliases that stand for at most ${MAX_EXPANDED_VALUES} values`);
     }
+    const valuesBefore = expandedValues;
+    expandedValues += 1;
     let value: YamlItem["value"];
     if (yaml.isScalar(node) && node.value !== null) value = node.source ?? "";
     if (yaml.isSeq<Node>(node)) value = node.items.map(itemOf);
     if (yaml.isMap<Node, Node | null>(node)) value = mapOf(node.items);
-    if (node?.anchor !== undefined) anchors.set(node.anchor, value);
+    if (node?.anchor !== undefined) anchors.set(node.anchor, { value, size: expandedValues - valuesBefore });
     return { ...item, value };
   }
 
@@ -109,8 +129,7 @@ export async function readYaml(
     return map;
   }
 
-  const documents = [...yaml.parseAllDocuments(text, options)];
-  const items = documents.map(({ errors, warnings, contents }) => {
+  function itemOfDocument({ errors, warnings, contents }: Yaml.Document.Parsed): YamlItem {
     const [problem] = [...errors, ...warnings];
     if (problem === undefined) return itemOf(contents);
     const keyOffset = offsetOfCommentedKey(text);
@@ -120,11 +139,52 @@ export async function readYaml(
     if (text.split("\n")[place.line - 1]?.startsWith("```"))
       throw invalidItemError(place, "YAML without the ``` lines around it");
     throw invalidItemError(place, expectedSyntax(problem.code));
-  });
+  }
+
+  const tokens = parseWithinLimits(yaml, text, lineCounter, (offset, accepted) =>
+    invalidItemError(at(offset), accepted),
+  );
+  const documents = new yaml.Composer({ uniqueKeys: false }).compose(tokens);
+  const items = withoutStackTraces(() => Array.from(documents, itemOfDocument));
   // Ignore empty documents, such as the one that a trailing `---` begins.
   const [first, second] = items.filter(({ value }) => value !== undefined);
   if (second !== undefined) throw invalidItemError(second, "only one YAML document");
   return first ?? start;
+}
+
+/**
+ * Yields the parser's tokens, and throws as soon as the text has too many, or is nested too deeply.
+ * @param refusal creates the error, for the place that the parser has reached
+ */
+function* parseWithinLimits(
+  { CST, Lexer, Parser }: typeof Yaml,
+  text: string,
+  lineCounter: Yaml.LineCounter,
+  refusal: (offset: number, accepted: string) => UsageError,
+): Generator<Yaml.CST.Token> {
+  const parser = new Parser(lineCounter.addNewLine);
+  lineCounter.addNewLine(0);
+  let count = 0;
+  for (const lexeme of new Lexer().lex(text)) {
+    // The lexer announces each plain value with a mark of its own.
+    const isFree = lexeme === CST.SCALAR || lexeme.trim() === "" || lexeme.startsWith("#");
+    if (!isFree) count += 1;
+    if (count > MAX_TOKENS) throw refusal(parser.offset, `at most ${MAX_TOKENS} keys, values and punctuation marks`);
+    if (parser.stack.length > MAX_DEPTH) throw refusal(parser.offset, `at most ${MAX_DEPTH} levels of lists and maps`);
+    yield* parser.next(lexeme);
+  }
+  yield* parser.end();
+}
+
+/** The library creates an error for each misplaced token, and their stack traces would take more memory than the rest. */
+function withoutStackTraces<Result>(run: () => Result): Result {
+  const { stackTraceLimit } = Error;
+  Error.stackTraceLimit = 0;
+  try {
+    return run();
+  } finally {
+    Error.stackTraceLimit = stackTraceLimit;
+  }
 }
 
 function repeatedKeyError(name: string, item: YamlItem, earlier: YamlItem): UsageError {

@@ -83,6 +83,9 @@ const topLevelKeys = [
   "global",
 ] as const;
 
+/** Each receiver takes memory and time for as long as the exporter runs. Real files have fewer than ten. */
+const MAX_RECEIVERS_PER_LIST = 1_000;
+
 /** Sections of prometheus.yml that only Prometheus needs. */
 const ignoredKeys = [
   "rule_files",
@@ -118,9 +121,15 @@ export async function readReceiversFile(
     list: YamlItem | undefined,
     read: (item: YamlItem) => Promise<Entry>,
   ): Promise<readonly Entry[]> {
-    const items = (await part(() => readList(list))) ?? [];
+    const items = (await part(() => limitReceivers(list, readList(list)))) ?? [];
     const all = await Promise.all(items.map((item) => part(() => read(item))));
     return all.filter((entry) => entry !== undefined);
+  }
+
+  /** One entry can have many targets. */
+  async function alertmanagers(list: YamlItem | undefined): Promise<readonly AlertmanagerConfig[]> {
+    const all = (await entries(list, readAlertmanager)).flat();
+    return (await part(() => limitReceivers(list, all))) ?? [];
   }
 
   const root = await readYaml(path, options);
@@ -131,10 +140,7 @@ export async function readReceiversFile(
   const alerting = await part(() => readKnownKeys(map.alerting, ["alertmanagers", "alert_relabel_configs"]));
   return {
     path,
-    alertmanagers: [
-      ...(await entries(map.alertmanagers, readAlertmanager)),
-      ...(await entries(alerting?.alertmanagers, readAlertmanager)),
-    ].flat(),
+    alertmanagers: [...(await alertmanagers(map.alertmanagers)), ...(await alertmanagers(alerting?.alertmanagers))],
     notifiers: await entries(map.notify, readNotifier),
     webhooks: await entries(map.webhooks, readWebhook),
     heartbeats: await entries(map.heartbeats, readHeartbeat),
@@ -147,6 +153,11 @@ export async function readReceiversFile(
     // secrets again.
     files: new Map(root.files),
   };
+}
+
+function limitReceivers<Entry>(list: YamlItem | undefined, entries: readonly Entry[]): readonly Entry[] {
+  if (list === undefined || entries.length <= MAX_RECEIVERS_PER_LIST) return entries;
+  throw invalidItemError(list, `at most ${MAX_RECEIVERS_PER_LIST} receivers`);
 }
 
 export function allReceivers(config: ReceiversConfig): readonly EndpointConfig[] {

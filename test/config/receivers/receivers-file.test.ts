@@ -191,7 +191,23 @@ const mistakes: readonly [name: string, text: string | Buffer, expected: RegExp]
   ],
   ["UTF-32", Buffer.from("fffe000061000000", "hex"), /"utf-32"/],
   ["a file of 43 MB", Buffer.alloc(43e6, "#"), /larger than 256 KiB/],
-  ["thousands of brackets", "[".repeat(200_000), /:1: expected valid YAML/],
+  ["thousands of brackets", "[".repeat(200_000), /:1: expected at most 100 levels/],
+  ["a dense list", `notify: [${"a,".repeat(125_000)}]`, /:1: expected at most 60000 keys, values and punctuation/],
+  [
+    "a file whose aliases stand for a million values",
+    `rule_files:\n  - &a [${"a,".repeat(1_000)}]\n  - [${"*a,".repeat(1_000)}]\n`,
+    /:3: expected aliases that stand for at most 100000 values$/,
+  ],
+  [
+    "a list of 1,001 receivers",
+    `notify:\n${"  - url: https://ntfy.sh/s3cret\n".repeat(1_001)}`,
+    /:1: notify: expected at most 1000 receivers$/,
+  ],
+  [
+    "an entry with 1,001 Alertmanagers",
+    `alertmanagers:\n  - static_configs: [targets: [${"am:1, ".repeat(1_001)}]]\n`,
+    /:1: alertmanagers: expected at most 1000 receivers$/,
+  ],
 ];
 for (const [name, text, expected] of mistakes) {
   test(`${name} is refused with its line and what is accepted, without secrets`, async () => {
@@ -206,6 +222,14 @@ for (const [name, text, expected] of mistakes) {
     );
   });
 }
+
+test("a prometheus.yml of the largest size is within all other limits", async () => {
+  const job = (index: number) =>
+    `  - job_name: job${index}\n    static_configs:\n      - targets: [node1:9100, node2:9100]\n        labels: { site: a }\n`;
+  const text = `${head}scrape_configs:\n${Array.from({ length: 2_300 }, (_, index) => job(index)).join("")}`;
+  assert.ok(text.length > 245 * 1_024);
+  assert.equal((await read(text)).alertmanagers.length, 1);
+});
 
 test("--alertmanager.url accepts http and https URLs without credentials", () => {
   const accepted = {
