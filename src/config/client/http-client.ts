@@ -1,7 +1,7 @@
 // The client settings of Prometheus' configuration (`http_config`). Only HTTP/1.1 is supported.
 import type { OutgoingHttpHeaders } from "node:http";
 import { unescape } from "node:querystring";
-import type { ConnectionOptions } from "node:tls";
+import { type ConnectionOptions, DEFAULT_CIPHERS } from "node:tls";
 import {
   readReferencedFile,
   readDurationMs,
@@ -16,7 +16,7 @@ import {
   readString,
   readChoice,
 } from "../files/item.ts";
-import { readCaCertificates, readKeyPair, tlsVersions } from "../files/pem.ts";
+import { cipherString, readCaCertificates, readKeyPair, tlsVersions } from "../files/pem.ts";
 
 /** The settings for HTTP requests to one server, parsed from keys like those of Prometheus' `http_config`. */
 export interface HttpClient {
@@ -197,12 +197,14 @@ async function readTls(item: YamlItem | undefined): Promise<HttpClient["tls"]> {
     "max_version",
   ]);
   const rejectUnauthorized = !readBoolean(map.insecure_skip_verify, false);
+  const minVersion = readChoice(map.min_version, tlsVersions);
   return {
     ca: await readCaCertificates(map.ca, map.ca_file, rejectUnauthorized),
     ...(await readKeyPair(item, map)),
     servername: readString(map.server_name) || undefined,
     rejectUnauthorized,
-    minVersion: readChoice(map.min_version, tlsVersions),
+    minVersion,
+    ...(minVersion && { ciphers: cipherString([DEFAULT_CIPHERS], minVersion) }),
     maxVersion: readChoice(map.max_version, tlsVersions),
   };
 }

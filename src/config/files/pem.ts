@@ -8,6 +8,12 @@ import { readReferencedFile, type YamlItem, type YamlFields, invalidItemError, r
 
 export const tlsVersions = { TLS10: "TLSv1", TLS11: "TLSv1.1", TLS12: "TLSv1.2", TLS13: "TLSv1.3" } as const;
 
+/** Returns OpenSSL's cipher string. It lowers the security level if TLS 1.0 or 1.1 is allowed, which need level 0. */
+export function cipherString(ciphers: readonly string[], minVersion: string): string {
+  const isOld = minVersion === tlsVersions.TLS10 || minVersion === tlsVersions.TLS11;
+  return [...ciphers, ...(isOld ? ["@SECLEVEL=0"] : [])].join(":");
+}
+
 /** Reads PEM text, or "" if neither text nor file is given. The file takes precedence, as in exporter-toolkit. */
 async function readPem(inline?: YamlItem, file?: YamlItem): Promise<string> {
   const content = await readReferencedFile(file);

@@ -9,7 +9,7 @@ import {
   readString,
   readChoice,
 } from "../files/item.ts";
-import { readCaCertificates, readKeyPair, tlsVersions } from "../files/pem.ts";
+import { cipherString, readCaCertificates, readKeyPair, tlsVersions } from "../files/pem.ts";
 
 export interface TlsConfig {
   /** The options for `tls.createServer()`. Client certificates are checked after the handshake, see client-auth.ts. */
@@ -129,8 +129,5 @@ export async function readTls(item: YamlItem | undefined): Promise<TlsConfig | u
  */
 function cipherList(chosen: readonly string[], minVersion: string): string {
   const older = chosen.filter(Boolean);
-  const list = chosen.length > 0 ? [TLS13_CIPHERS, ...older] : [DEFAULT_CIPHERS];
-  // OpenSSL refuses TLS 1.0 and 1.1 at higher security levels.
-  const isOld = ["TLSv1", "TLSv1.1"].includes(minVersion);
-  return [...list, ...(isOld ? ["@SECLEVEL=0"] : [])].join(":");
+  return cipherString(chosen.length > 0 ? [TLS13_CIPHERS, ...older] : [DEFAULT_CIPHERS], minVersion);
 }

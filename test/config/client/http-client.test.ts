@@ -9,6 +9,7 @@ import { type AddressInfo, connect, type Server, type Socket } from "node:net";
 import { join } from "node:path";
 import { text } from "node:stream/consumers";
 import { test, type TestContext } from "node:test";
+import { createAuthority } from "../../../lab/certificates.ts";
 import { readReceiversFile } from "../../../src/config/receivers/receivers-file.ts";
 import { createHttpClient, type HttpResponse } from "../../../src/net/client.ts";
 import { folderOf, makeCertificate } from "../../service/http/serve.ts";
@@ -150,6 +151,16 @@ test("proxy_url is used for http and https, with its own login", needs("openssl"
     "CONNECT am.example:443",
     "CONNECT am.example:443",
   ]);
+});
+
+test("a server that has only TLS 1.0 is reached with min_version TLS10, and not without it", async (t) => {
+  const authority = await createAuthority();
+  const pair = await authority.issue("old", ["IP:127.0.0.1"]);
+  const tls = { ...pair, minVersion: "TLSv1", maxVersion: "TLSv1", ciphers: "DEFAULT@SECLEVEL=0" } as const;
+  const url = `https://127.0.0.1:${await listen(t, https.createServer(tls, echo))}`;
+  const folder = folderOf(t, { "ca.pem": authority.ca });
+  await post(clientOf(folder, { url, tls_config: { ca_file: "ca.pem", min_version: "TLS10" } }));
+  await assert.rejects(post(clientOf(folder, { url, tls_config: { ca_file: "ca.pem" } })), /TLS failed/);
 });
 
 test(

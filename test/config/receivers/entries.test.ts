@@ -1,6 +1,7 @@
 // What each key and URL of a receiver becomes, and which ones are refused. Nothing is sent.
 import assert from "node:assert/strict";
 import { test } from "node:test";
+import { DEFAULT_CIPHERS } from "node:tls";
 import type { HttpClient } from "../../../src/config/client/http-client.ts";
 import { type Config, loggableSettings, readExporterConfig, receiverLines } from "../../../src/config/config.ts";
 import { normalizeUrl, readReceiversFile } from "../../../src/config/receivers/receivers-file.ts";
@@ -89,6 +90,7 @@ test("a server's certificate is verified unless tls_config turns that off", asyn
       ...usual,
       servername: "a",
       minVersion: "TLSv1.1",
+      ciphers: `${DEFAULT_CIPHERS}:@SECLEVEL=0`,
       maxVersion: "TLSv1.2",
     },
   });
