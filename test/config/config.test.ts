@@ -137,6 +137,16 @@ for (const [title, text, warning] of [
     "notify: [{ url: 'https://ntfy.sh/YOUR-TOPIC' }]",
     /placeholder YOUR-TOPIC/,
   ],
+  [
+    "an ntfy URL that goes on after the topic gets a warning, which does not show the topic",
+    "notify: [{ url: 'ntfy+https://ntfy.example/s3cret/publish' }]",
+    /^The URL for https:\/\/ntfy\.example goes on after the topic(?!.*s3cret)/,
+  ],
+  [
+    "an ntfy URL with the prefix of a proxy, or with a topic called send, gets no warning",
+    "notify: [{ url: 'ntfy+https://example.org/ntfy/ops' }, { url: 'https://ntfy.sh/send/' }]",
+    /^$/,
+  ],
   ["relabel rules that drop every quorum alert get a warning", relabelled(KEEP_PROD), /drops every alert/],
   [
     "relabel rules that keep alerts by an external label get no warning",

@@ -7,6 +7,7 @@ import { webhookFormatWarning } from "./services.ts";
 export function receiverWarnings(config: ReceiversConfig): readonly string[] {
   return [
     ...formatWarnings(config),
+    ...ntfyPathWarnings(config),
     ...placeholderWarnings(config),
     ...droppedQuorumAlertWarnings(config),
     ...externalLabelWarnings(config.externalLabels),
@@ -17,6 +18,24 @@ function formatWarnings({ webhooks }: ReceiversConfig): readonly string[] {
   return webhooks.flatMap(({ name, url }) => {
     const misfit = webhookFormatWarning(url);
     return misfit === undefined ? [] : [`Webhook ${name}: ${misfit}`];
+  });
+}
+
+/**
+ * ntfy reads a word after the topic as the ID of a notification to update, and its examples for GET have such words. A
+ * longer path is not wrong by itself, because a proxy can serve ntfy below a prefix.
+ */
+function ntfyPathWarnings({ notifiers }: ReceiversConfig): readonly string[] {
+  return notifiers.flatMap(({ service, name, url }) => {
+    if (service !== "ntfy") return [];
+    const { hostname, pathname } = new URL(url);
+    const parts = pathname.split("/").filter(Boolean);
+    const isNoTopic = hostname === "ntfy.sh" || /^(?:publish|send|trigger|json|sse|raw|ws)$/.test(parts.at(-1) ?? "");
+    return parts.length > 1 && isNoTopic
+      ? [
+          `The URL for ${name} goes on after the topic, so each message can replace the last one without a sound: end it with the topic`,
+        ]
+      : [];
   });
 }
 
