@@ -69,9 +69,14 @@ function connectionFailureText(error: unknown, stage: SmtpStage): string {
   return appendAdvice(message, connectionErrorAdvice(code, stage));
 }
 
+/** Trusting the server's own certificate does not last with Debian's Exim, which by default replaces it within hours. */
+const UNKNOWN_CA_ADVICE =
+  "set tls_config.ca_file in the receiver's entry to the certificate of its CA, or to its own if that is permanent; if the server keeps making new ones, as Exim does, give it a permanent one, or set tls_config.insecure_skip_verify, with which an impostor could read mail and login";
+
 function connectionErrorAdvice(code: RequestErrorCode, stage: SmtpStage): string | undefined {
   if (code === "not-tls")
     return "this port does not start with TLS, so use smtp://, which switches to TLS if the server offers it";
+  if (code === "unknown-ca") return UNKNOWN_CA_ADVICE;
   const isSilence = code === "timeout" || code === "closed" || code === "other";
   if (!isSilence || stage === "connecting") return adviceByNetworkError[code];
   return stage === "greeting"

@@ -37,6 +37,7 @@ interface SmtpServerOptions {
   readonly secure: boolean;
   readonly ignoreTLS: boolean;
   readonly requireTLS: boolean;
+  readonly opportunisticTLS: boolean;
 }
 
 interface SmtpLogin {
@@ -172,6 +173,8 @@ function smtpServerOptions(target: MailTarget, login: SmtpLogin | undefined): Sm
     // Debian's Postfix and Exim offer STARTTLS with a self-signed certificate, and on loopback nobody can listen in.
     ignoreTLS: isLoopback && login === undefined,
     requireTLS: login !== undefined,
+    // A server that offers STARTTLS and then refuses it, as Postfix does without its certificate, is like one without TLS.
+    opportunisticTLS: login === undefined,
   };
 }
 

@@ -10,18 +10,17 @@ export interface Mail {
   readonly headers: MailHeaders;
 }
 
-const highPriorityHeaders: MailHeaders = {
-  Importance: "High",
-  "X-Priority": "1 (Highest)",
-  "X-MSMail-Priority": "High",
-};
+const highPriorityHeaders: MailHeaders = { Importance: "High", "X-Priority": "1 (Highest)" };
 
-/** Mail programs do not agree on one header for the priority. */
+/**
+ * Mail programs do not agree on one header for the priority. X-MSMail-Priority is left out, because spam filters take
+ * it for a forgery unless Outlook has sent the mail.
+ */
 const headersByPriority: Readonly<Record<MessagePriority, MailHeaders>> = {
   urgent: highPriorityHeaders,
   high: highPriorityHeaders,
   normal: {},
-  quiet: { Importance: "Low", "X-Priority": "5 (Lowest)", "X-MSMail-Priority": "Low" },
+  quiet: { Importance: "Low", "X-Priority": "5 (Lowest)" },
 };
 
 export function formatMail(message: NotifyMessage): Mail {

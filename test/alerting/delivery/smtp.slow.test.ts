@@ -50,6 +50,7 @@ test("mail for root arrives although the node's own server has a self-signed cer
   const { to, headers } = await firstMail(server);
   assert.deepEqual(to, ["root@localhost"]);
   assert.equal(headers["importance"], "High");
+  assert.equal(headers["x-msmail-priority"], undefined, "spam filters count this header against the mail");
 });
 
 test("a name with a line break or non-ASCII letters arrives as text, and adds no mail header", async (t) => {
@@ -74,7 +75,10 @@ for (const [scheme, mode] of [
     const url = `${scheme}://${LOGIN_IN_URL}@localhost:${server.port}?to=a@example.org`;
     const untrusted = await send(t, { url });
     assert.equal(untrusted.kind, "failed");
-    assert.match(untrusted.reason, /certificate: set tls_config\.ca_file/);
+    assert.match(
+      untrusted.reason,
+      /certificate: set tls_config\.ca_file.* keeps making new ones.*insecure_skip_verify/,
+    );
 
     assert.equal((await send(t, { url, ...trusting })).kind, "accepted");
     const { from, isEncrypted } = await firstMail(server);
@@ -88,6 +92,31 @@ test("a login is never sent without TLS", async (t) => {
   const { kind, reason = "" } = await send(t, { url });
   assert.notEqual(kind, "accepted");
   assert.match(reason, /a login needs TLS/);
+});
+
+test("if a relay offers STARTTLS and then refuses it, a mail goes on without TLS, but a login does not", async (t) => {
+  await using relay = await startMailServer();
+  const commands: string[] = [];
+  const front = createServer((client) => {
+    const upstream = connect(relay.port, "127.0.0.1").on("error", () => client.destroy());
+    upstream.on("data", (reply) => client.write(String(reply).replace(/^250 HELP/m, "250 STARTTLS")));
+    client.on("error", () => undefined).on("close", () => upstream.destroy());
+    client.on("data", (command) => {
+      commands.push(String(command));
+      if (String(command).startsWith("STARTTLS")) client.write("454 4.7.0 TLS not available due to local problem\r\n");
+      else upstream.write(command);
+    });
+  });
+  await once(front.listen(0, "127.0.0.1"), "listening");
+  t.after(() => front.close());
+  // STARTTLS is not tried for an address that looks like loopback, so this one is written as IPv6.
+  const address = `[::ffff:127.0.0.1]:${(front.address() as AddressInfo).port}`;
+
+  const withLogin = await send(t, { url: `smtp://${LOGIN_IN_URL}@${address}?to=root` });
+  assert.match(withLogin.reason ?? "", /454: a login needs TLS/);
+  assert.deepEqual(await send(t, { url: `smtp://${address}?to=root` }), { kind: "accepted", reason: undefined });
+  assert.equal((await firstMail(relay)).isEncrypted, false);
+  assert.deepEqual(commands.join("").match(/^(?:STARTTLS|AUTH)/gm), ["STARTTLS", "STARTTLS"]);
 });
 
 test("a wrong password is not shown, even if the server quotes it", async (t) => {
