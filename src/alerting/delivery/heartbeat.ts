@@ -9,6 +9,11 @@ import { assertAcceptedWithoutWarning, createReceiverEndpoint, type DeliveryOutc
 import type { ConfiguredReceiver, ReceiverDeps } from "./receiver.ts";
 
 const INTERVAL_MS = 60_000;
+/**
+ * Nodes get quorum at the same moment, and Uptime Kuma refuses requests that overlap. So each node starts this much later
+ * than the member with the next lower ID, and the interval then keeps them apart.
+ */
+const STAGGER_MS = 1_000;
 
 export interface Heartbeat extends ConfiguredReceiver<EndpointConfig> {
   readonly kind: "heartbeat";
@@ -19,6 +24,8 @@ export interface Heartbeat extends ConfiguredReceiver<EndpointConfig> {
 export interface HeartbeatDeps extends ReceiverDeps {
   /** The current quorum, or undefined while corosync does not answer. */
   readonly quorum: () => CurrentQuorum | undefined;
+  /** The members with a lower node ID than this node's. */
+  readonly lowerMemberIds: () => readonly number[];
   /** Whether all other receivers keep failing, so that only a missing heartbeat can show that this node cannot page. */
   readonly isMute: () => boolean;
   /** Whether alerting keeps throwing exceptions, so that this node may not page either. */
@@ -36,7 +43,8 @@ export function startHeartbeat(config: EndpointConfig, deps: HeartbeatDeps): Hea
         // Always schedule the next heartbeat, so that its timer runs without another update. Whether the cluster works is
         // checked only once the heartbeat is due.
         const isDue = nowMs() < nextMs || reasonToSkipHeartbeat(deps) === undefined;
-        return isDue ? [{ key: "heartbeat", notBeforeMs: nextMs, atMs: nowMs() }] : [];
+        const groupWaitMs = (deps.lowerMemberIds().length * STAGGER_MS) % INTERVAL_MS;
+        return isDue ? [{ key: "heartbeat", groupWaitMs, notBeforeMs: nextMs, atMs: nowMs() }] : [];
       },
       send: ping,
       record({ atMs }, { kind }) {
