@@ -489,6 +489,9 @@ components:
               failed:
                 type: integer
                 minimum: 0
+              warning:
+                type: string
+                description: Why the last request may not have arrived, although it was accepted
             required:
               - kind
               - name

@@ -149,6 +149,7 @@ const receiverSchema = v.looseObject({
   name: described("Identifies it without any secret part of its URL", v.string()),
   id: v.optional(described("The same on all nodes that have its whole URL", v.string())),
   ...deliveryFields,
+  warning: v.optional(described("Why the last request may not have arrived, although it was accepted", v.string())),
 });
 
 const listenerSchema = v.looseObject({

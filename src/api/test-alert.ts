@@ -7,6 +7,8 @@ export const testResultSchema = v.object({
   url: v.string(),
   /** The error is missing if the receiver accepted the test. */
   error: v.optional(v.string()),
+  /** What a passed test does not prove. It is about this node, so each receiver has the same. */
+  warning: v.optional(v.string()),
   // Version 0.1.0 omits these fields, and always tests Alertmanagers with severity "info".
   kind: v.optional(v.string(), "alertmanager"),
   severity: v.optional(v.string(), "info"),

@@ -33,7 +33,11 @@ export const command: Command<"test-alert"> = {
     const verdicts = failure
       ? [{ isOk: false, text: `Cannot query the exporter: ${failureText(failure)}` }]
       : receiverTestVerdicts(results, severity, config);
-    for (const text of config ? configWarnings(config) : []) wrapParagraph("WARN  ", text).forEach(print);
+    const warnings = new Set([
+      ...(config ? configWarnings(config) : []),
+      ...(results ?? []).flatMap(({ warning }) => warning ?? []),
+    ]);
+    for (const text of warnings) wrapParagraph("WARN  ", text).forEach(print);
     for (const { isOk, text } of verdicts) {
       wrapParagraph(isOk ? "ok    " : "FAIL  ", text).forEach(print);
     }

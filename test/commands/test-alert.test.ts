@@ -48,6 +48,13 @@ test("test-alert succeeds only if every receiver accepted the alert", async (t) 
   assert.equal((await run(t, () => [])).exitCode, 1);
 });
 
+test("test-alert prints a warning about this node once, and succeeds", async (t) => {
+  const warned = { ...good, warning: "No cluster." };
+  const { exitCode, text } = await run(t, () => [warned, warned]);
+  assert.equal(exitCode, 0);
+  assert.deepEqual(text.match(/^WARN.*/gm), ["WARN  No cluster."]);
+});
+
 test("test-alert passes --severity to the exporter, and fails if an older exporter ignores it", async (t) => {
   const results = (severity: string) => [
     { kind: "webhook", url: "https://hooks.example.com", severity },

@@ -4,7 +4,7 @@ import type { RelabelRule } from "../../config/receivers/relabel.ts";
 import type { Labels, Notification } from "../rules/alert.ts";
 import { type HttpResponse, isSuccess } from "../../net/client.ts";
 import { printable } from "../../text.ts";
-import { RejectedError, httpStatusAdvice } from "./answer.ts";
+import { RejectedError, httpStatusAdvice, webPageText } from "./answer.ts";
 import type { ReceiverEndpoint } from "./endpoint.ts";
 import type { ReceiverDeps } from "./receiver.ts";
 import { createRelabelling, type Relabelling } from "./relabelling.ts";
@@ -112,12 +112,8 @@ export function createAlertmanagerApi(
 function explainRefusal(response: HttpResponse): string | undefined {
   const { status, contentType, text } = response;
   const isPage = /html/i.test(contentType);
-  if (isSuccess(response)) {
-    // The login page of a proxy can have status 200.
-    return isPage
-      ? `answered ${status} with a web page: check the URL, and exempt /api/v2 from the login page of a proxy`
-      : undefined;
-  }
+  // Alertmanager's API answers with JSON or nothing, so the content type is enough to tell a web page.
+  if (isSuccess(response)) return isPage ? webPageText(response) : undefined;
   // The URL of an Alertmanager is no secret, so its answer may be quoted.
   const excerpt = isPage ? "" : printable(text.replace(/\s+/g, " ").trim().slice(0, 200));
   return `answered ${status}${excerpt && ` (${excerpt})`}: ${alertmanagerErrorAdvice(response)}`;

@@ -1,6 +1,7 @@
 // Whether a receiver has taken a request, and if not, what to do about it. An error is logged and served to anybody who
 // can read the status, so it never quotes an answer, which can repeat the secret part of a URL.
 import { STATUS_CODES } from "node:http";
+import * as v from "valibot";
 import type { HttpProxy } from "../../config/client/http-client.ts";
 import { type HttpResponse, isSuccess } from "../../net/client.ts";
 import { type RequestErrorCode, toRequestError } from "../../net/request-error.ts";
@@ -35,6 +36,27 @@ export function assertAccepted(response: HttpResponse, explainRefusal: RefusalEx
   if (status === 504 || status === 524) throw new UnconfirmedError(reason);
   const isTemporary = status === 408 || status === 429 || status >= 500;
   throw isTemporary ? new Error(reason) : new RejectedError(reason);
+}
+
+/**
+ * Says why an answer with a successful status is no proof that the request has arrived, or returns undefined if nothing
+ * speaks against it.
+ */
+export function doubtAboutSuccess(response: HttpResponse): string | undefined {
+  const { status, text } = response;
+  // The content type does not tell a web page, because Slack's "ok" is text/html.
+  if (/^\s*</.test(text) && /<(?:!doctype|html)/i.test(text)) return webPageText(response);
+  if (v.is(jsonRefusalSchema, text))
+    return `answered ${status} with "ok": false: check the URL, which for a chat has to be that of an incoming webhook`;
+  return undefined;
+}
+
+/** Slack's Web API and others refuse a request with status 200 and this body. */
+const jsonRefusalSchema = v.pipe(v.string(), v.parseJson(), v.object({ ok: v.literal(false) }));
+
+/** The login page of a proxy can have status 200. */
+export function webPageText({ status }: HttpResponse): string {
+  return `answered ${status} with a web page: check the URL, and exempt its path from the login page of a proxy`;
 }
 
 export function statusText({ status }: HttpResponse): string {

@@ -7,7 +7,15 @@ import { type HttpRequest, type HttpResponse, isSuccess } from "../../net/client
 import { withBoundedWait } from "../../runtime/background.ts";
 import { errorText } from "../../text.ts";
 import { tryKnownAddresses } from "./addresses.ts";
-import { assertAccepted, type RefusalExplainer, RejectedError, noResponseError, UnconfirmedError } from "./answer.ts";
+import {
+  assertAccepted,
+  doubtAboutSuccess,
+  type RefusalExplainer,
+  RejectedError,
+  noResponseError,
+  type RequestPath,
+  UnconfirmedError,
+} from "./answer.ts";
 import { createReceiverLog } from "./receiver-log.ts";
 import type { ReceiverDeps, ReceiverKind } from "./receiver.ts";
 
@@ -18,6 +26,11 @@ const LONGEST_RETRY_AFTER_MS: Readonly<Record<ReceiverKind, number>> = {
   notify: 120_000,
   heartbeat: 120_000,
 };
+/**
+ * A webhook or a heartbeat can be somebody's own script, which may answer anything and still work. Repeating a request
+ * because of a doubtful answer would flood it, so that answer is only a warning. All other receivers have a known API.
+ */
+const MAY_ANSWER_ANYTHING: readonly ReceiverKind[] = ["webhook", "heartbeat"];
 /** How long a request waits for the receiver's secret files to be read again. A stuck disk must not hold up a page. */
 const RELOAD_TIMEOUT_MS = 250;
 
@@ -68,6 +81,7 @@ export function createReceiverEndpoint<To extends ReceiverTarget>(
   /** When `Retry-After` ends, on the monotonic clock. */
   let notBeforeMs = 0;
   let error: string | null = null;
+  let warning: string | undefined;
   let sent = 0;
   let failed = 0;
 
@@ -100,6 +114,17 @@ export function createReceiverEndpoint<To extends ReceiverTarget>(
   function noteRetryAfter({ retryAfterMs = 0 }: HttpResponse): void {
     const delayMs = Math.min(retryAfterMs, LONGEST_RETRY_AFTER_MS[kind]);
     notBeforeMs = Math.max(notBeforeMs, now().monotonicMs + delayMs);
+  }
+
+  function judge(response: HttpResponse, objection: RefusalExplainer, path: RequestPath): void {
+    assertAccepted(response, objection, path);
+    const doubt = doubtAboutSuccess(response);
+    if (doubt === undefined) warning = undefined;
+    else if (!MAY_ANSWER_ANYTHING.includes(kind)) throw new RejectedError(doubt);
+    else {
+      warning = `${doubt}; if this is your own script and it gets the requests, ignore this or let it answer with plain text`;
+      receiverLog.doubted(target.name, warning);
+    }
   }
 
   async function count<Result>(attempt: Promise<Result>): Promise<Result> {
@@ -150,7 +175,7 @@ export function createReceiverEndpoint<To extends ReceiverTarget>(
           throw noResponseError(failure, wasSent, path);
         });
         if (!isSuccess(response) && !isAtFormerAddress()) noteRetryAfter(response);
-        assertAccepted(response, objection, path);
+        judge(response, objection, path);
         return response;
       }),
     count,
@@ -171,7 +196,7 @@ export function createReceiverEndpoint<To extends ReceiverTarget>(
     },
     onError,
     waitMs: () => Math.max(0, notBeforeMs - now().monotonicMs),
-    status: () => ({ kind, id: id(), name: target.name, error, sent, failed }),
+    status: () => ({ kind, id: id(), name: target.name, error, sent, failed, ...(warning && { warning }) }),
   };
 }
 

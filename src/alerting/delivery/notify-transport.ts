@@ -45,7 +45,7 @@ export type SendOutcome = DeliveryOutcome & {
 interface WebServiceFormat {
   readonly post: (message: NotifyMessage, url: string) => PostRequest;
   /** Returns advice for a refused request, or undefined if the response says no more than its HTTP status. */
-  readonly remedy: (refusal: ErrorResponse) => string | undefined;
+  readonly remedy: (refusal: ErrorResponse, url: string) => string | undefined;
 }
 
 const formatsByService: Readonly<Record<WebService, WebServiceFormat>> = {
@@ -77,7 +77,7 @@ export function createNotifyTransport(config: NotifierConfig, deps: ReceiverDeps
       const format = formatsByService[target.service];
       const post = format.post(message, target.url);
       await endpoint.request({ ...post, method: "POST", onSent: options.onSent, isBodyOptional: true }, (response) =>
-        explainRefusal(response, format),
+        explainRefusal(response, format, target.url),
       );
       return undefined;
     });
@@ -94,15 +94,9 @@ export function createNotifyTransport(config: NotifierConfig, deps: ReceiverDeps
   };
 }
 
-function explainRefusal(response: HttpResponse, format: WebServiceFormat): string | undefined {
-  if (!isSuccess(response)) {
-    const remedy = format.remedy(response);
-    return remedy && `${statusText(response)}: ${remedy}`;
-  }
-  // The login page of a proxy can have status 200. The content type does not tell, because Slack's "ok" is text/html.
-  return /^\s*<(?:!doctype|html)/i.test(response.text)
-    ? `answered ${response.status} with a web page: check the URL, and exempt its path from the login page of a proxy`
-    : undefined;
+function explainRefusal(response: HttpResponse, format: WebServiceFormat, url: string): string | undefined {
+  const remedy = isSuccess(response) ? undefined : format.remedy(response, url);
+  return remedy && `${statusText(response)}: ${remedy}`;
 }
 
 function testMessage({ labels, annotations }: Notification, link: string): NotifyMessage {

@@ -5,7 +5,7 @@ import type { CauseExplainer } from "../rules/explainer.ts";
 import { markAlertAccepted, emptyEvaluation, evaluateAlerts } from "../rules/evaluation.ts";
 import type { RuleInput } from "../rules/rules.ts";
 import { mergeEvaluations, saveEvaluation } from "../rules/saved.ts";
-import { nodeLabels, testAlertText } from "../rules/text.ts";
+import { nodeLabels } from "../rules/text.ts";
 import type { ReceiverReport } from "../../api/messages.ts";
 import type { AlertmanagerStatus, ReceiverStatus } from "../../api/status.ts";
 import type { TestResult } from "../../api/test-alert.ts";
@@ -21,7 +21,6 @@ import type { Finding, Severity } from "../../state/health/finding.ts";
 import { sidesText, splitBrainFindings } from "../../state/health/split-brain.ts";
 import { displayName } from "../../state/quorum/names.ts";
 import type { State } from "../../state/quorum/state.ts";
-import { errorText } from "../../text.ts";
 import type { PeerStatusFetcher } from "./can-page.ts";
 import type { HeartbeatDeps } from "./heartbeat.ts";
 import type { NotifyDeps } from "./notify.ts";
@@ -32,6 +31,7 @@ import { queueResolvedMessages, saveRecords } from "./records.ts";
 import { createResetWatch } from "./reset-watch.ts";
 import { restorePager, type SavedPager } from "./saved.ts";
 import { createSplitBrainWatch } from "./split-brain-watch.ts";
+import { testReceiver } from "./test-alert.ts";
 
 export interface PagerDeps extends ReceiverDeps, Pick<NotifyDeps, "askPeer">, Pick<HeartbeatDeps, "keepsFailing"> {
   /** Called when `saved()` may have changed. */
@@ -101,7 +101,6 @@ type Observation = Pick<RuleInput, "changes" | "state" | "quorum" | "now">;
 const CLOSE_TIMEOUT_MS = 2_000;
 /** The heartbeat stops once all receivers have failed for this long, which is longer than the restart of one takes. */
 const STOP_HEARTBEAT_AFTER_MS = 1_200_000;
-const NAMES_UNKNOWN_ERROR = "not sent, because corosync has not reported the names of cluster and node yet";
 
 export function createPager(firstConfig: ReceiversConfig, deps: PagerDeps): Pager {
   const { now, onChange, onError, explainer, setupFindings = () => [] } = deps;
@@ -226,17 +225,10 @@ export function createPager(firstConfig: ReceiversConfig, deps: PagerDeps): Page
     if (evaluation !== before) onChange();
   }
 
-  async function test(receiver: Receiver, severity: Severity): Promise<TestResult> {
-    const { kind, name } = receiver.status();
-    const result = { url: name, kind, severity };
+  function test(severity: Severity): Promise<readonly TestResult[]> {
     const labels = latestState && nodeLabels(latestState, externalLabels);
-    if (labels === undefined) return { ...result, error: NAMES_UNKNOWN_ERROR };
-    try {
-      await receiver.test({ ...testAlertText(labels, severity), startsAtMs: now().realtimeMs, endsAtMs: undefined });
-      return result;
-    } catch (error) {
-      return { ...result, error: errorText(error) };
-    }
+    const alert = { severity, nodeLabels: labels, externalLabels, startsAtMs: now().realtimeMs };
+    return Promise.all(receivers().map((each) => testReceiver(each, alert)));
   }
 
   configure(firstConfig);
@@ -272,7 +264,7 @@ export function createPager(firstConfig: ReceiversConfig, deps: PagerDeps): Page
     watchesPeers: () =>
       peerWatch.answeringIds().length > 0 && ofKind("notify").some((each) => statusOf(each).error === null),
     missed: () => evaluation.missed,
-    test: (severity) => Promise.all(receivers().map((each) => test(each, severity))),
+    test,
     async close() {
       await Promise.race([
         Promise.all(receivers().map((each) => each.close())),

@@ -13,16 +13,23 @@ const logMessagesByKind = {
 
 interface ReceiverLog {
   readonly failed: (name: string, reason: string) => void;
+  /** Logs only the first doubt, because a receiver that works can cause one with every request. */
+  readonly doubted: (name: string, reason: string) => void;
   readonly recovered: (name: string) => void;
 }
 
 export function createReceiverLog(log: Log, kind: ReceiverKind): ReceiverLog {
   const reasons = new Set<string>();
+  let hasDoubted = false;
   return {
     failed(name, reason) {
       if (reasons.has(reason) || reasons.size === MAX_LOGGED_REASONS) return;
       reasons.add(reason);
       log.warn({ [kind]: name, reason }, logMessagesByKind[kind].failed);
+    },
+    doubted(name, reason) {
+      if (!hasDoubted) log.warn({ [kind]: name, reason }, "The request may not have reached the receiver");
+      hasDoubted = true;
     },
     recovered(name) {
       if (reasons.size > 0) log.info({ [kind]: name }, logMessagesByKind[kind].recovered);

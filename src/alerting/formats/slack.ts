@@ -46,7 +46,10 @@ const adviceByErrorPattern: readonly (readonly [word: RegExp, remedy: string])[]
   ],
 ];
 
-export function slackErrorAdvice(refusal: ErrorResponse): string | undefined {
+export function slackErrorAdvice(refusal: ErrorResponse, url: string): string | undefined {
+  // Slack redirects an incomplete URL to its documentation. Other servers, which have other paths, redirect to a login.
+  if (refusal.status === 302 && /^\/(?:services|triggers|workflows)(?:\/|$)/.test(new URL(url).pathname))
+    return "the URL is probably cut short: copy the webhook's whole URL again";
   const known = adviceByErrorPattern.find(([word]) => word.test(refusal.text));
   return known?.[1] ?? discordErrorAdvice(refusal);
 }

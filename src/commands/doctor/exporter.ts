@@ -120,9 +120,10 @@ function checkAlertmanager({ url, error, clockSkewSeconds }: AlertmanagerStatus)
   );
 }
 
-function checkReceiver({ kind, name, error, sent }: ReceiverStatus): CheckResult {
+function checkReceiver({ kind, name, error, warning: doubt, sent }: ReceiverStatus): CheckResult {
   const title = `${kind.charAt(0).toUpperCase()}${kind.slice(1)} ${name}`;
   if (error !== null) return failed("receiver", `${title}: ${error}`);
+  if (doubt !== undefined) return warning("receiver", `${title}: ${doubt}`);
   // No warning, because every healthy node is in this state after a boot.
   const untested = ': nothing was sent since the exporter started; "votequorum-exporter test-alert" tests it';
   return passed("receiver", sent > 0 ? title : title + untested);

@@ -77,6 +77,46 @@ test("a heartbeat test fails if Healthchecks answers 200 with 'OK (not found)' f
   await assert.rejects(heartbeat.test(notification), /check the UUID/);
 });
 
+test("nodes that get quorum together send their heartbeats apart, each once a minute", async (t) => {
+  t.mock.timers.enable({ apis: ["setTimeout"] });
+  let second = 0;
+  const secondsByNode = [[], [1], [1, 2]].map((lowerIds) => {
+    const seconds: number[] = [];
+    const heartbeat = startHeartbeat(webhookUrlFormat.parse("http://kuma") ?? assert.fail(), {
+      ...realDeps,
+      now: () => at(second * 1_000),
+      quorum: () => currentQuorumState(healthy, at(1_000)),
+      lowerMemberIds: () => lowerIds,
+      createClient: () => () => {
+        seconds.push(second);
+        return respond({});
+      },
+    });
+    t.after(heartbeat.remove);
+    heartbeat.update();
+    return seconds;
+  });
+  while (second < 130) {
+    await settled();
+    second += 1;
+    t.mock.timers.tick(1_000);
+  }
+  assert.deepEqual(secondsByNode, [
+    [0, 60, 120],
+    [1, 61, 121],
+    [2, 62, 122],
+  ]);
+});
+
+test("Slack's redirect asks for the whole URL, and that of another server for the right one", async () => {
+  const reasonOf = async (url: string) => {
+    const target = notifyUrlFormat.parse(url) ?? assert.fail();
+    return (await createNotifyTransport(target, answering({ status: 302 })).send(message)).reason ?? "";
+  };
+  assert.match(await reasonOf("https://hooks.slack.com/services/T0/B0"), /copy the webhook's whole URL again$/);
+  assert.match(await reasonOf("slack+http://mattermost/hooks/a"), /use the URL that it redirects to/);
+});
+
 test("test-alert warns if the URL of a chat is configured as a webhook", async (t) => {
   for (const [url, status] of [
     ["https://a.westeurope.logic.azure.com/workflows/a", 202],

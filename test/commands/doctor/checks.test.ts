@@ -100,6 +100,7 @@ test("each receiver's health is shown, and a node that can notify nobody is warn
   assert.equal(checked(webhook), "passed: Webhook ntfy");
   assert.match(checked({ ...webhook, sent: 0 }), /^passed: .*nothing was sent .*test-alert/);
   assert.equal(checked({ ...webhook, error: "HTTP 403" }), "failed: Webhook ntfy: HTTP 403");
+  assert.equal(checked({ ...webhook, warning: "a web page" }), "warning: Webhook ntfy: a web page");
   assert.match(checked({ ...webhook, kind: "heartbeat" }), /^passed: Heartbeat ntfy\nwarning: /);
 });
 

@@ -1,0 +1,48 @@
+// What `test-alert` sends to one receiver, and whether that receiver has passed.
+import { hostname } from "node:os";
+import type { TestResult } from "../../api/test-alert.ts";
+import type { Severity } from "../../state/health/finding.ts";
+import { errorText } from "../../text.ts";
+import type { Labels, Notification } from "../rules/alert.ts";
+import { testAlertText } from "../rules/text.ts";
+import type { Receiver } from "./receiver.ts";
+
+export interface TestAlert {
+  readonly severity: Severity;
+  /** The labels of this node's alerts, or undefined if corosync has not reported the names of cluster and node. */
+  readonly nodeLabels: Labels | undefined;
+  readonly externalLabels: Labels;
+  readonly startsAtMs: number;
+}
+
+const NO_CLUSTER_WARNING =
+  'The exporter has not seen a cluster on this host yet. If it is in one, run "votequorum-exporter doctor".';
+
+/** Never rejects. */
+export async function testReceiver(receiver: Receiver, alert: TestAlert): Promise<TestResult> {
+  const { kind, name } = receiver.status();
+  const result = {
+    url: name,
+    kind,
+    severity: alert.severity,
+    ...(alert.nodeLabels === undefined && { warning: NO_CLUSTER_WARNING }),
+  };
+  try {
+    await receiver.test(testNotification(alert));
+  } catch (error) {
+    return { ...result, error: errorText(error) };
+  }
+  // An answer that is good enough not to repeat a request can still be no proof that it has arrived.
+  const { warning } = receiver.status();
+  return warning === undefined ? result : { ...result, error: warning };
+}
+
+function testNotification({ severity, nodeLabels, externalLabels, startsAtMs }: TestAlert): Notification {
+  const period = { startsAtMs, endsAtMs: undefined };
+  if (nodeLabels !== undefined) return { ...testAlertText(nodeLabels, severity), ...period };
+  // People set up their phone before the host joins a cluster, too.
+  const host = hostname();
+  const { labels, annotations } = testAlertText({ ...externalLabels, node_name: host, source: "node" }, severity);
+  const description = `Host ${host} can send alerts here. Its exporter has not seen a cluster yet.`;
+  return { labels, annotations: { ...annotations, description }, ...period };
+}
