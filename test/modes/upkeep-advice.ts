@@ -1,4 +1,4 @@
-// Advice about the setup of a cluster and the repair of its nodes, followed as it is written.
+// Advice about the setup of a cluster and the repair of its nodes, followed as the manual gives it.
 import assert from "node:assert/strict";
 import { copyFile } from "node:fs/promises";
 import type { ClusterNode } from "../../lab/cluster.ts";
@@ -11,7 +11,9 @@ import { says } from "../commands/doctor/says.ts";
 import { assertNormal, haveQuorum, keepingQuorum, observe, type Row } from "./judge.ts";
 import { type Mode, wordsFor } from "./modes.ts";
 import { type Settings, type Stage, untilComplete, untilCorosync, untilMembers } from "./stage.ts";
-import { sectionOf } from "./texts.ts";
+import { runbookAfter, sectionOf } from "./texts.ts";
+
+const SETUP = "operate/cluster-setup.md";
 
 const hasNoTieBreaker = (mode: Mode) => !wordsFor(mode).some((word) => /two_node|tie_breaker|device/.test(word));
 
@@ -20,7 +22,8 @@ export const upkeepAdviceRows: readonly Row[] = [
     name: "set-tie-breaker",
     appliesTo: hasNoTieBreaker,
     async play(stage) {
-      await says(stage.first, "doctor", /split evenly.* [Ss]et auto_tie_breaker.* restart of the whole cluster/);
+      await says(stage.first, "doctor", /split evenly.* auto_tie_breaker would break the tie: see \S+cluster-setup/);
+      assert.match(sectionOf(SETUP, "Break a tie"), /Set `auto_tie_breaker: 1`.*restart the whole cluster/);
       await restartWholeCluster(stage, { quorum: { ...stage.mode.quorum, auto_tie_breaker: 1 } });
       return assertSurvivesEvenSplit(stage);
     },
@@ -31,7 +34,7 @@ export const upkeepAdviceRows: readonly Row[] = [
     async play(stage) {
       const { first, listed } = stage;
       const said = await says(first, "doctor", /split evenly/);
-      if (!/Add\s+a\s+quorum\s+device/.test(said)) {
+      if (!/A\s+quorum\s+device/.test(said)) {
         await stage.write({ qdevice: "ffsplit" });
         await stage.stop([first]);
         await assert.rejects(first.corosync.start());
@@ -66,7 +69,7 @@ export const upkeepAdviceRows: readonly Row[] = [
       const { listed, change } = stage;
       assert.match(sectionOf("runbooks/CorosyncTokenLate.md", "Raise the token timeout"), /set `token`/);
       await keepingQuorum(listed(), async () => {
-        // On Proxmox VE, doctor advises lowering the coefficient.
+        // For Proxmox VE, the manual advises lowering the coefficient.
         for (const coefficient of [650, 125]) {
           await change({ totem: { token: 5_000, token_coefficient: coefficient } });
           const tokenMs = 5_000 + (listed().length - 2) * coefficient;
@@ -85,7 +88,6 @@ export const upkeepAdviceRows: readonly Row[] = [
     settings: () => ({ twoRings: true }),
     async play(stage) {
       const { listed, change, first } = stage;
-      assert.match(sectionOf("runbooks/CorosyncReloadFailed.md", "Change the address of a link"), /add a second one/);
       const old = first.ringAddresses[1] ?? assert.fail();
       const moved = old.replace(/\d+$/, "101");
       const untilConnected = (address: string) =>
@@ -97,13 +99,33 @@ export const upkeepAdviceRows: readonly Row[] = [
         await untilConnected(old);
         await stage.write({ replace: [`${old}\n`, `${moved}\n`] });
         await assert.rejects(first.run("corosync-cfgtool -R"));
-        await says(first, "doctor", new RegExp(`${moved} instead of ${old} .* Put the old address back first`));
+        const steps = await runbookAfter(first, "doctor", new RegExp(`${moved} instead of ${old} `));
+        assert.match(steps, /The ring works with the old address[^]*Put the old address back[^]*Remove the link/);
         await change({ replace: ["", ""] });
         await change({ links: 1 });
         await first.run(`ip address add ${moved}/24 dev $(ip -o address show to ${old} | cut -d' ' -f2)`);
         await change({ links: 2, replace: [`${old}\n`, `${moved}\n`] });
         await untilConnected(moved);
       });
+      return assertNormal(stage);
+    },
+  },
+  {
+    name: "restart-with-corrected-address",
+    appliesTo: ({ name }) => name === "pair",
+    async play(stage) {
+      const { listed, first, stop, start, write } = stage;
+      const [right = assert.fail()] = first.ringAddresses;
+      const wrong = right.replace(/\d+$/, "101");
+      await stop(listed());
+      await write({ replace: [`${right}\n`, `${wrong}\n`] });
+      await start(listed().slice(1), 1);
+      await stage.exporterOf(stage.cluster.node(2));
+      await write({ replace: ["", ""] });
+      const steps = await runbookAfter(stage.cluster.node(2), "doctor", new RegExp(`${right} instead of ${wrong} `));
+      assert.match(steps, /The ring does not work[^#]*systemctl stop corosync[^#]*Start all nodes/);
+      await stop(listed().slice(1));
+      await start(listed(), listed().length);
       return assertNormal(stage);
     },
   },
@@ -133,7 +155,7 @@ export const upkeepAdviceRows: readonly Row[] = [
     async play(stage) {
       const { listed, first, start } = stage;
       const last = listed().at(-1) ?? assert.fail();
-      assert.match(sectionOf("runbooks/CorosyncMembershipStuck.md", "CorosyncMembershipStuck"), /--signal=KILL/);
+      assert.match(sectionOf("runbooks/CorosyncMembershipStuck.md", "If corosync hangs on one node"), /--signal=KILL/);
       for (const node of listed()) await stage.exporterOf(node);
       last.corosync.freeze();
       await untilMembers(first, listed().length - 1);
@@ -145,7 +167,7 @@ export const upkeepAdviceRows: readonly Row[] = [
         await start([last], listed().length);
         await untilComplete(stage);
       });
-      const isAdvised = stdout.includes(`First bring back ${last.name}.`);
+      const isAdvised = stdout.includes(`That takes the vote of ${last.name}.`);
       if (isAdvised) await says(first, "ok-to-stop", /^YES/);
       return `${isAdvised ? "NO, then YES" : stdout.split(":")[0]}; ${await assertNormal(stage)}`;
     },
@@ -164,7 +186,7 @@ export const upkeepAdviceRows: readonly Row[] = [
         await last.run(`head -c 256 /dev/urandom >${key}; sed -i /provider:/d /etc/corosync/corosync.conf`);
         const withoutVotequorum = createService(last, corosyncCommand(), () => Promise.resolve(true));
         await withoutVotequorum.start();
-        await says(last, "status", /needs "provider: corosync_votequorum" in its quorum section; then restart/);
+        await says(last, "status", /needs "provider: corosync_votequorum" in its quorum section/);
         await withoutVotequorum.stop();
         await copyFile(first.configFile, last.configFile);
         await last.corosync.start();
@@ -185,7 +207,11 @@ export const upkeepAdviceRows: readonly Row[] = [
       await keepingQuorum([first, cluster.node(2)], async () => {
         await stage.change({ replace: [`nodeid: ${listed().length}\n`, "nodeid: 9\n"] });
         // The reload can cut that node off before its own corosync hears of it, so only the others always know.
-        await says(first, "status", /If a node ID was changed, move that node's services away and restart corosync/);
+        await says(first, "status", /never joined.* the node ID that it lists/);
+        assert.match(
+          sectionOf("runbooks/CorosyncConfigMismatch.md", "A node is not in the node list"),
+          /another ID.*services away.*systemctl stop corosync.*start it/,
+        );
         await stage.stop([last]);
         await stage.start([last], listed().length);
       });
@@ -196,7 +222,8 @@ export const upkeepAdviceRows: readonly Row[] = [
     name: "encrypt-and-rename",
     async play(stage) {
       const { first } = stage;
-      await says(first, "doctor", /set crypto_hash and crypto_cipher .* restart the whole cluster/);
+      await says(first, "doctor", /neither authenticated nor encrypted.* See \S+cluster-setup/);
+      assert.match(sectionOf(SETUP, "Authenticate corosync's traffic"), /Stop the whole cluster[^]*`crypto_hash`/);
       const totem = { crypto_hash: "sha256", crypto_cipher: "aes256" };
       await restartWholeCluster(stage, { totem, clusterName: "renamed" });
       await says(first, "doctor", /^(?!.*neither authenticated).*corosync answers: quorate/);

@@ -1,16 +1,18 @@
-// Advice about votes, followed as it is written. It must have its effect, and cost nothing that it does not announce.
+// Advice about votes, followed as the manual gives it. It must have its effect, and cost nothing that it does not announce.
 import assert from "node:assert/strict";
 import { until } from "../../lab/until.ts";
-import { findingText } from "../../src/state/health/finding.ts";
-import { says } from "../commands/doctor/says.ts";
+import type { Finding } from "../../src/state/health/finding.ts";
 import { addNode, canExpectTooFew, cutOffFirst, raiseExpectedVotes, withLowExpectedVotes } from "./actions.ts";
 import { assertNormal, canSplit, FORCED, haveQuorum, keepingQuorum, observe, type Row, votesText } from "./judge.ts";
 import { type Mode, qdeviceVotesOf, wordsFor } from "./modes.ts";
 import { type Stage, untilComplete, untilCorosync, untilMembers } from "./stage.ts";
-import { commandIn, sectionOf } from "./texts.ts";
+import { commandIn, runbookAfter, sectionOf } from "./texts.ts";
 
 const CLUSTER_DOWN = "runbooks/CorosyncClusterDown.md";
-const TOO_HIGH = sectionOf("runbooks/CorosyncExpectedVotesTooHigh.md", "Set them right");
+const QUORUM_FORCED = "runbooks/CorosyncQuorumForced.md";
+const PAIR_WITH_FFSPLIT = sectionOf(QUORUM_FORCED, "Two nodes with ffsplit and raised votes");
+
+const isPairWithFfsplit = ({ nodes, qdevice }: Mode) => nodes === 2 && qdevice === "ffsplit";
 
 export const voteAdviceRows: readonly Row[] = [
   {
@@ -21,27 +23,24 @@ export const voteAdviceRows: readonly Row[] = [
       const announced = await forceQuorum(stage);
       const forced = await observe(stage);
       assert.deepEqual([forced.corosync.quorate, forced.codes], [true, [FORCED]], votesText(forced));
-      const steps = forced.findings.map(findingText).join(" ");
-      const reload = commandIn(steps, "corosync-cfgtool");
-      assert.equal(commandIn(sectionOf("runbooks/CorosyncQuorumForced.md", "End it"), "corosync-cfgtool"), reload);
-      await keepingQuorum([first], () => restoreVotes(stage, steps, reload));
+      assert.match(await runbookAfter(first, "status", /quorum is forced/), /^# CorosyncQuorumForced\n/);
+      await keepingQuorum([first], () => restoreVotes(stage));
       const end = isAnnouncedFor(stage.mode, announced, "stay too high") ? followFindings : assertNormal;
       return `${votesText(forced)}; then ${await end(stage)}`;
     },
   },
   {
     name: "end-forced-votes-without-qdevice",
-    appliesTo: ({ nodes, qdevice }) => nodes === 2 && qdevice === "ffsplit",
+    appliesTo: isPairWithFfsplit,
     async play(stage) {
       const { first, cluster, listed } = stage;
       await leaveWithoutQuorum(stage);
       await forceQuorum(stage);
       await stage.stopQdevices(listed());
       await observe(stage);
-      const steps = await until("the finding announces the loss of quorum", async () => {
-        const text = (await stage.status(first)).findings.map(findingText).join(" ");
-        return /restart corosync-qdevice.*Quorum is lost in between/.test(text) && text;
-      });
+      const [steps] =
+        /If it has exited.*restart corosync-qdevice.*Quorum is lost in between/.exec(PAIR_WITH_FFSPLIT) ??
+        assert.fail();
       await cluster.qnetd.start();
       await stage.reload(commandIn(steps, "corosync-cfgtool"));
       await stage.startQdevices([first]);
@@ -59,7 +58,7 @@ export const voteAdviceRows: readonly Row[] = [
       await stop(listed());
       await start(majority, majority.length);
       assert.equal(await haveQuorum([first]), false);
-      const section = sectionOf(CLUSTER_DOWN, "A majority is connected, but there is no quorum");
+      const section = await runbookAfter(first, "status", /wait_for_all: quorum returns/);
       await first.run(commandIn(section, "corosync-cmapctl"));
       assert.equal(await haveQuorum(majority), true);
       await keepingQuorum(majority, () => start(listed().slice(-1), listed().length));
@@ -77,7 +76,8 @@ export const voteAdviceRows: readonly Row[] = [
       await cutOffFirst(stage);
       if (!(await haveQuorum([first]))) await forceQuorum(stage);
       assert.equal(await haveQuorum([first, cluster.node(2)]), true);
-      await says(first, "status --cluster", /split brain.* node1 \/ node2.* - Do not reconnect the partitions yet\./);
+      const warning = /split brain.* node1 \/ node2.* - Do not reconnect the partitions yet\./;
+      assert.match(await runbookAfter(first, "status --cluster", warning), /Power off each node of the other side/);
       await keepingQuorum(others, async () => {
         await stop([first]);
         await first.heal();
@@ -182,11 +182,13 @@ async function forceQuorum({ mode, first, status }: Stage): Promise<string> {
   return item;
 }
 
-/** Brings qnetd and the other nodes back, and reloads when the steps say so. */
-async function restoreVotes(stage: Stage, steps: string, reload: string): Promise<void> {
+/** Brings qnetd and the other nodes back, and reloads when the runbook says so. */
+async function restoreVotes(stage: Stage): Promise<void> {
   const { mode, first, listed, cluster, startQdevices } = stage;
-  const isReloadFirst = steps.includes("before you start the other node");
-  const areQdevicesLast = steps.includes("Then start corosync-qdevice on all nodes");
+  const steps = isPairWithFfsplit(mode) ? PAIR_WITH_FFSPLIT : sectionOf(QUORUM_FORCED, "End it");
+  const reload = commandIn(steps, "corosync-cfgtool");
+  const isReloadFirst = steps.indexOf(reload) < steps.indexOf("CorosyncNodeLost.md#start-a-node");
+  const areQdevicesLast = mode.qdevice === "ffsplit" && steps.includes("start corosync-qdevice` on all nodes");
   await cluster.qnetd.start();
   if (isReloadFirst) {
     await untilCorosync(first, "the device votes", ({ members }) => members[0]?.qdevice?.startsWith("A,V") === true);
@@ -213,30 +215,41 @@ function isAnnouncedFor({ quorum = {} }: Mode, text: string, warning: string): b
   return Object.keys(quorum).some((option) => lines.some((line) => line.includes(option)));
 }
 
-/** Does what the findings about votes say, one after the other. The runbooks have to give the same commands. */
+/** Follows the runbook to which `status` leads for each finding about votes, one after the other. */
 async function followFindings(stage: Stage): Promise<string> {
   const followed: string[] = [];
   for (;;) {
     const [finding] = (await observe(stage)).findings;
     if (finding === undefined) return `${followed.join(", then ") || "no advice"}; ${await assertNormal(stage)}`;
-    const steps = finding.nextSteps.join(" ");
-    const command = commandIn(steps, "(?:corosync-\\w+|rm)");
+    const steps = stepsFor(finding, await runbookAfter(stage.first, "status", /^VOTEQUORUM WARNING/));
+    const VOTES = Number(/have only (\d+)/.exec(finding.message)?.[1]);
+    const command = commandIn(steps, "(?:corosync-\\w+|rm)", { VOTES });
     assert.ok(!followed.includes(command), `"${command}" did not help`);
-    assert.ok(TOO_HIGH.includes(command.replace(/\d+$/, "VOTES")), command);
-    await follow(stage, steps, command);
+    await follow(stage, finding, steps, command);
     followed.push(command);
   }
 }
 
-async function follow(stage: Stage, steps: string, command: string): Promise<void> {
+/** The case that quotes the finding, or else the one for all others, or else the step that removes a setting. */
+function stepsFor({ message }: Finding, runbook: string): string {
+  const lines = runbook.split("\n");
+  const quotesFinding = (line: string) => message.includes(/^- \*\*"(.*?)"/.exec(line)?.[1] ?? "\n");
+  return (
+    lines.find(quotesFinding) ??
+    lines.find((line) => /^(- \*\*Otherwise|\d\. Remove)/.test(line)) ??
+    assert.fail(`No step for "${message}" in: ${runbook}`)
+  );
+}
+
+async function follow(stage: Stage, { message }: Finding, steps: string, command: string): Promise<void> {
   const { first, listed, settings } = stage;
-  if (steps.includes("downtime: stop corosync on all nodes")) {
+  if (steps.includes("stop the cluster on all nodes")) {
     await stage.stop(listed());
     for (const node of listed()) await node.run(command);
     await stage.start(listed(), listed().length);
     return untilComplete(stage);
   }
-  const [, removed] = /remove (\w+) from corosync\.conf on all nodes/.exec(steps) ?? [];
+  const removed = /remove/i.test(steps) ? /expected_votes|two_node/.exec(message)?.[0] : undefined;
   await keepingQuorum(listed(), async () => {
     if (removed === undefined) {
       await first.run(command);
