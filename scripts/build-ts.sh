@@ -21,6 +21,6 @@ git --git-dir=.git describe --always --dirty --exclude='*' >dist/revision 2>/dev
 cp src/service/http/*.js dist/service/http/
 cp src/service/pages/*.js src/service/pages/*.css dist/service/pages/
 # All three files, because the compiler leaves out what it finds by itself in a folder called node_modules.
-tsc scripts/docs.ts src/service/pages/html.ts src/service/pages/layout.ts --noCheck --ignoreConfig --target es2023 --module nodenext \
+tsc scripts/docs.ts src/service/pages/html.ts src/service/pages/layout.ts --noCheck --noResolve --ignoreConfig --target es2023 --module nodenext \
   --rewriteRelativeImportExtensions --rootDir . --outDir build/docs
 node build/docs/scripts/docs.js

@@ -1,7 +1,9 @@
-// Renders README.md and the pages of docs/ to dist/docs.json, which src/service/http/runbooks.ts serves.
+// Renders README.md and the pages of docs/ to dist/docs.json, which src/service/http/runbooks.ts serves, and splits the
+// pages into sections in dist/manual.json, which src/commands/runbook.ts prints.
 import { readdirSync, readFileSync, writeFileSync } from "node:fs";
 import { posix } from "node:path";
-import { Marked, type Tokens } from "marked";
+import { Marked, type MarkedToken, type Tokens } from "marked";
+import type { ManualPage, ManualSection } from "../src/commands/help/manual.ts";
 import { Html, html } from "../src/service/pages/html.ts";
 import { renderLayout } from "../src/service/pages/layout.ts";
 
@@ -14,6 +16,7 @@ const routes = new Map([["README.md", "/docs/"], ...files.map((file): [string, s
 
 const pages = [...routes].map(([file, route]) => [route, render(file)]);
 writeFileSync("dist/docs.json", JSON.stringify(Object.fromEntries(pages)));
+writeFileSync("dist/manual.json", JSON.stringify(files.map(manualPage)));
 
 function routeOf(file: string): string {
   const name = posix.basename(file, ".md");
@@ -53,6 +56,26 @@ function render(file: string): string {
   const content = new Html(marked.parse(markdown, { async: false }));
   const head = html`<link rel="stylesheet" href="../docs.css" />`;
   return renderLayout({ title, root: "../", head, main: content });
+}
+
+function manualPage(path: string): ManualPage {
+  const file = posix.basename(path);
+  // A link within the page gets the name of the page, so that every link can be given to the command as it is printed.
+  const markdown = readFileSync(path, "utf8").replaceAll("](#", `](${file}#`).trim();
+  return { file, isRunbook: path.startsWith("docs/runbooks/"), markdown, sections: sectionsOf(markdown) };
+}
+
+/** Each heading below the title, with all that follows it up to the next one of the same or a higher level. */
+function sectionsOf(markdown: string): readonly ManualSection[] {
+  const tokens = new Marked().lexer(markdown) as readonly MarkedToken[];
+  return tokens.flatMap((heading, start) => {
+    if (heading.type !== "heading" || heading.depth === 1) return [];
+    const end = tokens.findIndex(
+      (each, index) => index > start && each.type === "heading" && each.depth <= heading.depth,
+    );
+    const blocks = tokens.slice(start, end === -1 ? undefined : end).map(({ raw }) => raw);
+    return [{ anchor: anchorOf(heading.text), markdown: blocks.join("").trim() }];
+  });
 }
 
 /** As GitHub does. */

@@ -22,6 +22,7 @@ const commandLoaders: { readonly [Name in CommandName]: () => Promise<{ command:
   why: () => import("./commands/why.ts"),
   "ok-to-stop": () => import("./commands/ok-to-stop.ts"),
   doctor: () => import("./commands/doctor.ts"),
+  runbook: () => import("./commands/runbook.ts"),
   "test-alert": () => import("./commands/test-alert.ts"),
   reload: () => import("./commands/reload.ts"),
   qnetd: () => import("./qnetd/command.ts"),

@@ -35,10 +35,16 @@ export function healthSummary(status: StatusDocument): string {
   const { headline, isInSummary } = findingDefinitionOf(worst);
   const missing = hasCode(worst, "node-missing") ? "" : subjectsOf(findings, "node-missing");
   const suffix = missing === "" ? "" : `; missing: ${missing}`;
-  if (isInSummary) return summary + suffix;
+  if (isInSummary) return summary + suffix + nothingFailedSuffix(findings);
   const conjunction = hasFinding(status, "no-margin") ? "and" : "but";
   const subjects = subjectsOf(findings, worst.code);
   return `${summary}, ${conjunction} ${headline}${subjects && `: ${subjects}`}${suffix}`;
+}
+
+/** For a cluster that is a warning only because it is too small to lose a node. A missing voter has its own finding. */
+export function nothingFailedSuffix(findings: readonly Finding[]): string {
+  const isOnlyTooSmall = findings.filter(needsAttention).every((finding) => hasCode(finding, "no-margin"));
+  return isOnlyTooSmall ? "; nothing has failed" : "";
 }
 
 /** What the findings with this code are about, such as "link 1 to node2". Empty if they do not say. */

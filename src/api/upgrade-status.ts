@@ -10,6 +10,7 @@ import {
   type DetectedFinding,
   type FindingCode,
   hasCode,
+  isAboutExporter,
   toFindings,
   sortFindingsWorstFirst,
 } from "../state/health/table.ts";
@@ -35,9 +36,23 @@ const equivalentFindingCodes: Partial<Record<FindingCode, FindingCode>> = {
 
 /** Leaves a status of this version as it is. */
 export function upgradeStatus(received: ReceivedStatus): StatusDocument {
-  const status = withoutLeftoverQdevice(addMissingFields(received));
+  const status = withoutRepairs(withoutLeftoverQdevice(addMissingFields(received)));
   const { quorum } = status;
   return quorum === null ? addMissingDownReason(status) : { ...status, findings: addMissingFindings(status, quorum) };
+}
+
+/**
+ * Versions up to 0.8.0 give repairs of the cluster without their checks: among the next steps of findings, and at the end
+ * of the reason why corosync does not answer.
+ */
+function withoutRepairs(status: StatusDocument): StatusDocument {
+  const { version, summary, findings } = status;
+  if (!/^0\.[1-8]\./.test(version)) return status;
+  return {
+    ...status,
+    summary: summary.replace(/[:,;] (then )?(re)?start (it|corosync)\b.*/, ""),
+    findings: findings.map((finding) => (isAboutExporter(finding) ? finding : { ...finding, nextSteps: [] })),
+  };
 }
 
 /** Versions up to 0.7.0 report every registration as a quorum device. */

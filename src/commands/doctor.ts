@@ -1,4 +1,4 @@
-// `doctor`: prints one paragraph for each check.
+// `doctor`: prints one paragraph for each check, and the way to the runbook.
 import { findExporter, type FindExporterResult } from "../peers/find-exporter.ts";
 import { ClientFileError } from "../config/client/client-file.ts";
 import { flagTable } from "../config/flags/flag-table.ts";
@@ -6,6 +6,7 @@ import type { CheckOutcome } from "./doctor/check.ts";
 import { runAllChecks } from "./doctor/examine.ts";
 import { createHostAccess } from "./doctor/host.ts";
 import { wrapParagraph } from "./help/layout.ts";
+import { runbookLines } from "./help/manual.ts";
 import { printable } from "../text.ts";
 import type { Command } from "../runtime/command.ts";
 
@@ -23,10 +24,11 @@ export const command: Command<"doctor"> = {
       return 3;
     }
     const host = line.flags.url ? undefined : createHostAccess(env);
-    const checks = await runAllChecks(found, host, addonDirectory);
+    const { checks, runbook } = await runAllChecks(found, host, addonDirectory);
     for (const { outcome, text } of checks) {
       wrapParagraph(outcomeLabels[outcome], text).forEach(print);
     }
+    runbookLines(runbook).forEach(print);
     return checks.some(({ outcome }) => outcome === "failed") ? 1 : 0;
   },
 };

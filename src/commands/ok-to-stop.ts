@@ -1,15 +1,18 @@
 // `ok-to-stop`: the first word and the exit code are for scripts, the rest is for people.
 import { ownNodeId } from "../api/node-names.ts";
+import { NO_EXPORTER_RUNBOOK } from "../api/runbooks.ts";
 import { explainFailures, failureText } from "../peers/failure.ts";
 import { findExporter, type FindExporterResult } from "../peers/find-exporter.ts";
 import { explainUnreadableCorosync } from "./cluster/compare.ts";
 import { okToStop, answerByVerdictCode, stopWarnings, type StopVerdict } from "./cluster/ok-to-stop.ts";
+import { clusterRunbook } from "./cluster/runbook.ts";
 import { fetchAllNodeStatuses, type NodeStatusResult } from "../peers/peers.ts";
 import { flagTable } from "../config/flags/flag-table.ts";
 import { createHostAccess } from "./doctor/host.ts";
 import { findQnetdOnThisNode } from "./doctor/qnetd-route.ts";
 import type { Environment } from "../config/flags/command-line.ts";
 import { wrapParagraph } from "./help/layout.ts";
+import { runbookLines } from "./help/manual.ts";
 import { printable } from "../text.ts";
 import type { Command } from "../runtime/command.ts";
 
@@ -26,7 +29,9 @@ export const command: Command<"ok-to-stop"> = {
   isPlugin: true,
   async run(line, { env, print }) {
     const found = await findExporter(line, env);
-    const { code, reason, advice, notes } = await queryStopVerdict(found, line.words, env);
+    const { exporter } = found;
+    const nodes = exporter === undefined ? [] : await fetchAllNodeStatuses(exporter);
+    const { code, reason, advice, notes } = await queryStopVerdict(found, nodes, line.words, env);
     const answer = answerByVerdictCode[code];
     const details = advice === undefined ? notes : [advice, ...notes];
     if (line.flags.json) {
@@ -36,6 +41,7 @@ export const command: Command<"ok-to-stop"> = {
       print(`${answer.toUpperCase()}: ${printable(reason)}`);
       details.flatMap((text) => wrapParagraph("", text)).forEach(print);
       if (answer === "yes") print(SCOPE_NOTE);
+      else runbookLines(exporter ? clusterRunbook(nodes, exporter.status) : NO_EXPORTER_RUNBOOK).forEach(print);
     }
     return exitCodes[answer];
   },
@@ -43,13 +49,13 @@ export const command: Command<"ok-to-stop"> = {
 
 async function queryStopVerdict(
   { exporter, failures }: FindExporterResult,
+  nodes: readonly NodeStatusResult[],
   words: readonly string[],
   env: Environment,
 ): Promise<StopResult> {
   if (exporter === undefined) {
     return { code: "no-exporter", reason: "no exporter answers.", notes: failures.map(failureText) };
   }
-  const nodes = await fetchAllNodeStatuses(exporter);
   // Nodes are identified by ID, because two nodes can have the same name.
   const asked = words.length > 0 ? words : [String(ownNodeId(exporter.status) ?? "")];
   const qnetdHost = exporter.isLocal ? await findQnetdOnThisNode(createHostAccess(env), exporter.status) : undefined;

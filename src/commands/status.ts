@@ -1,15 +1,19 @@
 // `status`: the first line and the exit code are for Nagios and Icinga, the rest is for people.
 import { type NagiosHealth, healthOf, healthSummary } from "../api/health.ts";
+import { type ManualLink, NO_EXPORTER_RUNBOOK, runbookFor } from "../api/runbooks.ts";
 import { compareViews } from "./cluster/compare-views.ts";
+import { clusterRunbook } from "./cluster/runbook.ts";
 import { failureText } from "../peers/failure.ts";
 import { findExporter, type EntryPointExporter } from "../peers/find-exporter.ts";
 import { fetchAllNodeStatuses } from "../peers/peers.ts";
 import type { Environment } from "../config/flags/command-line.ts";
 import { flagTable } from "../config/flags/flag-table.ts";
+import { failedCodes } from "./doctor/check.ts";
 import { checkRingAddresses } from "./doctor/ring-addresses.ts";
 import { checkConfigVersion, checkSharedMemory } from "./doctor/corosync.ts";
 import { createHostAccess } from "./doctor/host.ts";
 import { formatBullets } from "./help/layout.ts";
+import { runbookLines } from "./help/manual.ts";
 import { printable, withoutPipes } from "../text.ts";
 import type { Command } from "../runtime/command.ts";
 import { clusterDetailLines } from "./status-cluster.ts";
@@ -20,6 +24,7 @@ interface StatusOutput {
   readonly health: NagiosHealth;
   readonly headline: string;
   readonly details: readonly string[];
+  readonly runbook: ManualLink | undefined;
   readonly json: unknown;
 }
 
@@ -33,6 +38,7 @@ export const command: Command<"status"> = {
     if (exporter === undefined) {
       print("VOTEQUORUM UNKNOWN: no exporter answers");
       formatBullets(failures.map(failureText)).map(withoutPipes).forEach(print);
+      runbookLines(NO_EXPORTER_RUNBOOK).forEach(print);
       return exitCodes.UNKNOWN;
     }
     const report = line.flags.cluster ? await clusterReport(exporter, env) : nodeReport(exporter);
@@ -43,13 +49,20 @@ export const command: Command<"status"> = {
         `VOTEQUORUM ${report.health}: ${withoutPipes(printable(report.headline))}${performanceData(exporter.status)}`,
       );
       report.details.map(withoutPipes).forEach(print);
+      runbookLines(report.runbook).forEach(print);
     }
     return exitCodes[report.health];
   },
 };
 
 function nodeReport({ status, json }: EntryPointExporter): StatusOutput {
-  return { health: healthOf(status), headline: healthSummary(status), details: nodeDetailLines(status), json };
+  return {
+    health: healthOf(status),
+    headline: healthSummary(status),
+    details: nodeDetailLines(status),
+    runbook: runbookFor([status]),
+    json,
+  };
 }
 
 async function clusterReport(first: EntryPointExporter, env: Environment): Promise<StatusOutput> {
@@ -70,6 +83,7 @@ async function clusterReport(first: EntryPointExporter, env: Environment): Promi
     health: state.health,
     headline: state.headline,
     details: clusterDetailLines({ first: status, nodes, state, hostChecks }),
+    runbook: clusterRunbook(nodes, status, failedCodes(hostChecks)),
     json: nodes.map(({ nodeId, label, failure, exporter }) => ({
       nodeId,
       name: label,

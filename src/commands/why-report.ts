@@ -68,7 +68,7 @@ function noIncidentsLines({ question, journals, nameOf }: WhyReport): readonly s
   return wrapParagraph("", `No incidents are recorded${about} since ${since}`);
 }
 
-function incidentDetailLines(incident: Incident, { nameOf, log, manager, splitBrain }: WhyReport): readonly string[] {
+function incidentDetailLines(incident: Incident, { nameOf, log, manager }: WhyReport): readonly string[] {
   const { startMs, headline, faults } = explainIncident(incident, nameOf, { facts: log.facts, manager });
   return [
     `${dateText(startMs)} UTC`,
@@ -76,8 +76,7 @@ function incidentDetailLines(incident: Incident, { nameOf, log, manager, splitBr
     ...faults.flatMap((fault, index) => [
       ...labelledParagraphs(timeOfDay(fault.startMs), [fault.message + recoveryTimeText(fault)]),
       ...labelledParagraphs("Log", fault.quotes),
-      // The steps are about repairing the network, which has to wait in a split brain.
-      ...labelledParagraphs("Check", splitBrain ? [] : nextStepsNotYetShown(fault, faults.slice(0, index))),
+      ...labelledParagraphs("Check", nextStepsNotYetShown(fault, faults.slice(0, index))),
     ]),
   ];
 }

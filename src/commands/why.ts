@@ -15,8 +15,10 @@ import type { NodeId } from "../why/records.ts";
 import { mainIncident, selectIncidents } from "../why/incidents/selection.ts";
 import type { Command } from "../runtime/command.ts";
 import { explainUnreadableCorosync, type NodeStatus } from "./cluster/compare.ts";
+import { clusterRunbook } from "./cluster/runbook.ts";
 import { detectSplitBrain } from "./cluster/split-brain.ts";
 import { installedClusterManager } from "./doctor/cluster-manager.ts";
+import { runbookLines } from "./help/manual.ts";
 import { readLogFacts } from "./why-log.ts";
 import { debugLines, reportLines } from "./why-report.ts";
 
@@ -70,6 +72,7 @@ export const command: Command<"why"> = {
     const report = { question, incidents, main, journals, log, downReasons, splitBrain, manager, nameOf };
     reportLines(report).forEach(print);
     if (line.flags.debug) debugLines(report).forEach(print);
+    runbookLines(clusterRunbook(answers, exporter.status)).forEach(print);
     return 0;
   },
 };

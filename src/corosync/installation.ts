@@ -4,6 +4,8 @@ import type { Installation } from "../state/quorum/corosync-event.ts";
 import { errorCodeOf } from "../text.ts";
 
 export const COROSYNC_CONF = "/etc/corosync/corosync.conf";
+/** Proxmox VE writes this file over the other at each boot and after each save. */
+export const PROXMOX_CONF = "/etc/pve/corosync.conf";
 /** corosync removes its PID file only when it stops cleanly. It is on a tmpfs, so looking for it cannot stall. */
 export const PID_FILE = "/run/corosync.pid";
 

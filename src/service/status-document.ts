@@ -18,7 +18,6 @@ import { assessLinks, LOSS_WINDOW_MS } from "../state/ring/degradation.ts";
 import { type Finding, findingText } from "../state/health/finding.ts";
 import { type MissingNodesReason, wasNodeStoppedCleanly } from "../state/health/redundancy-findings.ts";
 import type { Certificate } from "../state/health/exporter-findings.ts";
-import { withoutNextSteps } from "../state/health/split-brain.ts";
 import { hasCode, sortFindingsWorstFirst } from "../state/health/table.ts";
 import { lossRatio } from "../state/ring/link-quality.ts";
 import { type VotequorumFlag, flagBits, hasFlag } from "../state/quorum/flags.ts";
@@ -56,9 +55,7 @@ export function statusDocument(sources: StatusSources, now: Instant): StatusDocu
   const { version, state, isRestored, absences, alertmanagers, problems } = sources;
   const quorum = currentQuorumState(state, now);
   const { clusterName, nodeName: ownName } = ownClusterAndNodeName(state);
-  const detected = quorum === undefined ? [] : detectAllFindings(state, quorum, now, absences);
-  const isSplit = sources.exporterFindings.some((finding) => hasCode(finding, "split-brain"));
-  const found = isSplit ? withoutNextSteps(detected) : detected;
+  const found = quorum === undefined ? [] : detectAllFindings(state, quorum, now, absences);
   const exit = lastExit(state);
   return {
     version,

@@ -113,11 +113,12 @@ test("status --cluster prints each finding with the nodes that report it, and ea
     t,
     NODE_IDS.map((id) => ({
       ...seenBy(id),
+      version: quorate.version,
       findings: [
         {
           ...findingOf("two-node-misused"),
           message: id < 3 ? "two_node is wrong." : "It is odd.",
-          nextSteps: ["Remove it."],
+          nextSteps: ["Look at it."],
         },
       ],
     })),
@@ -125,7 +126,7 @@ test("status --cluster prints each finding with the nodes that report it, and ea
   const { exitCode, lines } = await run(status, {}, "--cluster", url);
   assert.equal(exitCode, 1);
   assert.deepEqual(lines.slice(1, 3), [
-    "- On pve1, pve2: two_node is wrong. Remove it.",
+    "- On pve1, pve2: two_node is wrong. Look at it.",
     "- On pve3, pve4, pve5: It is odd.",
   ]);
 });
@@ -186,7 +187,7 @@ test("ok-to-stop on a node that was separated from its cluster says that it is i
     { ...seenBy(1), ...down },
     { ...peer, quorum: { ...peer.quorum, nodes: peer.quorum.nodes.slice(1) } },
   ]);
-  assert.deepEqual((await run(okToStop, {}, url)).lines, ["UNKNOWN: not part of a cluster."]);
+  assert.deepEqual((await run(okToStop, {}, url)).lines.slice(0, 2), ["UNKNOWN: not part of a cluster.", ""]);
 });
 
 test("status --cluster --json has each node's status as received, or its error", async (t) => {

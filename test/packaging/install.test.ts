@@ -15,6 +15,7 @@ import { type Cluster, startCluster } from "../../lab/cluster.ts";
 import { parseSamples, type Scrape } from "../../lab/samples.ts";
 import { startMailServer } from "../../lab/smtp.ts";
 import { until } from "../../lab/until.ts";
+import { commandIn } from "../modes/texts.ts";
 import { bootDebian, type Debian } from "./debian.ts";
 import { buildRelease } from "./release.ts";
 
@@ -369,13 +370,13 @@ async function removeUnitOverrides(): Promise<void> {
     systemctl reset-failed`);
 }
 
-test("inside its sandbox, the service sees that corosync is not running, and the command that it prints starts it", async () => {
+test("inside its sandbox, the service sees that corosync is not running, and the runbook that it names starts it", async () => {
   await debian.run("systemctl stop corosync; systemctl restart votequorum-exporter");
-  const command = await until("status says how to start corosync", async () => {
+  const command = await until("status leads to a runbook", async () => {
     const said = await failing("votequorum-exporter status");
-    return /corosync is not running: start it with "(.*?)"/.exec(said)?.[1];
+    return /corosync is not running[^]*^ +(votequorum-exporter runbook \S+)$/m.exec(said)?.[1];
   });
-  await debian.run(command);
+  await debian.run(commandIn(await debian.run(command), "systemctl start"));
   await showsQuorum();
 });
 

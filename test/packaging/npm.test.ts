@@ -49,6 +49,8 @@ async function monitors(prefix: string, number: number): Promise<void> {
   });
   const runbook = await fetch(`${url}/runbooks/CorosyncQuorumLost`);
   assert.match(await runbook.text(), /<h1[^>]*>CorosyncQuorumLost/);
+  const section = await node.run(`${prefix}/bin/votequorum-exporter runbook CorosyncNodeLost.md#start-a-node`);
+  assert.match(section, /^## Start a node\n/);
   const command = `${prefix}/bin/votequorum-exporter status --url=${url}`;
   assert.match(await node.run(command), /^VOTEQUORUM OK/);
 }

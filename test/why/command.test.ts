@@ -161,7 +161,7 @@ test("why prints the same text on a node whose corosync is stopped as on the oth
   const status = { up: false, quorum: null, summary: "corosync is not running: start it" };
   const nodes = [seen, seen, { ...old([[100, "corosync-lost", ended]]), status }];
   const { text } = await why(nodes, { askedId: 3 });
-  assert.match(text, /^ +Now +On n3: corosync is not running: start it\.$/m);
+  assert.match(text, /^ +Now +On n3: corosync is not running\.$/m);
   assert.match(text, /corosync on n3 was stopped cleanly/);
   assert.equal(text, (await why(nodes)).text);
 });

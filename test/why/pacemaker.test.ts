@@ -25,7 +25,7 @@ test("the fencing of a node that boots quickly belongs to its reset, and not to 
     const text = await whyOn(t, "quick-boot-after-fencing", nodeId);
     assert.match(text, /n3 went down without a clean shutdown\. n3 was fenced by n1 because a person or a script/);
     assert.doesNotMatch(text, /power failure|stopped cleanly\. n3 was fenced/);
-    assert.match(text, /start it with "pcs cluster start"/);
+    assert.match(text, /stays out until somebody starts it/);
   }
 });
 

@@ -4,6 +4,7 @@
 import { type TrackedProblem, type ProblemKind, problemKinds } from "../../api/messages.ts";
 import { type Group, groupBy } from "../../groups.ts";
 import { findingText } from "../../state/health/finding.ts";
+import { DO_NOT_START_ADVICE } from "../../state/health/quorum-findings.ts";
 import { DO_NOT_RECONNECT_ADVICE, splitBrainSentence } from "../../state/health/split-brain.ts";
 import { findingDefinitionOf } from "../../state/health/table.ts";
 import { lacksOwnQdeviceVote, memberIdsWithoutQdeviceVote } from "../../state/verdict/voters.ts";
@@ -93,7 +94,7 @@ function adviceLines(kind: ProblemKind, view: ClusterView): readonly string[] {
     case "split-brain":
       return [DO_NOT_RECONNECT_ADVICE, FENCING_CHECK_ADVICE];
     case "forced":
-      return ["Do not start or reconnect the missing nodes before you have looked.", RUN_STATUS_ADVICE];
+      return [...(missingNodes(view).silent.length > 0 ? [DO_NOT_START_ADVICE] : []), RUN_STATUS_ADVICE];
     case "vanished":
       return isTwoNode(view) ? [TWO_NODE_TEXT, FENCING_CHECK_ADVICE] : [RUN_WHY_ADVICE];
     case "qdevice":
@@ -195,9 +196,7 @@ function cleanStopLine(problems: readonly TrackedProblem[], view: ClusterView): 
       view,
     ),
   );
-  return wereAllDown
-    ? ["All nodes were down after a clean stop."]
-    : [`${listNames(nodes)} ${singularOrPlural(WAS_STOPPED_PHRASE, nodes)}.`];
+  return wereAllDown ? ["All nodes were down after a clean stop."] : cleanStopSentence(nodes);
 }
 
 /**
@@ -205,15 +204,26 @@ function cleanStopLine(problems: readonly TrackedProblem[], view: ClusterView): 
  * because they may be down or cut off.
  */
 function quorumLossSentences(who: string, votes: string, view: ClusterView): readonly string[] {
-  const missing = view.nodes.filter(({ isMember }) => !isMember);
-  const stopped = missing.filter(({ subject }) => view.stopped.includes(subject));
-  const silent = missing.filter((node) => !stopped.includes(node));
+  const { stopped, silent } = missingNodes(view);
   const isQdeviceMissing = view.quorum !== undefined && lacksOwnQdeviceVote(view.quorum);
   return [
     votesSentence(who, votes, silent, view),
-    ...(stopped.length > 0 ? [`${listNames(stopped)} ${singularOrPlural(WAS_STOPPED_PHRASE, stopped)}.`] : []),
+    ...cleanStopSentence(stopped),
     ...(isQdeviceMissing ? ["The vote of the quorum device is missing."] : []),
   ];
+}
+
+/** Tells the missing nodes that were seen to stop cleanly from the others, which may still run. */
+function missingNodes({ nodes, stopped }: ClusterView): Record<"stopped" | "silent", readonly NamedSubject[]> {
+  const missing = nodes.filter(({ isMember }) => !isMember);
+  return {
+    stopped: missing.filter(({ subject }) => stopped.includes(subject)),
+    silent: missing.filter(({ subject }) => !stopped.includes(subject)),
+  };
+}
+
+function cleanStopSentence(nodes: readonly NamedSubject[]): readonly string[] {
+  return nodes.length > 0 ? [`${listNames(nodes)} ${singularOrPlural(WAS_STOPPED_PHRASE, nodes)}.`] : [];
 }
 
 function votesSentence(who: string, votes: string, silent: readonly NamedSubject[], view: ClusterView): string {
@@ -264,7 +274,9 @@ function problemDetailSentences(
       return [...(wereWatched ? [`This has lasted for at least ${duration}.`] : []), ...status];
     }
     case "forced":
-      return view.forcedVotes ? [...missing, view.forcedVotes] : status;
+      return view.forcedVotes
+        ? [...missing, ...cleanStopSentence(missingNodes(view).stopped), view.forcedVotes]
+        : status;
     case "split-brain":
       return view.splitBrainSides === undefined ? [] : [splitBrainSentence(view.splitBrainSides)];
   }

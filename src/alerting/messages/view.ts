@@ -11,7 +11,7 @@ import { nodeLabels } from "../rules/text.ts";
 import type { TrackedProblem, ProblemKind } from "../../api/messages.ts";
 import type { Instant } from "../../instant.ts";
 import { isDownSinceReset } from "../../state/health/down-reason.ts";
-import { detectForcedVotes } from "../../state/health/quorum-findings.ts";
+import { forcedVotesText } from "../../state/health/quorum-findings.ts";
 import { sidesText } from "../../state/health/split-brain.ts";
 import type { Change } from "../../state/quorum/change.ts";
 import type { CurrentQuorum } from "../../state/quorum/current.ts";
@@ -119,6 +119,7 @@ export function buildClusterView(sources: ClusterViewSources): ClusterView | und
   const listed = quorum?.nodes ?? state.config?.nodes ?? [];
   const nodes = listed.map(({ nodeId }) => nodeOf(nodeId));
   const missing = nodes.filter(({ isMember }) => !isMember);
+  const forced = currentForcedVotes(state);
   const view = {
     clusterName,
     self: nodeOf(ownId),
@@ -136,7 +137,7 @@ export function buildClusterView(sources: ClusterViewSources): ClusterView | und
     stopped: stoppedIdsWithOwn(ownId, sources).map((id) => nodeOf(id).subject),
     isClone: sources.changes.some(revealsClonedHost),
     isDownSinceReset: isDownSinceReset(state),
-    forcedVotes: isQuorumForced(sources) ? detectForcedVotes(state)?.message : undefined,
+    forcedVotes: forced && isQuorumForced(sources) ? forcedVotesText(forced, state.config) : undefined,
     splitBrainSides: splitBrainSides && sidesText(splitBrainSides, (nodeId) => nodeOf(nodeId).name),
   };
   const symptoms = alerts.filter(isOpen).flatMap((alert) => symptomsOf(alert, view, sources));

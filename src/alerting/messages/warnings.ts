@@ -53,10 +53,7 @@ export function updateWarnings(
   if (nowMs - before.checkedAtMs < CHECK_INTERVAL_MS) return before;
   const aboutCluster = detectAllFindings(state, quorum, now)
     .filter((finding) => findingDefinitionOf(finding).effect === "degraded" || isAboutUnsafeVotes(finding))
-    // The steps that mend the votes can cost quorum, so they are left to a command that has just looked.
-    .map((finding): WarningCandidate => ({
-      finding: isAboutUnsafeVotes(finding) ? { ...finding, nextSteps: [] } : finding,
-    }));
+    .map((finding): WarningCandidate => ({ finding }));
   const present = [...aboutCluster, ...aboutExporters()].map((concern) => {
     const { subject = `warning/${concern.finding.code}`, peerName } = concern;
     const known = before.present.find((each) => each.subject === subject && each.peerName === peerName);

@@ -78,9 +78,9 @@ const alertTemplates: Readonly<Record<AlertName, AlertTemplate>> = {
 export const TWO_NODE_TEXT =
   "With two_node, a node that is only cut off keeps quorum too. Fencing should settle that, and can hit either node.";
 export const FENCING_CHECK_ADVICE =
-  'Do not stop any node yet. First see whether fencing has settled it: run "votequorum-exporter status --cluster".';
+  'Do not stop any node yet. Run "votequorum-exporter status --cluster", which leads to the check of the fencing.';
 /** The rest of a sentence that starts with the name of a node. */
-export const DOWN_SINCE_RESET_TEXT = "was reset, and corosync has not been started there since.";
+export const DOWN_SINCE_RESET_TEXT = "was reset, and corosync is not running there.";
 
 export function isCriticalAlert(name: AlertName): boolean {
   return alertTemplates[name].severity === "critical";
@@ -197,7 +197,6 @@ function describeQuorumLoss(
   const sentences = [`${subject}: ${quorumSummaryText(quorum)}.`];
   if (!quorum.quorate) sentences.push("Its services are blocked, and it may be fenced.");
   if (absent.length > 0) sentences.push(`Missing: ${nodeListText(absent, state)}.`);
-  // The next steps are left out, because they can stop services, and may be wrong by the time that the alert is read.
   const findings = findingsAboutQuorum(state, quorum, now).map(({ message }) => message);
   return [
     ...sentences,

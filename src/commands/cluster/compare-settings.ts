@@ -1,6 +1,5 @@
 // Finds settings that differ between nodes, and other reasons why running nodes may fail to form one cluster.
 import { hasFinding } from "../../api/health.ts";
-import { PROXMOX_EDIT_ADVICE } from "../../state/health/conf-advice.ts";
 import type { Severity } from "../../state/health/finding.ts";
 import {
   haveNoCommonMember,
@@ -12,7 +11,7 @@ import {
   availableNodeViews,
 } from "./compare.ts";
 import { detectBrokenPaths } from "./paths.ts";
-import { detectSplitBrain } from "./split-brain.ts";
+import { hasNode } from "./stop-votes.ts";
 import { transportAdvice } from "../../state/health/transport.ts";
 import { listNames } from "../../text.ts";
 
@@ -20,6 +19,7 @@ export type SettingsProblemCode =
   | "expected-votes-differ"
   | "config-versions-differ"
   | "node-lists-differ"
+  | "node-removed"
   | "timeouts-differ"
   | "transports-differ"
   | "authentication-differs"
@@ -104,8 +104,8 @@ export function compareSettings(nodes: readonly NodeStatus[]): readonly Conclusi
     ...nodes.map(ringAddressSetting),
     ...linkNumbers(views).map(linkMtuSetting),
   ].flatMap((setting) => compareSetting(setting, views));
-  // All advice here would bring the partitions together, which has to wait in a split brain.
-  if (detectSplitBrain(nodes) !== undefined) return differences.map((difference) => ({ ...difference, advice: "" }));
+  const removed = detectRemovedNodes(views);
+  if (removed !== undefined) return [removed, ...differences];
   const hasLikelierCause =
     differences.some(({ code }) => code === "ring-addresses-differ" || code === "transports-differ") ||
     views.some(({ status }) => hasFinding(status, "bound-to-loopback")) ||
@@ -127,7 +127,26 @@ function sameConfAdvice(views: readonly NodeView[]): string {
   const refusing = views.filter(({ status }) => hasFinding(status, "reload-refused"));
   return refusing.length > 0
     ? `corosync refused a reload on ${listNames(refusing)}: run "votequorum-exporter doctor" there.`
-    : `Use the same corosync.conf on all nodes. ${PROXMOX_EDIT_ADVICE}`;
+    : "Compare corosync.conf on all nodes.";
+}
+
+/**
+ * Finds nodes that run with an older file than a partition whose node list lacks them. Without config_version, they cannot
+ * be told from nodes that are being added.
+ */
+function detectRemovedNodes(views: readonly NodeView[]): Conclusion<SettingsProblemCode> | undefined {
+  const hasDropped = (other: NodeView, view: NodeView) =>
+    (other.status.config?.version ?? 0) > (view.status.config?.version ?? Infinity) &&
+    !hasNode(other.status.config?.nodes ?? [], view);
+  const removed = views.filter((view) => views.some((other) => hasDropped(other, view)));
+  if (removed.length === 0) return undefined;
+  const newer = views.filter((other) => removed.some((view) => hasDropped(other, view)));
+  return {
+    code: "node-removed",
+    severity: "warning",
+    text: `the newer node list of ${listNames(newer)} lacks ${listNames(removed)}`,
+    advice: "Such a node was removed, or its ID was changed. Do not let it rejoin with its old corosync.conf.",
+  };
 }
 
 function ringAddressSetting({ nodeId, name }: NodeStatus): ComparedSetting {
@@ -141,8 +160,7 @@ function ringAddressSetting({ nodeId, name }: NodeStatus): ComparedSetting {
         // Strip the zone (%eth0) from link-local addresses, because it names an interface and can differ between nodes.
         ?.addresses.map((address) => address.replace(/%.*/, "").toLowerCase())
         .join(" and "),
-    advice:
-      "Compare corosync.conf on all nodes. A reload cannot change an address, so if one was edited, put the old address back first: see docs/runbooks/CorosyncReloadFailed.md.",
+    advice: "Compare corosync.conf on all nodes. A reload cannot change an address.",
   };
 }
 

@@ -1,5 +1,5 @@
 // The state of the whole cluster, from what each of its nodes sees.
-import { type NagiosHealth, healthOfSeverity, subjectsOf } from "../../api/health.ts";
+import { type NagiosHealth, healthOfSeverity, nothingFailedSuffix, subjectsOf } from "../../api/health.ts";
 import type { StatusDocument } from "../../api/status.ts";
 import { severities } from "../../state/health/finding.ts";
 import { needsAttention, findingDefinitionOf, severityOf } from "../../state/health/table.ts";
@@ -101,7 +101,7 @@ function worstFindingHeadline(findings: readonly NodeFinding[]): Conclusion | un
   // For a risk, write "as seen on", because the node that reports it is often not the one that causes it.
   const where = effect === "outage" || effect === "fault" ? " on" : ", as seen on";
   const subjects = subjectsOf(effective, worst.code);
-  const text = `${headline}${where} ${[...names].join(", ")}${subjects && `: ${subjects}`}`;
+  const text = `${headline}${where} ${[...names].join(", ")}${subjects && `: ${subjects}`}${nothingFailedSuffix(findings)}`;
   return { code: worst.code, severity: severityOf(worst), text };
 }
 
@@ -146,7 +146,7 @@ function reportMissingNodes(
   const away = missing.filter((node) => !removed.includes(node));
   const clause = (nodes: readonly NodeStatus[], state: string) =>
     nodes.length === 0 ? [] : [`${listNames(nodes)} ${nodes.length === 1 ? "is" : "are"} ${state}`];
-  // Messages send their reader here to see whether fencing has settled a cut, which a silent exporter does not prove.
+  // Messages about a cut send their reader here, and a silent exporter does not prove that fencing has settled it.
   const mayRunApart =
     quorate.quorum.flags.includes("two_node") &&
     away.some(({ nodeId, status }) => status === null && !stoppedIds.includes(nodeId));
@@ -159,7 +159,7 @@ function reportMissingNodes(
       ...clause(removed, `not in the node list of ${quorate.name}`),
     ].join("; "),
     ...(mayRunApart && {
-      advice: `With two_node, ${listNames(away)} has quorum too if it is only cut off. Before you repair the network, check in the fencing history or on its console that it is off or was reset.`,
+      advice: `With two_node, ${listNames(away)} has quorum too if it is only cut off. This command cannot see fencing, so do not reconnect that node before you know that it is off or was reset.`,
     }),
   };
 }

@@ -25,7 +25,7 @@ export interface Conclusion<Code extends string = string> {
   readonly severity: Severity;
   /** A clause that can be a headline: "no quorum on node1, node2". */
   readonly text: string;
-  /** What to do, in whole sentences. */
+  /** How to look, or what not to do, in whole sentences. */
   readonly advice?: string;
 }
 

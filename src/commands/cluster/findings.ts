@@ -2,7 +2,6 @@
 import { cleanlyStoppedNodeIds } from "../../api/verdict.ts";
 import type { StatusDocument } from "../../api/status.ts";
 import type { Finding } from "../../state/health/finding.ts";
-import { withoutNextSteps } from "../../state/health/split-brain.ts";
 import { hasCode, sortFindingsWorstFirst } from "../../state/health/table.ts";
 import { groupByValue, joinNodeNames, type NodeStatus, type NodeView } from "./compare.ts";
 import { detectSplitBrain } from "./split-brain.ts";
@@ -17,13 +16,13 @@ export function withoutSupersededFindings(status: StatusDocument, nodes: readonl
   return yieldToSplitBrain(withoutGuesses(status, nodes), nodes);
 }
 
-/** A split brain is reported once for all nodes, and its advice is the only one. */
+/** A split brain is reported once for all nodes. */
 function yieldToSplitBrain<Item extends Finding>(
   findings: readonly Item[],
   nodes: readonly NodeStatus[],
 ): readonly Item[] {
   if (detectSplitBrain(nodes) === undefined) return findings;
-  return withoutNextSteps(findings.filter((each) => !hasCode(each, "split-brain")));
+  return findings.filter((each) => !hasCode(each, "split-brain"));
 }
 
 /**

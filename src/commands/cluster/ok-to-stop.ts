@@ -261,7 +261,7 @@ function requireAcceptedConfig({ views }: Partition, stopping: readonly Voter[])
   return {
     code: "reload-refused",
     reason: `corosync on ${listNames(refusing)} refused the last reload, and may be unable to rejoin after a stop.`,
-    advice: 'First run "votequorum-exporter doctor" there, and correct corosync.conf.',
+    advice: 'Run "votequorum-exporter doctor" there.',
   };
 }
 
@@ -351,8 +351,7 @@ function verdictWithoutDevice(
     leaving.filter(({ isMember }) => isMember),
   );
   const reason = `without ${listNames(leaving)} and the quorum device, ${remainingVotesText(partition, count)}.`;
-  if (count.possibleVotes < count.leastNeededVotes)
-    return { code: "too-few-votes", reason, advice: `${text} First move it to another host.` };
+  if (count.possibleVotes < count.leastNeededVotes) return { code: "too-few-votes", reason, advice: text };
   if (answerByVerdictCode[withDevice.code] === "unknown") return withDevice;
   return {
     code: count.confirmedVotes < count.neededVotes ? "unconfirmed-votes" : withDevice.code,

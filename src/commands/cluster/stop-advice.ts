@@ -1,5 +1,5 @@
-// The advice that `ok-to-stop` gives when too few votes would remain. Each remedy, such as bringing a node back, is
-// simulated first, and is not suggested if the answer would still be NO.
+// What `ok-to-stop` says is lacking when too few votes would remain. The return of each node or vote is simulated, and
+// is not named if the answer would still be NO.
 import { flagsExcludingQdevice } from "../../state/quorum/flags.ts";
 import { listNames, listText } from "../../text.ts";
 import { countRemainingVotes, hasNode, type Partition, sumVotes, type Voter } from "./stop-votes.ts";
@@ -17,19 +17,18 @@ export function adviceForTooFewVotes(partition: Partition, stopping: readonly Vo
   const helps = (remedy: VoteShortageRemedy) => leavesEnoughVotes(partition, leaving, remedy);
   const missing = nodes.filter((node) => !node.isMember && !stopping.includes(node));
   const enough = missing.filter((node) => helps({ returning: [node] }));
-  if (enough.length > 0) return `First bring back ${listNames(enough, "or")}.`;
+  if (enough.length > 0) return `That takes the vote of ${listNames(enough, "or")}.`;
 
   const allBack = { returning: missing, unknownVotes: quorum.unknownVotes ?? 0 };
-  const bringBack = `First bring back ${listAbsentNodes(partition, missing)}`;
+  const needed = `That takes the votes of ${listAbsentNodes(partition, missing)}`;
   const withoutDevice = listNames(nodes.filter((node) => node.lacksDeviceVote));
-  if (helps(allBack)) return `${bringBack}.`;
+  if (helps(allBack)) return `${needed}.`;
   if (helps({ repairsDevice: true })) return `The quorum device does not vote on ${withoutDevice}.`;
   if (helps({ ...allBack, repairsDevice: true }))
-    return `${bringBack}, and the vote of the quorum device on ${withoutDevice}.`;
+    return `${needed}, and the vote of the quorum device on ${withoutDevice}.`;
   if (leaving.some((node) => leavesEnoughVotes(partition, [node], {}))) return "Ask about fewer nodes at once.";
-  return quorum.qdevice === null && !flagsExcludingQdevice.some((flag) => quorum.flags.includes(flag))
-    ? "Plan a downtime, or add nodes or a quorum device."
-    : "Plan a downtime, or add nodes.";
+  const canHaveDevice = quorum.qdevice === null && !flagsExcludingQdevice.some((flag) => quorum.flags.includes(flag));
+  return `That takes a downtime${canHaveDevice ? ", a quorum device" : ""} or more nodes: see docs/operate/maintenance.md.`;
 }
 
 /**

@@ -5,7 +5,7 @@ export interface CheckResult {
   /** An identifier of the check, such as "node-list". */
   readonly code: string;
   readonly outcome: CheckOutcome;
-  /** What was found, then what to do about it. */
+  /** What was found, then how to look, or what to do about the exporter or the host. */
   readonly text: string;
 }
 
@@ -19,4 +19,8 @@ export function warning(code: string, text: string): CheckResult {
 
 export function failed(code: string, text: string): CheckResult {
   return { code, outcome: "failed", text };
+}
+
+export function failedCodes(checks: readonly CheckResult[]): readonly string[] {
+  return checks.filter(({ outcome }) => outcome === "failed").map(({ code }) => code);
 }

@@ -1,13 +1,13 @@
 // Checks corosync's configuration file and shared memory on this host.
 import type { StatusDocument } from "../../api/status.ts";
 import { COROSYNC_CONF } from "../../corosync/installation.ts";
-import { PROXMOX_EDIT_ADVICE } from "../../state/health/conf-advice.ts";
 import type { DownCode } from "../../state/health/down-reason.ts";
 import { listNames } from "../../text.ts";
 import { type NodeStatus, type NodeView, availableNodeViews } from "../cluster/compare.ts";
 import { type CheckResult, failed, passed, warning } from "./check.ts";
 import { parseCorosyncConf } from "./corosync-conf.ts";
 import type { HostAccess } from "./host.ts";
+import { readOnlyProxmoxConfFailure } from "./proxmox.ts";
 
 const MIB = 1024 * 1024;
 /** libqb creates three ring buffers of just over 1 MiB for each connection. */
@@ -52,7 +52,7 @@ export async function checkConfigVersion(
   return [
     failed(
       "config-version",
-      `${COROSYNC_CONF} has config_version ${conf.configVersion}, but corosync runs with ${newest} on ${names}, so it exits here at each start. If the file there still lists this node, copy it to this node and start corosync, under Pacemaker with "pcs cluster start" or "crm cluster start". If not, this node was removed from the cluster.`,
+      `${COROSYNC_CONF} has config_version ${conf.configVersion}, but corosync runs with ${newest} on ${names}, so it exits here at each start. If the file there no longer lists this node, it was removed from the cluster.`,
     ),
   ];
 }
@@ -67,7 +67,8 @@ async function testConfiguration(host: HostAccess): Promise<readonly CheckResult
     case "failed": {
       // Extract the first error from corosync's output, and skip the warnings before it.
       const [, reason = result.error.replace(/\s+/g, " ")] = /error +\[MAIN *\] (.*)/.exec(result.error) ?? [];
-      return [failed("corosync-conf", `corosync refuses its configuration: ${reason}`)];
+      const refusal = failed("corosync-conf", `corosync refuses its configuration: ${reason}`);
+      return (await host.clusterManager()) === "proxmox" ? [refusal, readOnlyProxmoxConfFailure] : [refusal];
     }
   }
 }
@@ -92,7 +93,7 @@ export async function checkNodeList(
   return [
     failed(
       "node-list",
-      `corosync is not running with the node IDs in ${COROSYNC_CONF}. Make sure that all nodes have the same file, and that the running nodes have a majority in it. Then run "corosync-cfgtool -R", which reloads all nodes. ${PROXMOX_EDIT_ADVICE} If this node's ID was changed, move its services away and restart corosync instead.`,
+      `corosync is not running with the node IDs in ${COROSYNC_CONF}: it has ${running.join(", ")}, and the file has ${listed.join(", ")}.`,
     ),
   ];
 }

@@ -1,18 +1,24 @@
 // Choices in corosync.conf that work now, but can stop the cluster or mislead somebody later.
 import type { StatusConfig, StatusDocument, StatusQuorum } from "../../api/status.ts";
 import { flagsExcludingQdevice } from "../../state/quorum/flags.ts";
+import type { ClusterManager } from "../../why/text/wording.ts";
 import { type CheckResult, warning } from "./check.ts";
+
+const SETUP_PAGE = "docs/operate/cluster-setup.md";
 
 /** The default cluster names of Debian's package and of crmsh. */
 const DEFAULT_CLUSTER_NAMES = ["debian", "hacluster"];
 
-export function checkClusterDesign({ clusterName, config, quorum }: StatusDocument): readonly CheckResult[] {
+export function checkClusterDesign(
+  { clusterName, config, quorum }: StatusDocument,
+  manager: ClusterManager = "unknown",
+): readonly CheckResult[] {
   if (config === null || quorum === null) return [];
   return [
     checkDuplicateNodeName(config),
     checkDefaultClusterName(clusterName),
     checkSingleLink(config),
-    checkEvenSplit(quorum),
+    checkEvenSplit(quorum, manager),
     checkAuthentication(config, quorum),
   ].filter((check) => check !== undefined);
 }
@@ -23,7 +29,7 @@ function checkDuplicateNodeName({ nodes }: StatusConfig): CheckResult | undefine
   if (duplicate === undefined) return undefined;
   return warning(
     "duplicate-name",
-    `Two nodes are called ${duplicate}, so alerts and metrics mix them up. Remove one from the cluster, and add it again under another name: Pacemaker and Proxmox VE know nodes by name.`,
+    `Two nodes are called ${duplicate}, so alerts and metrics mix them up. Pacemaker and Proxmox VE also know nodes by name.`,
   );
 }
 
@@ -31,7 +37,7 @@ function checkDefaultClusterName(name: string | null): CheckResult | undefined {
   if (name === null || !DEFAULT_CLUSTER_NAMES.includes(name)) return undefined;
   return warning(
     "default-cluster-name",
-    `"${name}" is a default cluster name, and Prometheus cannot tell clusters with the same name apart. If another cluster has it too, relabel one in Prometheus, as in docs/runbooks/CorosyncConfigMismatch.md. Renaming the cluster would invalidate the certificates for a quorum device, and break GFS2.`,
+    `"${name}" is a default cluster name, and Prometheus cannot tell clusters with the same name apart. If another cluster has it too, relabel one in Prometheus, as in ${SETUP_PAGE}. Renaming the cluster would invalidate the certificates for a quorum device, and break GFS2.`,
   );
 }
 
@@ -44,22 +50,19 @@ function checkSingleLink(config: StatusConfig): CheckResult | undefined {
   );
 }
 
-function checkEvenSplit({
-  nodes,
-  flags,
-  qdevice,
-  quorumVotes,
-  unknownVotes = 0,
-}: StatusQuorum): CheckResult | undefined {
+function checkEvenSplit(
+  { nodes, flags, qdevice, quorumVotes, unknownVotes = 0 }: StatusQuorum,
+  manager: ClusterManager,
+): CheckResult | undefined {
   const votes = nodes.reduce((sum, node) => sum + (node.votes ?? 1), unknownVotes);
   const hasTieBreaker = qdevice !== null || flags.includes("two_node") || flags.includes("auto_tie_breaker");
   if (hasTieBreaker || votes % 2 === 1 || quorumVotes <= votes / 2) return undefined;
-  const remedy = flagsExcludingQdevice.some((flag) => flags.includes(flag))
-    ? "Set auto_tie_breaker."
-    : "Add a quorum device, or set auto_tie_breaker, but never both: corosync does not start with both.";
+  const canHaveDevice = !flagsExcludingQdevice.some((flag) => flags.includes(flag));
+  const device = manager === "proxmox" ? 'A quorum device ("pvecm qdevice setup")' : "A quorum device";
+  const tieBreaker = canHaveDevice ? `${device} or auto_tie_breaker` : "auto_tie_breaker";
   return warning(
     "even-split",
-    `If the ${votes} votes split evenly, neither side has quorum. ${remedy} A reload does not activate auto_tie_breaker: it takes a restart of the whole cluster.`,
+    `If the ${votes} votes split evenly, neither side has quorum. ${tieBreaker} would break the tie: see ${SETUP_PAGE}.`,
   );
 }
 
@@ -67,6 +70,6 @@ function checkAuthentication({ totem }: StatusConfig, { nodes }: StatusQuorum): 
   if (totem?.authenticated !== false || nodes.length < 2) return undefined;
   return warning(
     "no-authentication",
-    "corosync's traffic is neither authenticated nor encrypted, so any host on the ring's network can read and forge it. To change that, set crypto_hash and crypto_cipher with the same authkey on all nodes, and restart the whole cluster. corosync 3 needs the transport knet for it.",
+    `corosync's traffic is neither authenticated nor encrypted, so any host on the ring's network can read and forge it. See ${SETUP_PAGE}.`,
   );
 }

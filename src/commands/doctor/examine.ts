@@ -1,14 +1,16 @@
 // All checks of `doctor`.
 import type { ConfigReport } from "../../api/config.ts";
+import { type ManualLink, NO_EXPORTER_RUNBOOK, runbookFor } from "../../api/runbooks.ts";
 import type { StatusDocument } from "../../api/status.ts";
 import type { NodeStatus } from "../cluster/compare.ts";
+import { clusterRunbook } from "../cluster/runbook.ts";
 import { failureText } from "../../peers/failure.ts";
 import type { FindExporterResult } from "../../peers/find-exporter.ts";
 import { fetchAllNodeStatuses } from "../../peers/peers.ts";
 import { nodeUnit } from "../../config/flags/environment-file.ts";
 import { fetchConfigReport } from "../service-config.ts";
 import { checkBonds } from "./bonds.ts";
-import { type CheckResult, failed, passed } from "./check.ts";
+import { type CheckResult, failed, failedCodes, passed } from "./check.ts";
 import { checkCorosyncStart, checkNodeList, checkSharedMemory } from "./corosync.ts";
 import { checkClusterDesign } from "./design.ts";
 import { checkCertificates, checkExporter, checkQuorum, checkReceivers } from "./exporter.ts";
@@ -22,6 +24,23 @@ import { checkChangedAddresses, checkRingAddresses } from "./ring-addresses.ts";
 import { checkServiceFiles, checkServiceStart } from "./service.ts";
 import { checkWatchdogs } from "./watchdogs.ts";
 
+interface Examination {
+  readonly checks: readonly CheckResult[];
+  readonly runbook: ManualLink | undefined;
+}
+
+/**
+ * Warnings about a setup that can get nodes reset or undo an edit, the worst first. Those about a choice that may be
+ * intended, such as a single link, are not here: a healthy cluster gets no runbook.
+ */
+const linksByWarning: Readonly<Record<string, ManualLink>> = {
+  "proxmox-watchdog": "cluster-setup.md#timeouts-on-proxmox-ve",
+  "sbd-watchdog": "cluster-setup.md#sbd-and-the-quorum-device",
+  "ping-timeout": "cluster-setup.md#an-outdated-ping-timeout",
+  "proxmox-conf-differs": "CorosyncConfigMismatch.md#change-corosyncconf",
+  "duplicate-name": "cluster-setup.md#two-nodes-with-the-same-name",
+};
+
 /**
  * Runs the checks that apply to this host and exporter.
  * @param host undefined to skip the checks of the local host, because the exporter may run elsewhere
@@ -30,21 +49,23 @@ export async function runAllChecks(
   { exporter, failures }: FindExporterResult,
   host: HostAccess | undefined,
   addonDirectory: string,
-): Promise<readonly CheckResult[]> {
-  if (host && !exporter?.status.up && (await isOnlyQnetdHost(host))) return checkQnetd(host);
+): Promise<Examination> {
+  if (host && !exporter?.status.up && (await isOnlyQnetdHost(host))) {
+    const checks = await checkQnetd(host);
+    return { checks, runbook: failedCodes(checks).length > 0 ? "CorosyncQnetdDown.md" : undefined };
+  }
   if (exporter === undefined) {
-    const unanswered = failures.map((failure) => failed("exporter", `No exporter answers at ${failureText(failure)}`));
-    if (host === undefined) return unanswered;
-    return [
-      ...unanswered,
-      ...(await checkServiceStart(host, addonDirectory)),
-      ...(await checkHost(host, undefined, [])),
+    const checks = [
+      ...failures.map((failure) => failed("exporter", `No exporter answers at ${failureText(failure)}`)),
+      ...(host ? await checkServiceStart(host, addonDirectory) : []),
+      ...(host ? await checkHost(host, undefined, []) : []),
     ];
+    return { checks, runbook: runbookFor([], failedCodes(checks)) ?? NO_EXPORTER_RUNBOOK };
   }
   const { status, target } = exporter;
   const nodes = await fetchAllNodeStatuses(exporter);
   const configReport = host && (await fetchConfigReport(host.env));
-  return [
+  const checks = [
     passed("exporter", `The exporter answers at ${target.name}`),
     ...checkQuorum(status, nodes),
     ...checkExporter(status, configReport),
@@ -53,8 +74,14 @@ export async function runAllChecks(
     ...(host ? await checkPeersOutsideRing(host, exporter, nodes) : []),
     ...checkReceivers(status),
     ...checkCertificates(status),
-    ...checkClusterDesign(status),
+    ...checkClusterDesign(status, await host?.clusterManager()),
   ];
+  return { checks, runbook: clusterRunbook(nodes, status, failedCodes(checks)) ?? runbookForWarnings(checks) };
+}
+
+function runbookForWarnings(checks: readonly CheckResult[]): ManualLink | undefined {
+  const warned = checks.filter(({ outcome }) => outcome === "warning").map(({ code }) => code);
+  return Object.entries(linksByWarning).find(([code]) => warned.includes(code))?.[1];
 }
 
 async function checkHost(

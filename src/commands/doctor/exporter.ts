@@ -67,7 +67,7 @@ export function checkExporter(status: StatusDocument, report?: ConfigReport): re
     checks.push(
       failed(
         "cluster-name",
-        "Prometheus raises no alerts about this node, because corosync runs without a cluster name. Set totem.cluster_name in corosync.conf on all nodes. It takes effect with a restart of the whole cluster.",
+        "Prometheus raises no alerts about this node, because corosync runs without totem.cluster_name.",
       ),
     );
   }

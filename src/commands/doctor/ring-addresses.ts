@@ -4,9 +4,7 @@ import { hasFinding } from "../../api/health.ts";
 import { ownNodeId, withoutDomain } from "../../api/node-names.ts";
 import type { StatusDocument } from "../../api/status.ts";
 import { COROSYNC_CONF } from "../../corosync/installation.ts";
-import { PROXMOX_EDIT_ADVICE } from "../../state/health/conf-advice.ts";
 import { type NodeStatus, type NodeView, availableNodeViews } from "../cluster/compare.ts";
-import { detectSplitBrain } from "../cluster/split-brain.ts";
 import { memberIdsOfAnswer } from "../../api/verdict.ts";
 import { type CheckResult, failed, warning } from "./check.ts";
 import { parseCorosyncConf } from "./corosync-conf.ts";
@@ -19,8 +17,7 @@ export async function checkRingAddresses(
 ): Promise<readonly CheckResult[]> {
   if (!status?.quorum || status.config === null) return checkAddressesInConfFile(host);
   const listed = status.config.nodes;
-  // Each of these checks advises a repair of the ring, which has to wait in a split brain.
-  if (listed.length < 2 || detectSplitBrain(nodes) !== undefined) return [];
+  if (listed.length < 2) return [];
   const addressesOf = (id: number | undefined) => listed.find(({ nodeId }) => nodeId === id)?.addresses ?? [];
   const ownId = ownNodeId(status);
   const peers = availableNodeViews(nodes).filter(({ nodeId }) => nodeId !== ownId);
@@ -59,7 +56,7 @@ export async function checkChangedAddresses(
   return [
     failed(
       "ring-address-changed",
-      `corosync.conf has other addresses than the running corosync: ${changes.join("; ")}. A reload cannot change an address, and a node that restarts with this file loses that link. Put the old address back first. ${PROXMOX_EDIT_ADVICE} Then follow docs/runbooks/CorosyncReloadFailed.md.`,
+      `corosync.conf has other addresses than the running corosync: ${changes.join("; ")}. A reload cannot change an address.`,
     ),
   ];
 }
@@ -99,7 +96,7 @@ async function checkOwnAddress(host: HostAccess, address: string): Promise<reado
     return [
       failed(
         "ring-address-loopback",
-        `The ring address ${shown} is a loopback address, which other nodes cannot reach. Correct it in ${file}.`,
+        `The ring address ${shown} is a loopback address, which other nodes cannot reach. It comes from ${file}.`,
       ),
     ];
   }

@@ -1,7 +1,6 @@
 // Checks that corosync can form a new membership before a watchdog resets the node.
 import type { StatusDocument } from "../../api/status.ts";
 import { qdeviceSyncTimeoutMs } from "../../state/cmap/qdevice.ts";
-import { PROXMOX_CONF } from "../../state/health/conf-advice.ts";
 import { type CheckResult, passed, warning } from "./check.ts";
 import type { HostAccess } from "./host.ts";
 
@@ -35,12 +34,7 @@ function checkProxmoxTimeouts({ config }: StatusDocument): readonly CheckResult[
     seconds > PROXMOX_LIMIT_SECONDS
       ? `too long for ${watchdog}, which allows for ${PROXMOX_LIMIT_SECONDS} s: when one node fails, all nodes with active HA can be reset`
       : `more than half of ${watchdog}: if recovery from a node failure is delayed, all nodes with active HA can be reset`;
-  return [
-    warning(
-      "proxmox-watchdog",
-      `${fact}, ${risk}. Bring it down to ${PROXMOX_SUGGESTED_SECONDS} s: lower token_coefficient or token in ${PROXMOX_CONF}, and increase config_version. Then run this again.`,
-    ),
-  ];
+  return [warning("proxmox-watchdog", `${fact}, ${risk}. It should be at most ${PROXMOX_SUGGESTED_SECONDS} s.`)];
 }
 
 /**
@@ -54,7 +48,7 @@ function checkPingTimeout({ config }: StatusDocument): readonly CheckResult[] {
   return [
     warning(
       "ping-timeout",
-      `knet_ping_timeout (${knetPingTimeoutSeconds} s) is longer than the token timeout (${tokenTimeoutSeconds} s), so the token is lost before knet gives up a dead link. If corosync.conf sets it, lower it. Otherwise it is left over from before a reload: restart corosync on one node at a time, each after a YES from "votequorum-exporter ok-to-stop".`,
+      `knet_ping_timeout (${knetPingTimeoutSeconds} s) is longer than the token timeout (${tokenTimeoutSeconds} s), so the token is lost before knet gives up a dead link. Unless corosync.conf sets it, it is left over from before a reload.`,
     ),
   ];
 }
@@ -68,7 +62,7 @@ async function checkSbd(host: HostAccess, { config, quorum }: StatusDocument): P
   return [
     warning(
       "sbd-watchdog",
-      `SBD_WATCHDOG_TIMEOUT (${watchdogSeconds} s) is shorter than the quorum device's sync_timeout (${syncSeconds} s), so SBD does not trust this quorum. First raise Pacemaker's stonith-watchdog-timeout to ${2 * advisedSeconds} s if it is positive and lower: Pacemaker exits if SBD's timeout exceeds it. Then set SBD_WATCHDOG_TIMEOUT=${advisedSeconds} on all nodes, and restart the cluster services on one node at a time.`,
+      `SBD_WATCHDOG_TIMEOUT (${watchdogSeconds} s) is shorter than the quorum device's sync_timeout (${syncSeconds} s), so SBD does not trust this quorum. It should be at least ${advisedSeconds} s.`,
     ),
   ];
 }

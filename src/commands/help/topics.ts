@@ -71,7 +71,7 @@ export const topics: Readonly<Record<ProgramMode, HelpTopic>> = {
     page: "operate/maintenance.md",
   },
   doctor: {
-    summary: "Check the setup, and say how to fix problems",
+    summary: "Check the setup, and say what is wrong",
     description:
       "Checks the exporter, corosync, this host, the receivers and the other exporters. `FAIL` marks a problem, and `WARN` what can cause trouble later. Run it as root. With `--url`, the checks of this host are skipped.",
     exitCodes: {
@@ -82,6 +82,14 @@ export const topics: Readonly<Record<ProgramMode, HelpTopic>> = {
     },
     example: { purpose: "Check this node after installing the package", arguments: "doctor" },
     page: "operate/troubleshooting.md",
+  },
+  runbook: {
+    summary: "Print a runbook, or one of its sections",
+    description:
+      "Prints a page of the installed manual as Markdown, without a running exporter or a network. NAME has the form of the links in the runbooks. Without it, the names are listed. If `status`, `why`, `doctor` or `ok-to-stop` find something wrong, their last line is this command for the worst of it.",
+    exitCodes: { 0: "The text or the list was printed", 2: "Unknown name or section" },
+    example: { purpose: "Read how to start a node safely", arguments: "runbook CorosyncNodeLost.md#start-a-node" },
+    page: "runbooks/README.md",
   },
   "test-alert": {
     summary: "Send a test alert to every receiver",

@@ -16,7 +16,16 @@ import {
 } from "./formats.ts";
 import { listenAddressFormat } from "./listen-address.ts";
 
-export const commandNames = ["status", "why", "ok-to-stop", "doctor", "test-alert", "reload", "qnetd"] as const;
+export const commandNames = [
+  "status",
+  "why",
+  "ok-to-stop",
+  "doctor",
+  "runbook",
+  "test-alert",
+  "reload",
+  "qnetd",
+] as const;
 
 export type CommandName = (typeof commandNames)[number];
 
@@ -232,6 +241,7 @@ export const flagTable = {
     ],
   },
   doctor: { flags: clientFlags },
+  runbook: { words: "[NAME]", flags: [] },
   "test-alert": {
     flags: [
       {

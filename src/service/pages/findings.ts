@@ -1,10 +1,12 @@
 // The status page's list of findings, worst first, each with a link to its runbook.
 import { problemsNotInFindings } from "../../api/health.ts";
+import { runbookFor } from "../../api/runbooks.ts";
 import type { StatusDocument } from "../../api/status.ts";
-import { findingDefinitionOf, severityOf } from "../../state/health/table.ts";
+import { severityOf } from "../../state/health/table.ts";
 import type { Finding, Severity } from "../../state/health/finding.ts";
 import { type Html, html } from "./html.ts";
 import { withToneSymbol } from "./tone.ts";
+import { runbookPath } from "./verdict.ts";
 
 const severityLabels: Readonly<Record<Severity, Html>> = {
   critical: withToneSymbol("bad", "Critical"),
@@ -24,14 +26,14 @@ export function renderFindings(status: StatusDocument, shown: readonly string[] 
 }
 
 function renderFinding(finding: Finding): Html {
-  const { message, nextSteps } = finding;
-  const { runbook } = findingDefinitionOf(finding);
+  const { code, message, nextSteps } = finding;
+  const runbook = runbookFor([], [code]);
   return html`<li>
     ${severityLabels[severityOf(finding)]}
     <p>
       ${message}
       <span class="quiet">${nextSteps.join(" ")}</span>
-      ${runbook && html`<a href="runbooks/${runbook}">Runbook</a>`}
+      ${runbook && html`<a href="${runbookPath(runbook)}">Runbook</a>`}
     </p>
   </li>`;
 }

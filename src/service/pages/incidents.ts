@@ -1,5 +1,4 @@
 // This node's incidents, as `why` would explain them if no other node answered.
-import { hasFinding } from "../../api/health.ts";
 import type { StatusDocument } from "../../api/status.ts";
 import { evictExcessEvents } from "../../state/history/eviction.ts";
 import { eventsOfCurrentIdentity } from "../../state/history/identity.ts";
@@ -53,7 +52,6 @@ export function renderIncidents(incidents: readonly ExplainedIncident[], status:
   const items = incidents
     .filter((incident) => shown.includes(incident) || incident === lastLoss)
     .reverse()
-    .map((incident) => (hasFinding(status, "split-brain") ? withoutNextSteps(incident) : incident))
     .map((incident, index) => renderIncident(incident, nowMs, index === 0));
   return html`<h2>Incidents</h2>
     <div class="rows">${items}</div>
@@ -66,11 +64,6 @@ export function renderIncidents(incidents: readonly ExplainedIncident[], status:
 /** What the newest incident says, which is open when the page loads. */
 export function openFaultMessages(incidents: readonly ExplainedIncident[]): readonly string[] {
   return (incidents.at(-1)?.faults ?? []).slice(0, MAX_FAULTS_PER_INCIDENT).map(({ message }) => message);
-}
-
-/** The steps are about repairing the network, which has to wait in a split brain. */
-function withoutNextSteps(incident: ExplainedIncident): ExplainedIncident {
-  return { ...incident, faults: incident.faults.map((fault) => ({ ...fault, nextSteps: [] })) };
 }
 
 function isMinorIncident({ affectsQuorum, faults }: ExplainedIncident): boolean {

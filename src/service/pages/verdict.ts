@@ -1,5 +1,6 @@
 // The headline of the status page: the most severe current problem, with a link to its runbook.
 import { worstFinding } from "../../api/health.ts";
+import { type ManualLink, runbookFor } from "../../api/runbooks.ts";
 import type { StatusDocument, StatusQuorum } from "../../api/status.ts";
 import { downHeadlines } from "../../state/health/down-text.ts";
 import { type FindingEffect, findingDefinitionOf } from "../../state/health/table.ts";
@@ -26,18 +27,20 @@ const toneByEffect: Readonly<Record<FindingEffect, StatusTone>> = {
 
 export function statusPageVerdict(status: StatusDocument): PageVerdict {
   const { quorum, summary, downReason = "error" } = status;
+  const runbook = runbookFor([status]);
+  const help = runbook === undefined ? "docs/troubleshooting#headlines" : runbookPath(runbook);
   if (quorum === null) {
     const headline = capitalized(downHeadlines[downReason]);
     return {
       tone: "unknown",
       headline,
       detail: `${capitalized(summary)}.`,
-      help: "docs/troubleshooting#corosync-does-not-answer",
+      help,
     };
   }
   const worst = worstFinding(status);
   if (worst === undefined) return { ...exporterHealthVerdict(status), detail: toleratedFailuresText(quorum) };
-  const { effect, headline, runbook, isInSummary } = findingDefinitionOf(worst);
+  const { effect, headline, isInSummary } = findingDefinitionOf(worst);
   // If the summary covers this finding, show the summary: it omits the tolerated failures while a member may be failing.
   const state = isInSummary ? `${capitalized(summary)}.` : toleratedFailuresText(quorum);
   const detail = effect === "conflict" ? findingText(worst) : state;
@@ -45,8 +48,13 @@ export function statusPageVerdict(status: StatusDocument): PageVerdict {
     tone: toneByEffect[effect],
     headline: capitalized(headline),
     detail: effect === "outage" ? outageText(quorum) : detail,
-    help: runbook === null ? "docs/troubleshooting#headlines" : `runbooks/${runbook}`,
+    help,
   };
+}
+
+/** The path under which the exporter serves a runbook, relative to the status page. */
+export function runbookPath(link: ManualLink): string {
+  return `runbooks/${link.replace(".md", "")}`;
 }
 
 /** If the cluster is healthy, the headline reports problems of the exporter itself. */

@@ -1,4 +1,5 @@
-// Words the reason why corosync does not answer: what was found, a colon, and the one next step.
+// Words the reason why corosync does not answer: what was found, and after a colon how to look or what to do about the
+// exporter.
 import { dateText } from "../../text.ts";
 import type { ConnectionFailure } from "../quorum/corosync-event.ts";
 import type { DownCode, DownReason } from "./down-reason.ts";
@@ -19,24 +20,21 @@ export const downHeadlines: Readonly<Record<DownCode, string>> = {
   error: "no answer from corosync",
 };
 
-// "crm cluster start" alone is not enough. Pacemaker outlives a crash of corosync, and crm then takes both for started.
-const START_STEP =
-  'start it with "systemctl start corosync"; under Pacemaker, also run "pcs cluster start" or "crm cluster start"';
-const LOG_STEP = `see "journalctl -u corosync", then ${START_STEP}`;
+const LOG_STEP = 'see "journalctl -u corosync"';
 
 /** @param uid the user as whom the exporter connects */
 export function downReasonText(reason: DownReason, uid: number): string {
   switch (reason.code) {
     case "stopped":
-      return `corosync was stopped cleanly at ${dateText(reason.atMs)} UTC: ${START_STEP}`;
+      return `corosync was stopped cleanly at ${dateText(reason.atMs)} UTC`;
     case "crashed":
       return `corosync crashed or was killed at ${dateText(reason.atMs)} UTC: ${LOG_STEP}`;
     case "exited":
       return `corosync exited at ${dateText(reason.atMs)} UTC: ${LOG_STEP}`;
     case "not-started":
-      return `corosync has not been seen running since this host booted: ${START_STEP}`;
+      return "corosync has not been seen running since this host booted";
     case "not-running":
-      return `corosync is not running: ${START_STEP}`;
+      return "corosync is not running";
     case "refused":
       return `corosync refuses user ID ${uid}: run "corosync-cmapctl -s uidgid.uid.${uid} u8 1" as root; the packages do it at each start of corosync, otherwise see docs/footprint.md`;
     case "not-visible":
@@ -64,7 +62,7 @@ function failureText({ call, code }: ConnectionFailure): string {
     case "ADDON_MISSING":
       return "the native addon cannot be loaded: reinstall the package, or run `npm run build:native` in a checkout";
     case "NO_PROVIDER":
-      return 'corosync runs without votequorum: corosync.conf needs "provider: corosync_votequorum" in its quorum section; then restart corosync';
+      return 'corosync runs without votequorum: corosync.conf needs "provider: corosync_votequorum" in its quorum section';
     case "CS_ERR_NOT_EXIST":
       return "votequorum is not the quorum provider in corosync.conf, or /dev/shm is not the host's (in a container)";
     case "CS_ERR_NO_SPACE":

@@ -6,7 +6,7 @@ export interface Finding<Code extends string = string> {
   readonly subject?: string;
   /** What was found, in whole sentences. */
   readonly message: string;
-  /** What to check or do, one sentence each. */
+  /** How to look, what not to do, or what to do about the exporter, one sentence each. Never a repair of the cluster. */
   readonly nextSteps: readonly string[];
 }
 

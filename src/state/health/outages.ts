@@ -13,7 +13,7 @@ export const membershipStuckFinding: DetectedFinding = {
   code: "membership-stuck",
   message:
     "Membership usually gets stuck because corosync hangs on a node, or because two nodes cannot reach each other while others reach both.",
-  nextSteps: ['Run "votequorum-exporter status --cluster" to find them.'],
+  nextSteps: [],
 };
 
 const quorumPendingFinding: DetectedFinding = {

@@ -2,9 +2,8 @@
 import { listText } from "../../text.ts";
 import type { ClusterConfig } from "../cmap/cluster-config.ts";
 import type { CmapStats } from "../cmap/cmap-stats.ts";
-import { mayVoteWithoutQnetd, qdeviceAlgorithm } from "../cmap/qdevice.ts";
+import { mayVoteWithoutQnetd } from "../cmap/qdevice.ts";
 import type { CurrentQuorum } from "../quorum/current.ts";
-import { PROXMOX_EDIT_ADVICE } from "./conf-advice.ts";
 import type { Finding } from "./finding.ts";
 import { type MissingNodesReason, wasNodeStoppedCleanly } from "./redundancy-findings.ts";
 import { transportAdvice } from "./transport.ts";
@@ -31,6 +30,9 @@ type OptionalFinding = DetectedFinding | undefined;
 export const RELOAD_REFUSED_MESSAGE =
   'corosync refused the last reload of corosync.conf, and may not start with it: see "corosync -t" and its log.';
 
+/** For forced quorum while a node is missing that was not seen to stop cleanly, and so may still run its services. */
+export const DO_NOT_START_ADVICE = "Do not start or reconnect the missing nodes before you have looked.";
+
 /** A scheduling pause of corosync within this time of a quorum loss is reported as the reason for the loss. */
 const PAUSE_NEAR_QUORUM_LOSS_MS = 60_000;
 const QNETD_PORT = 5403;
@@ -43,7 +45,7 @@ export function quorumFindings(facts: QuorumFacts): readonly Finding<FindingCode
     detectBoundToLoopback(facts),
     detectNeverJoinedNodes(facts),
     // Raised votes of a member raise the expected votes too, and corosync refuses to lower those first.
-    detectForcedVotes(facts.state) ?? detectExpectedVotesRaised(facts),
+    detectForcedVotes(facts) ?? detectExpectedVotesRaised(facts),
     detectExpectedVotesOverride(facts),
     detectTwoNodeMisuse(facts),
     detectQuorumAboveMajority(facts),
@@ -70,7 +72,7 @@ function detectOwnNodeUnlisted({ state }: QuorumFacts): OptionalFinding {
   return {
     code: "node-unlisted",
     message: `corosync.conf does not list the node ID ${state.infos[0]?.nodeId} of this node: it was removed, or its ID was changed.`,
-    nextSteps: ["If the ID was changed, move this node's services away and restart corosync."],
+    nextSteps: [],
   };
 }
 
@@ -79,7 +81,7 @@ function detectReloadRefused({ config }: QuorumFacts): OptionalFinding {
   return {
     code: "reload-refused",
     message: RELOAD_REFUSED_MESSAGE,
-    nextSteps: ["Correct the file.", PROXMOX_EDIT_ADVICE],
+    nextSteps: [],
   };
 }
 
@@ -94,7 +96,7 @@ function detectBoundToLoopback({ config, quorum }: QuorumFacts): OptionalFinding
     code: "bound-to-loopback",
     message: `corosync is bound to the loopback address ${loopback}, which other nodes cannot reach.`,
     nextSteps: [
-      "Check that this node's ring address is up on this host and that /etc/hosts does not map it to loopback, then restart corosync.",
+      "Check that this node's ring address is up on this host and that /etc/hosts does not map it to loopback.",
     ],
   };
 }
@@ -113,8 +115,7 @@ function detectNeverJoinedNodes({ state: { config }, quorum, absences }: QuorumF
     code: "never-joined",
     message: `${names.join(", ")} never joined since corosync started on this node.`,
     nextSteps: [
-      `Check the network, and that corosync is running there with the same ${files}.`,
-      "If a node ID was changed, move that node's services away and restart corosync there.",
+      `Check the network, and that corosync is running there with the same ${files}, and the node ID that it lists.`,
     ],
   };
 }
@@ -138,7 +139,7 @@ function detectExpectedVotesOverride({ config, quorum }: QuorumFacts): OptionalF
     message: canSplit
       ? `${fact} If two halves of the cluster start without a connection, both can run the services.`
       : fact,
-    nextSteps: canSplit ? [removeOptionAdvice("expected_votes")] : [],
+    nextSteps: [],
   };
 }
 
@@ -151,11 +152,21 @@ function votesNeededAfterStart(config: ClusterConfig, { flags, qdevice }: Curren
 }
 
 /** The code also stands for raised votes of a member, so that the rules of earlier releases raise their ticket. */
-export function detectForcedVotes(state: State): OptionalFinding {
+function detectForcedVotes({ state, quorum, absences }: QuorumFacts): OptionalFinding {
   const forced = currentForcedVotes(state);
   if (forced === undefined) return undefined;
-  const { config } = state;
-  const { loweredExpected, raisedMembers } = forced;
+  const mayRunApart = quorum.nodes.some((node) => !node.isMember && !wasNodeStoppedCleanly(absences, node.nodeId));
+  return {
+    code: "expected-votes-lowered",
+    message: forcedVotesText(forced, state.config),
+    nextSteps: mayRunApart ? [DO_NOT_START_ADVICE] : [],
+  };
+}
+
+export function forcedVotesText(
+  { loweredExpected, raisedMembers }: ForcedVotes,
+  config: ClusterConfig | undefined,
+): string {
   const sentences = raisedMembers.map(
     ({ nodeId, votes, configured }) =>
       `The votes of ${displayName(config, nodeId)} are ${votes} instead of the ${configured} in corosync.conf, as after "corosync-quorumtool -v".`,
@@ -165,32 +176,7 @@ export function detectForcedVotes(state: State): OptionalFinding {
       `Expected votes are ${loweredExpected.votes} instead of the ${loweredExpected.configured} in corosync.conf, as after "corosync-quorumtool -e" or "pvecm expected".`,
     );
   }
-  return {
-    code: "expected-votes-lowered",
-    message: `${sentences.join(" ")} If other nodes run without a connection to this one, both sides can run the services.`,
-    nextSteps: ["Keep the missing nodes off until their network works.", ...restoreVotesSteps(forced, state)],
-  };
-}
-
-/** A reload takes back both ways of forcing, so it has to wait until there is quorum without them. */
-function restoreVotesSteps({ raisedMembers }: ForcedVotes, { config, infos: [own] }: State): readonly string[] {
-  const reload = 'When all nodes are members again, run "corosync-cfgtool -R".';
-  // With ffsplit, corosync-qdevice exits at a change of members unless each has one vote.
-  const endsQdevice =
-    raisedMembers.length > 0 && config?.hasQdevice === true && qdeviceAlgorithm(config.quorum) === "ffsplit";
-  if (!endsQdevice) return [reload];
-  if (config.nodes.length > 2) return [reload, "Then start corosync-qdevice on all nodes: it exits with such votes."];
-  if (own !== undefined && !(hasFlag(own.flags, "qdevice_registered") && hasFlag(own.flags, "qdevice_alive"))) {
-    return [
-      "corosync-qdevice is not running on this node, and cannot start with these votes.",
-      'When corosync-qnetd is reachable, run "corosync-cfgtool -R", and at once "systemctl restart corosync-qdevice". Quorum is lost in between, which can stop the services.',
-    ];
-  }
-  // A reload lowers the votes before the expected votes, and in between two nodes are too few without the device.
-  return [
-    'When the quorum device votes again, run "corosync-cfgtool -R" before you start the other node.',
-    "If the other node joins first, corosync-qdevice exits and has to be started again, and the reload interrupts quorum for a moment.",
-  ];
+  return `${sentences.join(" ")} If other nodes run without a connection to this one, both sides can run the services.`;
 }
 
 /** Reports expected votes that no node and no quorum device can cast. corosync never lowers them by itself. */
@@ -202,24 +188,18 @@ function detectExpectedVotesRaised({ state, config, quorum }: QuorumFacts): Opti
   // require that they were already too high at the last read of the configuration.
   const { expectedVotesAtConfig = 0 } = state;
   if (configured === undefined || Math.min(expectedVotes, expectedVotesAtConfig) <= configured) return undefined;
+  const fact = `Expected votes are ${expectedVotes}, but the voters in corosync.conf have only ${configured}, so quorum can be lost sooner than it should.`;
   return {
     code: "expected-votes-raised",
-    message: `Expected votes are ${expectedVotes}, but the voters in corosync.conf have only ${configured}, so quorum can be lost sooner than it should.`,
-    nextSteps: [lowerExpectedVotesAdvice(config, configured)],
+    message: [fact, ...sourceOfExpectedVotes(config, configured)].join(" "),
+    nextSteps: [],
   };
 }
 
-function lowerExpectedVotesAdvice(config: ClusterConfig, configured: number): string {
-  // A node that restarts alone adopts the old number from the others, and tracks it again.
-  if ((trackedExpectedVotes(config) ?? 0) > configured) {
-    return 'corosync tracks them in a file, so lowering them takes a downtime: stop corosync on all nodes, run "rm /var/lib/corosync/ev_tracking" on each, and start them again. Under Pacemaker, stop and start the whole cluster with pcs or crm.';
-  }
-  if (configuredExpectedVotes(config) > configured) return removeOptionAdvice("expected_votes");
-  return `If corosync.conf is the same on all nodes, run "corosync-quorumtool -e ${configured}".`;
-}
-
-function removeOptionAdvice(option: string): string {
-  return `While all nodes are members, remove ${option} from corosync.conf on all nodes, then run "corosync-cfgtool -R". ${PROXMOX_EDIT_ADVICE}`;
+/** Says where the higher number is kept, if anywhere, because the repair depends on that. */
+function sourceOfExpectedVotes(config: ClusterConfig, configured: number): readonly string[] {
+  if ((trackedExpectedVotes(config) ?? 0) > configured) return ["corosync tracks them in the file ev_tracking."];
+  return configuredExpectedVotes(config) > configured ? ["corosync.conf sets them with expected_votes."] : [];
 }
 
 function detectTwoNodeMisuse({ config, quorum }: QuorumFacts): OptionalFinding {
@@ -229,7 +209,7 @@ function detectTwoNodeMisuse({ config, quorum }: QuorumFacts): OptionalFinding {
     code: "two-node-misused",
     message:
       "two_node is only for two nodes. In this cluster, any one or two nodes keep quorum without the others, so two partitions can both run the services.",
-    nextSteps: [removeOptionAdvice("two_node")],
+    nextSteps: [],
   };
 }
 

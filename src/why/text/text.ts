@@ -146,8 +146,8 @@ function stepsAfterSelfStop(
 ): readonly string[] | undefined {
   const kinds = facts.filter((fact) => isStopAfter(fact, fault)).map(({ kind }) => kind);
   const nodes = listText(fault.nodes.map(nameOf));
-  const start = `whether ${nodes} may run again, then start it with "pcs cluster start" or "crm cluster start"`;
-  const steps = fault.endMs === Infinity ? [start] : [];
+  const steps =
+    fault.endMs === Infinity ? [`whether ${nodes} may run again: it stays out until somebody starts it`] : [];
   if (kinds.includes("self-stop")) return steps;
   if (!kinds.includes("fenced")) return undefined;
   return [

@@ -26,6 +26,13 @@ const lost = (node: string) => urgent(`${node} has lost quorum`);
 const down = (node: string) => high(`${node} is down or cut off`);
 const ALL_BACK = normal("(both|all 3) nodes are back");
 
+const nightRow: Row = {
+  name: "night",
+  what: "node2 is shut down for the night, and quorum is forced on node1",
+  steps: ["shutdown 2", "wait 20", "force 1", "wait 60", "boot 2", CALM],
+  story: [lost("node1"), high("quorum is forced on node1"), ALL_BACK],
+};
+
 export const smallClusters: readonly (SmallCluster & { readonly rows: readonly MessageIncident[] })[] = clusters.map(
   (cluster) => ({
     ...cluster,
@@ -112,6 +119,7 @@ function rowsFor({ name, nodes, mode }: SmallCluster): readonly Row[] {
       steps: [...shutDownInTurn, "wait 30", `boot 1 ${others}`, CALM],
       story: afterShutdown,
     },
+    ...(name === "plain" ? [nightRow] : []),
     ...withDevice({
       name: "slow-stop",
       what: "all nodes are shut down in turn, and the last stops corosync 5 s after corosync-qdevice",

@@ -128,7 +128,7 @@ const advice = [
   'Run "votequorum-exporter status --cluster" to see the present state',
   'Do not stop a node before "votequorum-exporter ok-to-stop" allows it',
   "Do not stop any node yet",
-  'First see whether fencing has settled it: run "votequorum-exporter status --cluster"',
+  'Run "votequorum-exporter status --cluster", which leads to the check of the fencing',
 ];
 
 const sentences: readonly Statement[] = [
@@ -225,10 +225,14 @@ const sentences: readonly Statement[] = [
     form: String.raw`The votes of node(\d+) are (\d+) instead of the 1 in corosync\.conf, as after .*`,
     isTrue: (scene, id, votes) => isSame(own(scene).members, [Number(id)]) && own(scene).votes.total === Number(votes),
   },
-  ...[
-    "If other nodes run without a connection to this one, both sides can run the services",
-    "Do not start or reconnect the missing nodes before you have looked",
-  ].map((form): Statement => ({ form, isTrue: (scene) => own(scene).isForced })),
+  {
+    form: "If other nodes run without a connection to this one, both sides can run the services",
+    isTrue: (scene) => own(scene).isForced,
+  },
+  {
+    form: "Do not start or reconnect the missing nodes before you have looked",
+    isTrue: (scene) => own(scene).isForced && !wereStopped(scene, missing(scene)),
+  },
   {
     form: "Quorum was forced",
     isTrue: (scene) => lately(scene, ({ nodes }) => nodes.some(({ model }) => model?.isForced), Infinity),
@@ -242,7 +246,7 @@ const sentences: readonly Statement[] = [
       haveNotJoinedSinceStart(scene),
   },
   {
-    form: String.raw`node(\d+) was reset, and corosync has not been started there since`,
+    form: String.raw`node(\d+) was reset, and corosync is not running there`,
     isTrue: (scene, id) => wasReset(scene, Number(id)) && lacksCorosync(scene, Number(id)),
   },
   {

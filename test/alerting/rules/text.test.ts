@@ -120,7 +120,7 @@ test("CorosyncPeerVanished warns that the peer may keep quorum only with two_nod
   assert.match(plain.description(VANISHED), /lost contact with node3 .* clean stop\. Status: quorate[^.]*\.$/);
   const node = scriptedNode({ flags: flagBits.two_node });
   node.cutTo([1, 2]);
-  assert.match(node.description(VANISHED), /keeps quorum too.*whether fencing has settled it/);
+  assert.match(node.description(VANISHED), /keeps quorum too.*Do not stop any node yet.*check of the fencing/);
   node.form(ALL);
   assert.match(node.description(VANISHED), /sees node3 again/);
   node.form([1, 2]);

@@ -69,15 +69,24 @@ test("split brain is reported if quorate nodes have no member in common, but not
   ]);
 });
 
-test("in a split brain, nothing but its own advice is given", () => {
-  const forced = { ...findingOf("expected-votes-lowered"), nextSteps: ["Reload."] };
-  const { conclusions, findings } = stateOf((id) =>
-    id < 5
-      ? withLastCutOff(id)
-      : { ...withQuorum(seenBy(5, [5]), { quorate: true, expectedVotes: 1 }), findings: [forced] },
+test("a split brain comes first, with what not to do, and says that the exporter cannot see fencing", () => {
+  const { conclusions } = stateOf((id) =>
+    id < 5 ? withLastCutOff(id) : withQuorum(seenBy(5, [5]), { quorate: true, expectedVotes: 1 }),
   );
-  const advice = [...conclusions.map((each) => each.advice), ...findings.flatMap(({ nextSteps }) => nextSteps)];
-  assert.match(advice.filter(Boolean).join("\n"), /^Do not reconnect the partitions yet\.[^\n]*$/);
+  assert.match(conclusions[0]?.advice ?? "", /^Do not reconnect the partitions yet\. Do not stop.* cannot see\.$/);
+});
+
+test("a node that the newer node list of the others lacks is called removed, and its network is not suspected", () => {
+  const codes = (version: number | null, versionOfFifth: number | null) =>
+    stateOf((id) =>
+      id < 5
+        ? withConfig(withLastCutOff(id), { version, nodes: nodeList((each) => `127.0.0.${each}`).slice(0, 4) })
+        : withConfig(withLastCutOff(id), { version: versionOfFifth }),
+    ).conclusions.flatMap(({ code }) => (/removed|suspected/.test(code) ? [code] : []));
+  assert.deepEqual(codes(8, 7), ["node-removed"]);
+  // A node that is being added also has a longer list, but not an older one.
+  assert.deepEqual(codes(7, 8), ["network-suspected"]);
+  assert.deepEqual(codes(null, null), ["network-suspected"]);
 });
 
 test("a split brain that an exporter reports counts if the command cannot reach the other side", () => {
@@ -138,8 +147,8 @@ test("equal files are not asked for while a node does not run with its file, bec
     stateOf((id) => (id === 5 ? { ...withConfig(seenBy(id), { version: 6 }), findings } : seenBy(id)))
       .conclusions.map(conclusionText)
       .join();
-  assert.match(advice([]), /same corosync\.conf.*\/etc\/pve\/corosync\.conf/);
-  assert.doesNotMatch(advice([findingOf("reload-refused")]), /same corosync\.conf/);
+  assert.match(advice([]), /Compare corosync\.conf/);
+  assert.doesNotMatch(advice([findingOf("reload-refused")]), /Compare corosync\.conf/);
 });
 
 test("link-local ring addresses that differ only in their interface are not reported as differing", () => {
@@ -359,7 +368,7 @@ test("with two_node, a missing node that does not answer may still have quorum, 
     });
     return conclusions.find(({ code }) => code === "nodes-missing")?.advice ?? "";
   }
-  assert.match(adviceOf(["two_node"], false), /pve5 has quorum too if it is only cut off.* fencing history/);
+  assert.match(adviceOf(["two_node"], false), /pve5 has quorum too if it is only cut off.* cannot see fencing/);
   assert.equal(adviceOf(["two_node"], true), "");
   assert.equal(adviceOf([], false), "");
 });

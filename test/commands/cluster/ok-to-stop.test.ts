@@ -162,17 +162,17 @@ function withNode(seen: Seen, nodeId: number, fields: Partial<StatusNode>): Seen
   return { ...seen, quorum: { ...seen.quorum, nodes } };
 }
 
-test("a NO suggests only steps that would change the answer", () => {
+test("a NO names only votes that would change the answer", () => {
   const fourOfFive = { size: 5, members: [1, 2, 3, 4] };
-  assert.match(ask("1 2", fourOfFive, { 5: null }), /First bring back #5\.$/);
+  assert.match(ask("1 2", fourOfFive, { 5: null }), /That takes the vote of #5\.$/);
   assert.match(ask("1 2 3", fourOfFive, { 5: null }), /^no: .* Ask about fewer/);
   assert.match(ask("1 2 5", fourOfFive, { 5: null }), /^no: .* Ask about fewer/);
   const heavy = withNode({ members: [1, 2], quorum: { expectedVotes: 5 } }, 1, { votes: 3 });
-  assert.match(ask("1", heavy, { 3: null }), /^no: .* Plan a downtime/);
+  assert.match(ask("1", heavy, { 3: null }), /^no: .* That takes a downtime/);
   const lowered = { size: 2, members: [1], quorum: { quorate: true, expectedVotes: 1, quorumVotes: 1 } };
-  assert.match(ask("1", lowered, { 2: null }), /^no: .* Plan a downtime/);
+  assert.match(ask("1", lowered, { 2: null }), /^no: .* That takes a downtime/);
   const noDevice = { size: 4, members: [1, 2, 3], quorum: { qdevice: { votes: 1, voting: false } } };
-  assert.match(ask("1 2", noDevice, { 4: null }), /bring back #4, and the vote of the quorum device/);
+  assert.match(ask("1 2", noDevice, { 4: null }), /takes the votes of #4, and the vote of the quorum device/);
 });
 
 test("if a node's exporter does not answer, its quorum device vote is taken from what the other members report", () => {
@@ -214,7 +214,7 @@ test("without a node list, the nodes that corosync has seen are counted, and the
   assert.match(ask("1", seen(3)), /^yes:/);
   assert.match(
     ask("1", seen(2, { expectedVotes: 3, unknownVotes: 1 })),
-    /^no: .* First bring back the nodes that have not joined yet\.$/,
+    /^no: .* That takes the votes of the nodes that have not joined yet\.$/,
   );
   // The two unknown nodes can have quorum.
   assert.match(ask("1", seen(1, { quorate: false, expectedVotes: 3, unknownVotes: 2 })), /^unknown: no quorum here/);
@@ -336,10 +336,10 @@ test("the answer is UNKNOWN if it depends on the quorum device, and a remaining 
 });
 
 test("a NO lists the nodes of which any one could be brought back, and suggests a quorum device only if there is none", () => {
-  assert.match(ask("1", { size: 5, members: [1, 2, 3] }, { 4: null, 5: null }), /First bring back #4 or #5\.$/);
-  assert.match(ask("1", { size: 2 }), /add nodes or a quorum device\.$/);
+  assert.match(ask("1", { size: 5, members: [1, 2, 3] }, { 4: null, 5: null }), /That takes the vote of #4 or #5\.$/);
+  assert.match(ask("1", { size: 2 }), /a downtime, a quorum device or more nodes:/);
   const quorum = { quorate: true, qdevice: { votes: 1, voting: true } };
-  assert.match(ask("1", { size: 1, quorum }), /or add nodes\.$/);
+  assert.match(ask("1", { size: 1, quorum }), /a downtime or more nodes:/);
 });
 
 test("ok-to-stop warns only of findings that affect the cluster's health and come from quorate nodes", () => {
@@ -362,7 +362,7 @@ test("the vote of a quorum device that goes down with the node does not count, a
     const { code, reason, advice } = okToStop(reports, [asked], { nodeId: 1, isConfirmed, text });
     return `${answerByVerdictCode[code]}: ${reason} ${advice}`;
   }
-  assert.match(answer(2, "1"), /^no: without #1 and the quorum device, 1 of 3 votes .* It is a guest\. First move it/);
+  assert.match(answer(2, "1"), /^no: without #1 and the quorum device, 1 of 3 votes .* It is a guest\.$/);
   assert.match(answer(2, "2"), /^yes: without #2, 2 of 3 votes/);
   assert.match(answer(4, "1"), /^yes: without #1 and the quorum device, 3 of 5 votes .* It is a guest\.$/);
   assert.match(answer(2, "1", false), /^yes: without #1, .* It was not checked\. If it does, this stop can cost/);

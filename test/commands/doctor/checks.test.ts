@@ -112,10 +112,7 @@ test("token + consensus is checked against the watchdog on Proxmox VE only", asy
   const proxmox = { "/etc/pve": "" };
   // corosync's defaults for 18 and 19 nodes.
   assert.match(await checked(proxmox, 13.4), /^passed: .* 29.5 s/);
-  assert.match(
-    await checked(proxmox, 14.05),
-    /^warning: .* 30.9 s, more than half .*token_coefficient.*config_version/,
-  );
+  assert.match(await checked(proxmox, 14.05), /^warning: .* 30.9 s, more than half .* at most 30 s\.$/);
   assert.doesNotMatch(await checked(proxmox, 14.05), /restart/);
   assert.match(await checked(proxmox, 21), /^warning: .* 46.2 s, too long/);
   assert.equal(await checked({}, 30), "");
@@ -129,12 +126,12 @@ test("a /etc/pve that never answers is a warning", async (t) => {
   assert.match(textOf(await checkProxmoxConf(host)), /^warning: \/etc\/pve hangs/);
 });
 
-test("on Proxmox VE, doctor names the file to edit, and warns if the local copy differs from it", async () => {
+test("on Proxmox VE, doctor warns if the local corosync.conf differs from the one in /etc/pve", async () => {
   const checked = async (files: Texts) => textOf(await checkProxmoxConf(hostWith(files)));
   const unmounted = { "/etc/pve": "", [COROSYNC_CONF]: "right" };
   const withOriginal = (text: string) => checked({ ...unmounted, "/etc/pve/corosync.conf": text });
-  assert.match(await withOriginal("right"), /^passed: .*\/etc\/pve\/corosync\.conf.*config_version/);
-  assert.match(await withOriginal("typo"), /^warning: .* differs from \/etc\/pve\/corosync\.conf.*config_version/);
+  assert.match(await withOriginal("right"), /^passed: .*\/etc\/pve\/corosync\.conf/);
+  assert.match(await withOriginal("typo"), /^warning: .* differs from \/etc\/pve\/corosync\.conf/);
   assert.match(await checked(unmounted), /^warning: .* was not compared/);
   assert.equal(await checked({ "/etc/pve": "" }), "");
   assert.equal(await checked({ [COROSYNC_CONF]: "right" }), "");
@@ -197,10 +194,7 @@ test("doctor warns if the watchdog of diskless SBD is shorter than the wait for 
   const status = withQuorum(seenBy(1), { qdevice: { votes: 1, voting: true } });
   const checked = async (settings: string) =>
     textOf(await checkWatchdogs(hostWith({ "/run/sbd.pid": "7", "/etc/default/sbd": settings }), status));
-  assert.match(
-    await checked(""),
-    /^warning: .*\(5 s\).*\(30 s\).*First raise .*stonith-watchdog-timeout to 70 s.*Then set SBD_WATCHDOG_TIMEOUT=35 /,
-  );
+  assert.match(await checked(""), /^warning: .*\(5 s\).*\(30 s\).* at least 35 s\.$/);
   assert.equal(await checked("SBD_WATCHDOG_TIMEOUT='35'"), "");
   assert.equal(await checked('SBD_DEVICE="/dev/sdb"'), "");
 });
@@ -256,7 +250,7 @@ test("if the exporter is not running, doctor reports the failed unit, a missing 
   assert.match(refused, /^failed: .*addon cannot be loaded/m);
   assert.match(refused, /^failed: corosync refuses user ID 998/m);
   assert.match(refused, /--web.port/);
-  assert.match(await checked("echo Error CS_ERR_LIBRARY >&2; exit 1"), /^failed: corosync is not running: start it/m);
+  assert.match(await checked("echo Error CS_ERR_LIBRARY >&2; exit 1"), /^failed: corosync is not running\.$/m);
   assert.match(await checked("echo totem.version = 2"), /^passed: corosync accepts the service$/m);
 });
 

@@ -61,6 +61,7 @@ const releasedFlags: Readonly<Record<ProgramMode, readonly string[]>> = {
   why: [...CLIENT_FLAGS, "--since", "--json"],
   "ok-to-stop": [...CLIENT_FLAGS, "--json"],
   doctor: CLIENT_FLAGS,
+  runbook: [],
   "test-alert": ["--severity"],
   reload: [],
   qnetd: [...SERVER_FLAGS, "--qnetd.socket"],

@@ -23,6 +23,7 @@ test("each command has its released flags and defaults", () => {
     doctor: client,
     "test-alert": { severity: "info" },
     reload: {},
+    runbook: {},
     qnetd: {
       "web.listen-address": [{ kind: "tcp", host: "", port: 10065 }],
       "web.telemetry-path": "/metrics",

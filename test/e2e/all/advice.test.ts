@@ -1,4 +1,4 @@
-// What doctor advises, followed on a real cluster.
+// What doctor and the manual advise, followed on a real cluster.
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import { startCluster } from "../../../lab/cluster.ts";
@@ -10,17 +10,22 @@ test("doctor notices the outdated ping timeout after a reload, and following its
   const node = cluster.node(1);
   await startExporter(node);
   await node.run("sed -i s/20000/3000/ /etc/corosync/corosync.conf; corosync-cfgtool -R");
-  await says(node, "doctor", /WARN knet_ping_timeout \(10 s\) .* \(3 s\).*restart corosync/);
+  await says(
+    node,
+    "doctor",
+    /WARN knet_ping_timeout \(10 s\) .* \(3 s\).* runbook cluster-setup\.md#an-outdated-ping-timeout 0$/,
+  );
   await node.corosync.stop();
   await node.corosync.start();
   await says(node, "doctor", /^(?!.*knet_ping_timeout).*corosync answers: quorate/);
 });
 
-test("auto_tie_breaker takes effect only after a restart, as doctor says", async () => {
+test("auto_tie_breaker takes effect only after a restart, as the manual says", async () => {
   await using cluster = await startCluster({ nodes: 2 });
   const node = cluster.node(1);
   await startExporter(node);
-  await says(node, "doctor", /does not start with both\. A reload does not activate auto_tie_breaker/);
+  await says(node, "doctor", /auto_tie_breaker would break the tie: see docs\/operate\/cluster-setup\.md/);
+  await says(node, "runbook docs/operate/cluster-setup.md", /A reload does not activate it/);
   for (const each of cluster.nodes)
     await each.run("sed -i '/^quorum {/a auto_tie_breaker: 1' /etc/corosync/corosync.conf");
   await node.run("corosync-cfgtool -R");

@@ -42,20 +42,18 @@ test("a corosync that was stopped, has crashed, or was not started after a boot"
   const exporter = await startExporter(node);
   await untilConfigured(exporter);
   await node.corosync.stop();
-  await allSay(node, exporter, "stopped", /stopped cleanly at .*: start it/);
+  await allSay(node, exporter, "stopped", /stopped cleanly at .* UTC/);
 
   await node.corosync.start();
   await exporter.shows("corosync answers", (scrape) => scrape.value("votequorum_up") === 1);
   await node.corosync.kill();
-  const advice = await allSay(node, exporter, "crashed", /crashed or was killed at .*journalctl/);
-  // After a crash, "crm cluster start" does nothing, so it must not be offered in place of systemctl.
-  assert.match(advice, /"systemctl start corosync"; under Pacemaker, also run/);
+  await allSay(node, exporter, "crashed", /crashed or was killed at .*journalctl/);
 
   await node.powerOff();
   await node.reset();
   await node.heal();
   await exporter.service.start();
-  await allSay(node, exporter, "not-started", /since this host booted: start it/);
+  await allSay(node, exporter, "not-started", /since this host booted/);
 });
 
 test("a corosync that refuses the user, until the printed command is run", async () => {

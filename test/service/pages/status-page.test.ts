@@ -46,7 +46,7 @@ const verdicts: Readonly<Record<string, SceneOptions>> = {
     status: { findings: [{ ...late, code: "token-lost", severity: "critical" }] },
   },
   "bad: No quorum: runbooks/CorosyncQuorumLost": { missing: [2, 3, 4] },
-  "unknown: No answer from corosync: docs/troubleshooting#corosync-does-not-answer": { status: { quorum: null } },
+  "unknown: No answer from corosync: runbooks/VotequorumExporterDown": { status: { quorum: null } },
 };
 
 function textOf(markup: string): string {

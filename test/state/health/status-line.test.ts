@@ -36,7 +36,7 @@ const exit = { ...disconnected(END_MS), hasPidFile: true };
 
 test("the status says when and how corosync exited, as far as the exporter saw it", () => {
   const summary = (...last: readonly CorosyncEvent[]) => statusIn({ last }).summary;
-  assert.match(summary(exit, refused(1000, false)), /^corosync was stopped cleanly at .* 08:02:00 UTC: start it/);
+  assert.match(summary(exit, refused(1000, false)), /^corosync was stopped cleanly at .* 08:02:00 UTC$/);
   assert.match(summary(exit, refused(11_000, true)), /^corosync crashed or was killed at .*journalctl/);
   assert.match(summary(disconnected(END_MS), refused(1000)), /^corosync exited at /);
   assert.equal(statusPageVerdict(statusIn({ last: [exit, refused(1000, false)] })).headline, "corosync was stopped");

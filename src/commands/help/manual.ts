@@ -1,0 +1,23 @@
+// The manual in a terminal: the form in which scripts/docs.ts stores it, and the lines that lead to it.
+import type { ManualLink } from "../../api/runbooks.ts";
+import { PROGRAM } from "./topics.ts";
+
+export interface ManualPage {
+  /** The name of the file without its folder, such as "CorosyncNodeLost.md". */
+  readonly file: string;
+  readonly isRunbook: boolean;
+  readonly markdown: string;
+  readonly sections: readonly ManualSection[];
+}
+
+export interface ManualSection {
+  /** The heading as in a link, such as "start-a-node". */
+  readonly anchor: string;
+  /** The heading and all that belongs to it, including subsections. */
+  readonly markdown: string;
+}
+
+/** The end of a command's output. The last line has only the command, so that it can be pasted. */
+export function runbookLines(link: ManualLink | undefined): readonly string[] {
+  return link === undefined ? [] : ["", "What to do:", `  ${PROGRAM} runbook ${link}`];
+}

@@ -1,0 +1,85 @@
+// Which runbook the commands and the status page lead to.
+import assert from "node:assert/strict";
+import { test } from "node:test";
+import { healthSummary } from "../../../src/api/health.ts";
+import { runbookFor } from "../../../src/api/runbooks.ts";
+import type { StatusDocument } from "../../../src/api/status.ts";
+import { upgradeStatus } from "../../../src/api/upgrade-status.ts";
+import { compareViews } from "../../../src/commands/cluster/compare-views.ts";
+import { clusterRunbook } from "../../../src/commands/cluster/runbook.ts";
+import type { DownCode } from "../../../src/state/health/down-reason.ts";
+import type { FindingCode } from "../../../src/state/health/table.ts";
+import { noCorosync, quorate } from "../../api/statuses.ts";
+import { clusterOf, findingOf, seenBy, withQuorum } from "../doctor/views.ts";
+
+const withFindings = (status: StatusDocument, ...codes: readonly FindingCode[]): StatusDocument => ({
+  ...status,
+  findings: codes.map((code) => findingOf(code)),
+});
+const down = (downReason: DownCode): StatusDocument => ({ ...noCorosync, downReason });
+
+test("a healthy cluster gets no runbook, also if it is too small to lose a node or has a harmless note", () => {
+  assert.equal(clusterRunbook(clusterOf(seenBy), seenBy(1)), undefined);
+  assert.equal(runbookFor([withFindings(quorate, "no-margin", "qdevice-needed", "mtu-differs")]), undefined);
+  const lateOnce = { ...findingOf("token-late"), severity: "info" } as const;
+  assert.equal(runbookFor([{ ...quorate, findings: [lateOnce] }]), undefined);
+});
+
+test("the first line of a cluster that is only too small says that nothing has failed", () => {
+  const lines = (...codes: readonly FindingCode[]) => [
+    healthSummary(withFindings(seenBy(1), ...codes)),
+    compareViews(
+      clusterOf((id) => withFindings(seenBy(id), ...codes)),
+      seenBy(1),
+    ).headline,
+  ];
+  for (const line of lines("no-margin")) assert.match(line, /; nothing has failed$/);
+  for (const line of [...lines("no-margin", "link-down"), ...lines()]) assert.doesNotMatch(line, /nothing has failed/);
+});
+
+test("the worst finding decides, unless a cause of it has a repair of its own", () => {
+  const runbook = (...codes: readonly FindingCode[]) => runbookFor([withFindings(quorate, ...codes)]);
+  assert.equal(runbook("link-down", "node-missing", "no-quorum"), "CorosyncQuorumLost.md");
+  assert.equal(runbook("no-margin", "link-down"), "CorosyncLinkDown.md");
+  assert.match(runbook("no-quorum", "waiting-for-all") ?? "", /^CorosyncClusterDown\.md#a-majority-is-connected/);
+  assert.equal(runbook("no-quorum", "bound-to-loopback"), "CorosyncNodeLost.md#if-the-node-does-not-join");
+});
+
+test("a split brain precedes every cause, whose repair would reconnect its sides", () => {
+  const nodes = clusterOf((id) =>
+    id < 5 ? seenBy(id, [1, 2, 3, 4]) : withQuorum(withFindings(seenBy(5, [5])), { quorate: true }),
+  );
+  assert.equal(clusterRunbook(nodes, seenBy(1, [1, 2, 3, 4]), ["ring-address-changed"]), "CorosyncSplitBrain.md");
+});
+
+test("a node whose corosync is not running is led to the checks before a start, and a hanging one is not", () => {
+  assert.equal(runbookFor([down("not-started")]), "CorosyncNodeLost.md#start-a-node");
+  assert.equal(runbookFor([down("frozen")]), "CorosyncMembershipStuck.md");
+  assert.match(
+    runbookFor([down("not-running")], ["corosync-conf", "proxmox-conf-refused"]) ?? "",
+    /#proxmox-ve-without/,
+  );
+});
+
+test("forced quorum precedes the start of a missing node, because its runbook says when to start it", () => {
+  const forced = withFindings(quorate, "node-missing", "expected-votes-lowered");
+  assert.equal(runbookFor([down("stopped"), forced]), "CorosyncQuorumForced.md");
+});
+
+test("the repairs of version 0.8.0 are not passed on, but its advice about the exporter is", () => {
+  const start = 'start it with "systemctl start corosync"; under Pacemaker, also run "pcs cluster start"';
+  const summaryOf = (summary: string) => upgradeStatus({ ...noCorosync, version: "0.8.0", summary }).summary;
+  assert.equal(summaryOf(`corosync is not running: ${start}`), "corosync is not running");
+  assert.equal(summaryOf(`corosync exited: see its log, then ${start}`), "corosync exited: see its log");
+  assert.equal(summaryOf("corosync.conf needs a provider; then restart corosync"), "corosync.conf needs a provider");
+  assert.equal(summaryOf(noCorosync.summary), noCorosync.summary);
+
+  const findings = (["two-node-misused", "receiver-failing"] as const).map((code) => ({
+    ...findingOf(code),
+    nextSteps: [code],
+  }));
+  const stepsOf = (version: string) =>
+    upgradeStatus({ ...quorate, version, findings }).findings.flatMap(({ nextSteps }) => nextSteps);
+  assert.deepEqual(stepsOf("0.8.0"), ["receiver-failing"]);
+  assert.deepEqual(stepsOf("0.10.0"), ["two-node-misused", "receiver-failing"]);
+});
