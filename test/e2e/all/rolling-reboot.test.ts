@@ -12,7 +12,8 @@ import { startExporters, untilConfigured } from "../../../lab/exporter.ts";
 import { launchCommand } from "../../../lab/launcher.ts";
 import { until } from "../../../lab/until.ts";
 
-const [, script = ""] = /```sh\n(set -e\n.*?)```/s.exec(readFileSync("docs/operate/maintenance.md", "utf8")) ?? [];
+const [, printed = ""] = /```sh\n(set -e\n.*?)```/s.exec(readFileSync("docs/operate/maintenance.md", "utf8")) ?? [];
+const script = printed.replaceAll(/\{ not_filled_in \w+; \}/g, "{ :; }");
 
 test("the manual's rolling upgrade script reboots each node without losing quorum, and aborts if a node does not rejoin", async (t) => {
   const folder = mkdtempSync(join(tmpdir(), "rolling-"));
@@ -42,6 +43,9 @@ test("the manual's rolling upgrade script reboots each node without losing quoru
     const env = { ...process.env, PATH: `${folder}:${process.env["PATH"]}` };
     return promisify(execFile)("sh", ["-c", text], { env });
   };
+
+  await assert.rejects(run(printed), { code: 1, stderr: /^Fill in move_services_away first/ });
+  assert.ok(!existsSync(join(folder, "reboot-node1")));
 
   const running = run();
   for (const [index, node] of cluster.nodes.entries()) {
