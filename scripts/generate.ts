@@ -68,7 +68,19 @@ Start with these:
 - \`votequorum_quorum_changes_total{to="inquorate"}\`: how often was quorum lost, also between scrapes?
 - \`votequorum_finding\`: what does \`status\` warn of?
 
-Names that end in \`_total\` are counters, and all others are gauges.
+Names that end in \`_total\` are counters, and all others are gauges. For example, this query lists the nodes that have lost quorum in the last day:
+
+\`\`\`promql
+increase(votequorum_quorum_changes_total{to="inquorate"}[1d]) > 0
+\`\`\`
+
+These labels have fixed values:
+
+- \`flag\`: \`two_node\`, \`wait_for_all\`, \`last_man_standing\`, \`auto_tie_breaker\`, \`allow_downscale\`
+- \`state\`: \`member\`, \`dead\`, \`leaving\`
+- \`to\`: \`quorate\`, \`inquorate\`
+- \`direction\`: \`up\`, \`down\`
+- \`over\`: \`0.25\`, \`0.5\`, \`0.75\`, \`1\`
 
 ${metricSections
   .map(

@@ -55,6 +55,15 @@ test("a console example matches output with other times or omitted lines, but no
   assert.ok(!matches(shown, "Lost at 10:00:00 for 5 s\n2 of 3 votes\nmore"));
 });
 
+test("the reference of metrics lists the values that a scrape has for each label with fixed values", () => {
+  const scrape = readFileSync(join(ROOT, "test/metrics/golden.prom"), "utf8");
+  const reference = readFileSync(join(ROOT, "docs/reference/metrics.md"), "utf8");
+  for (const label of ["flag", "state", "to", "direction", "over"]) {
+    const listed = new RegExp(`(?<=^- \`${label}\`: \`).*(?=\`$)`, "m").exec(reference)?.[0].split("`, `");
+    assert.deepEqual(new Set(listed), new Set(scrape.match(new RegExp(`(?<=[{,]${label}=")[^"]+`, "g"))), label);
+  }
+});
+
 interface Link {
   readonly from: string;
   readonly to: string;
