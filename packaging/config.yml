@@ -1,6 +1,6 @@
 # Whom votequorum-exporter notifies. Use the same file on all nodes. After a change, run:
 #   systemctl reload votequorum-exporter && votequorum-exporter test-alert
-# All settings: /usr/share/doc/votequorum-exporter/docs/configure.md
+# All settings: /usr/share/doc/votequorum-exporter/docs/reference/config-file.md
 
 # Every Alertmanager, without a load balancer.
 #alertmanagers: [url: "http://am1.example.com:9093", url: "http://am2.example.com:9093"]

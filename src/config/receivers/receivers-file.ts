@@ -87,7 +87,7 @@ const topLevelKeys = [
 const MAX_RECEIVERS_PER_LIST = 1_000;
 
 /** Sections of prometheus.yml that only Prometheus needs. */
-const ignoredKeys = [
+export const ignoredKeys = [
   "rule_files",
   "scrape_configs",
   "scrape_config_files",
