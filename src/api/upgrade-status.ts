@@ -104,7 +104,6 @@ function addMissingFields(status: ReceivedStatus): StatusDocument {
 function addMissingFindings({ findings, config, links }: StatusDocument, quorum: StatusQuorum): readonly Finding[] {
   const { quorate, blockedSince, nodeFailuresTolerated } = quorum;
   const view = partitionViewOf(quorum, findings);
-  const isQdeviceMissing = lacksOwnQdeviceVote(view);
   const reported = findings.map((finding): Finding =>
     hasCode(finding, "node-missing") ? { ...finding, severity: "warning" } : finding,
   );
@@ -112,12 +111,11 @@ function addMissingFindings({ findings, config, links }: StatusDocument, quorum:
     ...toFindings([
       quorate ? undefined : noQuorumFinding,
       quorate && blockedSince !== null ? membershipStuckFinding : undefined,
-      isQdeviceMissing ? qdeviceNotVotingFinding : undefined,
+      lacksOwnQdeviceVote(view) ? qdeviceNotVotingFinding : undefined,
     ]),
     ...redundancyFindings({
       view,
       nodeFailuresTolerated,
-      isQdeviceMissing,
       nameOf: (nodeId) => displayName(config ?? undefined, nodeId),
       links,
       absences: [],

@@ -10,7 +10,6 @@ import { outageFindings } from "./outages.ts";
 import { type MissingNodesReason, redundancyFindings } from "./redundancy-findings.ts";
 import { type FindingCode, sortFindingsWorstFirst } from "./table.ts";
 import type { State } from "../quorum/state.ts";
-import { anyMemberLacksQdeviceVote } from "../verdict/voters.ts";
 
 /** For example "quorate, 4 of 5 votes, tolerates 1 failure" or "no quorum, 2 of 5 votes, 3 needed". */
 export function quorumSummaryText(quorum: CurrentQuorum): string {
@@ -50,7 +49,6 @@ export function detectAllFindings(
     ...redundancyFindings({
       view: quorum,
       nodeFailuresTolerated: quorum.nodeFailuresTolerated,
-      isQdeviceMissing: anyMemberLacksQdeviceVote(quorum),
       nameOf: (nodeId) => displayName(state.config, nodeId),
       links: currentStats(state, now)?.links ?? [],
       absences,

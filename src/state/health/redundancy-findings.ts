@@ -4,13 +4,12 @@ import { listNames } from "../../text.ts";
 import type { Finding } from "./finding.ts";
 import { type DetectedFinding, type FindingCode, toFindings } from "./table.ts";
 import type { PartitionView } from "../verdict/view.ts";
-import { countMissingVoters, memberIds, missingNodeIds } from "../verdict/voters.ts";
+import { anyMemberLacksQdeviceVote, countMissingVoters, memberIds, missingNodeIds } from "../verdict/voters.ts";
 
 /** The input of the redundancy checks. It is limited to facts that every exporter version reports in its status. */
 export interface RedundancyFacts {
   readonly view: PartitionView;
   readonly nodeFailuresTolerated: number;
-  readonly isQdeviceMissing: boolean;
   readonly nameOf: (nodeId: number) => string;
   readonly links: readonly { readonly nodeId: number; readonly link: number; readonly connected: boolean }[];
   /** What the journal says about the missing nodes, if anything. */
@@ -64,9 +63,9 @@ function detectMissingNodes(facts: RedundancyFacts): readonly DetectedFinding[] 
 }
 
 function detectNoFailureTolerated(facts: RedundancyFacts): DetectedFinding | undefined {
-  const { view, nodeFailuresTolerated, isQdeviceMissing } = facts;
+  const { view, nodeFailuresTolerated } = facts;
   if (!view.quorate || nodeFailuresTolerated > 0) return undefined;
-  const missingVoters = countMissingVoters(view, isQdeviceMissing);
+  const missingVoters = countMissingVoters(view);
   if (missingVoters >= MISSING_VOTERS_AT_RISK) {
     return {
       code: "quorum-at-risk",
@@ -77,7 +76,7 @@ function detectNoFailureTolerated(facts: RedundancyFacts): DetectedFinding | und
   return {
     code: "no-margin",
     message:
-      missingVoters === 0
+      missingVoters === 0 && !anyMemberLacksQdeviceVote(view)
         ? "Nothing has failed, but the votes are such that one node failure can stop the cluster."
         : "The next node failure can stop the cluster.",
     nextSteps: [],

@@ -27,10 +27,10 @@ export function anyMemberLacksQdeviceVote(view: PartitionView): boolean {
 }
 
 /**
- * The value of `votequorum_missing_voters`. Each vote of an unknown node counts as one voter.
- * @param isQdeviceMissing whether the quorum device counts as one
+ * The value of `votequorum_missing_voters`, from which Prometheus pages. Each vote of an unknown node counts as one voter.
+ * The quorum device counts only on a node that lacks its vote.
  */
-export function countMissingVoters(view: PartitionView, isQdeviceMissing = lacksOwnQdeviceVote(view)): number {
+export function countMissingVoters(view: PartitionView): number {
   const missingNodes = view.nodes.filter(({ isMember, isVoter }) => isVoter && !isMember);
-  return missingNodes.length + view.unknownVotes + Number(isQdeviceMissing);
+  return missingNodes.length + view.unknownVotes + Number(lacksOwnQdeviceVote(view));
 }

@@ -1,0 +1,40 @@
+// Which voters are missing, by this node's state and by the answer of a peer.
+import assert from "node:assert/strict";
+import { test } from "node:test";
+import { conditionOfAnswer, viewOfAnswer } from "../../../src/api/verdict.ts";
+import { flagBits } from "../../../src/state/quorum/flags.ts";
+import { anyMemberLacksQdeviceVote, countMissingVoters } from "../../../src/state/verdict/voters.ts";
+import { statusOf } from "../../commands/cluster/statuses.ts";
+import { type Situation, statusIn } from "../health/situations.ts";
+
+const VOTING = flagBits.quorate | flagBits.qdevice_registered | flagBits.qdevice_alive | flagBits.qdevice_cast_vote;
+
+/** The quorum device votes for node 1, which reports, and for no other node. */
+function withOwnVoteOnly(size: number, missing: readonly number[]): Situation {
+  const votes = { qdeviceVotes: 1, expectedVotes: size + 1, totalVotes: size + 1 - missing.length };
+  return { size, missing, config: { hasQdevice: true }, own: { flags: VOTING, ...votes } };
+}
+
+test("quorum is at risk only by the count from which Prometheus pages, and a peer without the device's vote is named apart", () => {
+  const status = statusIn(withOwnVoteOnly(4, [4]));
+  assert.equal(countMissingVoters(viewOfAnswer(status) ?? assert.fail()), 1);
+  assert.deepEqual(
+    status.findings.map(({ code }) => code),
+    ["qdevice-not-voting-for-peer", "node-missing", "no-margin"],
+  );
+});
+
+test("a pair in which the peer lacks the device's vote is not told that nothing has failed", () => {
+  const { findings } = statusIn(withOwnVoteOnly(2, []));
+  assert.equal(findings.find(({ code }) => code === "no-margin")?.message, "The next node failure can stop the cluster.");
+});
+
+test("an exporter that does not say for which members the device votes does not deny them that vote", () => {
+  const view = viewOfAnswer(statusOf(1, { quorum: { qdevice: { votes: 1, voting: true } } })) ?? assert.fail();
+  assert.equal(anyMemberLacksQdeviceVote(view), false);
+});
+
+test("a node that could not be asked differs from one without corosync", () => {
+  assert.equal(conditionOfAnswer(null), "unanswered");
+  assert.equal(conditionOfAnswer({ quorum: null, findings: [] }), "no-corosync");
+});
