@@ -164,6 +164,7 @@ export const findingSchema = v.looseObject({
   subject: v.exactOptional(described("The nodes or links that it is about, for people", v.string())),
   message: v.string(),
   nextSteps: stringListSchema,
+  ageSeconds: v.exactOptional(described("For a split brain: how long ago the other side was asked", measurementSchema)),
 });
 
 export const statusSchema = v.looseObject({

@@ -194,8 +194,10 @@ export function createPager(firstConfig: ReceiversConfig, deps: PagerDeps): Page
   }
 
   function findingsOfSplitBrain(): readonly Finding[] {
-    const sides = splitBrainWatch.current()?.sides;
-    return sides ? splitBrainFindings(sidesText(sides, (nodeId) => displayName(latestState?.config, nodeId))) : [];
+    const seen = splitBrainWatch.current();
+    if (seen === undefined) return [];
+    const sides = sidesText(seen.sides, (nodeId) => displayName(latestState?.config, nodeId));
+    return splitBrainFindings(sides).map((finding) => ({ ...finding, ageSeconds: Math.ceil(seen.ageMs / 1e3) }));
   }
 
   function concerns(): readonly WarningCandidate[] {

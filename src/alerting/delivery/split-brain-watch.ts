@@ -27,6 +27,8 @@ interface ObservedSplitBrain {
   readonly sides: readonly PartitionIds[];
   /** Whether it has lasted so long that fencing has not settled it. Only then do messages speak of it. */
   readonly isLasting: boolean;
+  /** How long ago the other side was asked. It may have been fenced since. */
+  readonly ageMs: number;
 }
 
 /** The times of one split brain, on the monotonic clock. */
@@ -58,6 +60,8 @@ export function createSplitBrainWatch(deps: SplitBrainWatchDeps): SplitBrainWatc
   /** The members that the missing nodes have last reported, or undefined unless the cluster works there. */
   let otherSides: readonly (PartitionIds | undefined)[] = [];
   let episode: Episode | undefined;
+  /** When the request that `otherSides` answers was sent, and when all its answers were in. */
+  let askedMs = -Infinity;
   let answeredMs = -Infinity;
   let isAsking = false;
 
@@ -77,8 +81,10 @@ export function createSplitBrainWatch(deps: SplitBrainWatchDeps): SplitBrainWatc
   }
 
   async function ask(nodeIds: readonly number[]): Promise<void> {
+    const startedMs = nowMs();
     const statuses = await Promise.all(nodeIds.map((nodeId) => askStatus(nodeId).catch(() => null)));
     isAsking = false;
+    askedMs = startedMs;
     answeredMs = nowMs();
     otherSides = statuses.map(workingSideOfAnswer);
     if (sides().length > 0) noteSeen();
@@ -102,7 +108,8 @@ export function createSplitBrainWatch(deps: SplitBrainWatchDeps): SplitBrainWatc
     },
     current() {
       const found = sides();
-      return found.length > 0 ? { sides: found, isLasting: (episode?.lengthMs ?? 0) >= LASTING_AFTER_MS } : undefined;
+      if (found.length === 0) return undefined;
+      return { sides: found, isLasting: (episode?.lengthMs ?? 0) >= LASTING_AFTER_MS, ageMs: nowMs() - askedMs };
     },
   };
 }

@@ -7,7 +7,8 @@ import { SPLIT_BRAIN_ADVICE } from "../../state/health/split-brain.ts";
 import { hasCode, needsAttention, findingDefinitionOf } from "../../state/health/table.ts";
 import { availableNodeViews, type NodeView } from "./compare.ts";
 import { formatFindingNotes } from "./findings.ts";
-import { cleanlyStoppedNodeIds, conditionOfAnswer } from "../../api/verdict.ts";
+import { cleanlyStoppedNodeIds } from "../../api/verdict.ts";
+import { detectSplitBrain } from "./split-brain.ts";
 import { adviceForTooFewVotes, listAbsentNodes } from "./stop-advice.ts";
 import {
   couldBeQuorate,
@@ -80,6 +81,8 @@ export function okToStop(reports: readonly NodeReport[], asked: readonly string[
     return { code: "no-such-node", reason: `no such node: "${unknown}".`, advice: `Nodes: ${names}.` };
   }
   const stopping = partition.nodes.filter((node) => matches.flat().includes(node));
+  const split = detectSplitBrain(reports);
+  if (split) return { code: split.code, reason: `${split.text}.`, advice: SPLIT_BRAIN_ADVICE };
   const obstacle = requireStableMembership(views, partition) ?? requireQuorum(reports, partition, stopping);
   if (obstacle?.code === "membership-changing" || obstacle?.code === "ring-failing") {
     return requireEnoughNodes(partition, stopping) ?? obstacle;
@@ -143,7 +146,7 @@ function findPartition(reports: readonly NodeReport[], all: readonly NodeView[])
 }
 
 /**
- * Returns a verdict if the membership is changing, stuck or split. Votes can be counted only when all quorate nodes see
+ * Returns a verdict if the membership is changing or stuck. Votes can be counted only when all quorate nodes see
  * the same members.
  */
 function requireStableMembership(all: readonly NodeView[], partition: Partition): StopVerdict | undefined {
@@ -153,13 +156,6 @@ function requireStableMembership(all: readonly NodeView[], partition: Partition)
     reason: "nodes are joining or leaving.",
     advice: ASK_AGAIN_ADVICE,
   };
-  const split: StopVerdict = views.every(({ status }) => conditionOfAnswer(status) === "works")
-    ? {
-        code: "split-brain",
-        reason: "the cluster is split, and two partitions have quorum.",
-        advice: SPLIT_BRAIN_ADVICE,
-      }
-    : changing;
   // If any node has quorum, ignore the others: an isolated node can stay blocked without affecting the quorate ones.
   const relevant = views.length > 0 ? views : all;
   if (relevant.some(({ quorum }) => quorum.blockedSince !== null)) {
@@ -170,15 +166,10 @@ function requireStableMembership(all: readonly NodeView[], partition: Partition)
   // A link that is down explains more than the sync does, so it is reported first.
   if (isSyncing) return requireMemberLinksUp(partition) ?? changing;
 
-  const memberships = views.map(({ members }) => members);
-  const overlap = (a: readonly number[], b: readonly number[]) => a.some((id) => b.includes(id));
-  if (new Set(memberships.map(String)).size > 1) {
-    // Overlapping member lists are no split brain: an exporter can lag briefly, even after its corosync has stopped.
-    const allOverlap = memberships.every((a) => memberships.every((b) => overlap(a, b)));
-    return allOverlap ? changing : split;
-  }
+  // An exporter can lag briefly, even after its corosync has stopped.
+  const memberships = new Set(views.map(({ members }) => members.join()));
   const rings = new Set(views.flatMap(({ quorum }) => quorum.ringRepresentative ?? []));
-  return rings.size > 1 ? split : undefined;
+  return memberships.size > 1 || rings.size > 1 ? changing : undefined;
 }
 
 /** Refuses the stop if too few nodes would remain, however a membership change ends. */

@@ -8,6 +8,8 @@ export interface Finding<Code extends string = string> {
   readonly message: string;
   /** How to look, what not to do, or what to do about the exporter, one sentence each. Never a repair of the cluster. */
   readonly nextSteps: readonly string[];
+  /** For a finding that rests on the answers of other exporters: how long ago they were asked. */
+  readonly ageSeconds?: number;
 }
 
 /** critical: the cluster does not work now. warning: needs a person, but not at night. info: explains the state. */

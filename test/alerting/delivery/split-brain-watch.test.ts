@@ -58,7 +58,7 @@ async function after(...rounds: readonly Round[]) {
 test("a missing node that works is a split brain at once, which does not last before a minute is over", async () => {
   const { asked, splitBrain } = await after(lost, seen, seen, seen, seen);
   assert.deepEqual(asked, [3, 3, 3, 3, 3]);
-  assert.deepEqual(splitBrain, { sides: SIDES, isLasting: false });
+  assert.deepEqual(splitBrain, { sides: SIDES, isLasting: false, ageMs: ROUND_MS });
 });
 
 test("a node that notices a split brain two queries late has recorded it when the other side reports it", async () => {

@@ -89,10 +89,15 @@ test("a node that the newer node list of the others lacks is called removed, and
   assert.deepEqual(codes(null, null), ["network-suspected"]);
 });
 
-test("a split brain that an exporter reports counts if the command cannot reach the other side", () => {
+test("a split brain that an exporter reports counts if the command cannot reach the other side, and is told as past", () => {
   const findings = splitBrainFindings("pve1, pve2, pve3, pve4 / pve5");
   const { health, headline } = stateOf((id) => (id < 5 ? { ...withLastCutOff(id), findings } : null));
-  assert.match(`${health} ${headline}`, /^CRITICAL split brain: .* pve4 \/ pve5$/);
+  assert.match(`${health} ${headline}`, /^CRITICAL pve1 saw a split brain when it last asked, .* pve4 \/ pve5$/);
+  const dated = findings.map((finding) => ({ ...finding, ageSeconds: 7 }));
+  assert.match(
+    stateOf((id) => (id < 5 ? { ...withLastCutOff(id), findings: dated } : null)).headline,
+    /split brain 7 s ago/,
+  );
   // Version 0.6.0 takes a node with an unknown critical finding for blocked, and would report no split brain.
   assert.notEqual(findings[0]?.severity, "critical");
 });

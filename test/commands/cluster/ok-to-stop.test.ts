@@ -5,6 +5,7 @@ import { test } from "node:test";
 import { namedNodes } from "../../../src/api/node-names.ts";
 import type { StatusNode } from "../../../src/api/status.ts";
 import { okToStop, answerByVerdictCode, stopWarnings } from "../../../src/commands/cluster/ok-to-stop.ts";
+import { splitBrainFindings } from "../../../src/state/health/split-brain.ts";
 import { statusIn } from "../../state/health/situations.ts";
 import { findingOf } from "../doctor/views.ts";
 import { type Seen, statusOf } from "./statuses.ts";
@@ -60,12 +61,21 @@ test("the answer is not YES for a node that may be joining, but it is for one th
 test("while the cluster is split or its members change, the answer is not yes", () => {
   const answer = (seen: Seen) => ask("1", { size: 5 }, { 5: seen });
   assert.match(answer({}), /^yes:/);
-  assert.match(answer({ quorum: { ringRepresentative: "#5" } }), /^no: .*split/);
+  assert.match(answer({ quorum: { ringRepresentative: "#5" } }), /^unknown: .*joining or leaving/);
   assert.match(answer({ members: [2, 3, 4, 5] }), /^unknown: .*joining or leaving/);
   assert.match(answer({ quorum: { syncInProgress: true } }), /^unknown:/);
   assert.match(answer({ quorum: { blockedSince: statusOf(5).time } }), /^unknown: .*stuck/);
   const alone = { size: 2, members: [1], quorum: { quorate: true } };
   assert.match(ask("1", alone, { 2: { members: [2] } }), /^no: .*split/);
+});
+
+test("the answer is NO in a split brain that only one exporter can see, or while a third node is in a sync", () => {
+  const majority = { members: [1, 2] };
+  const reporting = { status: { findings: splitBrainFindings("#1, #2 / #3") } };
+  assert.match(ask("3", majority, { 3: null }), /^yes:/);
+  assert.match(ask("3", majority, { 2: reporting, 3: null }), /^no: #2 saw a split brain/);
+  const forced = { members: [3], quorum: { quorate: true } };
+  assert.match(ask("3", majority, { 2: { quorum: { syncInProgress: true } }, 3: forced }), /^no: split brain/);
 });
 
 test("the answer is UNKNOWN if any node sees all links to a member down, but YES if only one of two is down", () => {
