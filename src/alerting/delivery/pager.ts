@@ -160,7 +160,7 @@ export function createPager(firstConfig: ReceiversConfig, deps: PagerDeps): Page
       externalLabels,
       exporterUrl: deps.generatorUrl(),
       hasAlertmanagers: ofKind("alertmanager").length > 0,
-      hasQuoratePeer: resetWatch.current().hasQuoratePeer,
+      hasWorkingPeer: resetWatch.current().hasWorkingPeer,
     });
     ({ evaluation } = updated);
     const { alerts, routes, availability } = evaluation;
@@ -185,7 +185,7 @@ export function createPager(firstConfig: ReceiversConfig, deps: PagerDeps): Page
       ...evaluation,
       ...observed,
       splitBrainSides: splitBrain?.isLasting ? splitBrain.sides : undefined,
-      notStartedIds: resetWatch.current().notStartedIds,
+      peersAfterReset: resetWatch.current(),
       externalLabels,
     });
     if (view === undefined) return;

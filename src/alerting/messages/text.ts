@@ -245,8 +245,7 @@ function problemDetailSentences(
   view: ClusterView,
 ): readonly string[] {
   const { self, quorum } = view;
-  if (view.isDownSinceReset === true)
-    return [`${self.name} ${DOWN_SINCE_RESET_TEXT}`, "No other node is known to have quorum."];
+  if (view.isDownSinceReset === true) return [`${self.name} ${DOWN_SINCE_RESET_TEXT}`, otherNodesSentence(view)];
   if (quorum === undefined || kind === "not-answering")
     return [
       `corosync does not answer on ${self.name}, which may be fenced.`,
@@ -280,6 +279,13 @@ function problemDetailSentences(
     case "split-brain":
       return view.splitBrainSides === undefined ? [] : [splitBrainSentence(view.splitBrainSides)];
   }
+}
+
+/** What a node on which corosync is down since a reset knows of the others. */
+function otherNodesSentence({ unanswered = [] }: ClusterView): string {
+  return unanswered.length > 0
+    ? `${listNames(unanswered)} could not be asked, and may be working.`
+    : "No other node is known to work.";
 }
 
 /** With two_node, the missing node may have quorum too and be the one that survives, so a node speaks only for itself. */

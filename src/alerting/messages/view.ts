@@ -2,7 +2,7 @@
 // "node3 has lost quorum" on one side of a partition and "node3 has vanished" on the other both have the subject
 // "node/3", which is how nodes recognize each other's messages.
 import { type Alert, peersStillAway, isOpen, type Labels } from "../rules/alert.ts";
-import type { ClusterAvailability } from "../rules/availability.ts";
+import type { ClusterAvailability, PeersAfterReset } from "../rules/availability.ts";
 import { isCorosyncFlapping } from "../rules/corosync-failures.ts";
 import type { NodeDepartures } from "../rules/departures.ts";
 import { FLAP_WINDOW_MS } from "../rules/flapping.ts";
@@ -34,8 +34,7 @@ interface ClusterViewSources {
   readonly externalLabels: Labels;
   /** The sides of a split brain that has lasted, and that the exporters of the other side have just confirmed. */
   readonly splitBrainSides: readonly PartitionIds[] | undefined;
-  /** The other nodes on which corosync has not been started either, while it is down here since a reset. */
-  readonly notStartedIds: readonly number[];
+  readonly peersAfterReset: PeersAfterReset;
 }
 
 export interface ClusterView {
@@ -74,6 +73,8 @@ export interface ClusterView {
   readonly isClone?: boolean;
   /** Whether corosync has not been started since a reset of this host. */
   readonly isDownSinceReset?: boolean;
+  /** The nodes that this one has since tried in vain to ask whether they work. */
+  readonly unanswered?: readonly ClusterViewNode[];
   /** How the votes are forced, in words. undefined unless this partition has quorum only because of that. */
   readonly forcedVotes?: string | undefined;
   /** The sides of a split brain that has lasted, such as "node1, node2 / node3". */
@@ -137,6 +138,7 @@ export function buildClusterView(sources: ClusterViewSources): ClusterView | und
     stopped: stoppedIdsWithOwn(ownId, sources).map((id) => nodeOf(id).subject),
     isClone: sources.changes.some(revealsClonedHost),
     isDownSinceReset: isDownSinceReset(state),
+    unanswered: sources.peersAfterReset.unansweredIds.map(nodeOf),
     forcedVotes: forced && isQuorumForced(sources) ? forcedVotesText(forced, state.config) : undefined,
     splitBrainSides: splitBrainSides && sidesText(splitBrainSides, (nodeId) => nodeOf(nodeId).name),
   };
@@ -253,7 +255,7 @@ function symptomsOf(alert: Alert, view: ViewWithoutSymptoms, sources: ClusterVie
 function outageSymptoms(
   alert: Alert,
   { self, nodes, quorum, hasJustResumed = false }: ViewWithoutSymptoms,
-  { state, availability, notStartedIds, now }: ClusterViewSources,
+  { state, availability, peersAfterReset, now }: ClusterViewSources,
 ): readonly Symptom[] {
   const since = (beganAt = alert.beganAt): Alert => ({ ...alert, beganAt });
   if (quorum === undefined) {
@@ -261,7 +263,7 @@ function outageSymptoms(
     const isSilent =
       now.monotonicMs - answeredAt.monotonicMs >= NOT_ANSWERING_AFTER_MS || isCorosyncFlapping(availability.failures);
     // Hosts boot at different speeds, so the first message names all that are known to be down.
-    const down = [self, ...nodes.filter(({ nodeId }) => notStartedIds.includes(nodeId))];
+    const down = [self, ...nodes.filter(({ nodeId }) => peersAfterReset.notStartedIds.includes(nodeId))];
     return isSilent ? firingSymptoms(since(answeredAt), "not-answering", down) : [];
   }
   // If the node has enough votes, and only an unfinished sync keeps it from quorum, report it as stuck.

@@ -43,6 +43,17 @@ export interface ClusterAvailability {
   readonly failures: CorosyncFailures;
 }
 
+/** What the other exporters have answered last. They are asked only while corosync is down here since a reset. */
+export interface PeersAfterReset {
+  readonly hasWorkingPeer: boolean;
+  /** The nodes on which corosync has not been started since their boot. */
+  readonly notStartedIds: readonly number[];
+  /** The nodes that could not be asked, which is no evidence that they are down. */
+  readonly unansweredIds: readonly number[];
+}
+
+export const noPeersAfterReset: PeersAfterReset = { hasWorkingPeer: false, notStartedIds: [], unansweredIds: [] };
+
 export const unknownAvailability: ClusterAvailability = {
   isWorking: false,
   downSince: undefined,
@@ -57,12 +68,12 @@ export function updateAvailability(
   state: State,
   quorum: CurrentQuorum | undefined,
   now: Instant,
-  hasQuoratePeer = false,
+  hasWorkingPeer = false,
 ): ClusterAvailability {
   const failures = updateCorosyncFailures(before.failures, state, now);
   const isLeftDown = isDownSinceReset(state);
-  // The nodes that have quorum report this one as missing, which need not wake anybody.
-  if (isLeftDown && hasQuoratePeer) return { ...unknownAvailability, condition: "unclear", failures };
+  // The nodes that work report this one as missing, which need not wake anybody.
+  if (isLeftDown && hasWorkingPeer) return { ...unknownAvailability, condition: "unclear", failures };
   if (quorum ? !isWorking(conditionOf(quorum)) : hasCorosyncFailed(state) || isLeftDown) {
     const { downSince = now } = before;
     const isLasting = hasLasted({ since: downSince }, LASTING_OUTAGE_MS, now) || isCorosyncFlapping(failures);

@@ -30,8 +30,8 @@ export interface AlertEvaluation {
 interface EvaluationInput extends Omit<AlertFacts, "corosyncFailures"> {
   readonly changes: readonly Change[];
   readonly hasAlertmanagers: boolean;
-  /** Whether another exporter has reported quorum. They are asked only while corosync is down since a reset. */
-  readonly hasQuoratePeer?: boolean;
+  /** Whether another exporter has reported that the cluster works there. They are asked only while corosync is down since a reset. */
+  readonly hasWorkingPeer?: boolean;
 }
 
 interface EvaluationResult {
@@ -51,7 +51,7 @@ export const emptyEvaluation: AlertEvaluation = {
 export function evaluateAlerts(before: AlertEvaluation, update: EvaluationInput): EvaluationResult {
   const { changes, state, quorum, now } = update;
   const { departures, vanished } = updateDepartures(before.departures, changes, state);
-  const availability = updateAvailability(before.availability, state, quorum, now, update.hasQuoratePeer);
+  const availability = updateAvailability(before.availability, state, quorum, now, update.hasWorkingPeer);
   // On a cloned host, drop the original's alerts and keep only those about this corosync process. cmap can reveal the
   // clone before votequorum is connected.
   const known = changes.some(revealsClonedHost)

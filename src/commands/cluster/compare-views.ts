@@ -74,8 +74,10 @@ export function compareViews(nodes: readonly NodeStatus[], first: StatusDocument
 }
 
 function headlineWithoutViews(nodes: readonly NodeStatus[], first: StatusDocument): string {
-  if (nodes.length > 0) return `no exporter sees corosync${stoppedNodesSuffix(nodes)}`;
-  return first.up ? "the exporter does not know the nodes of the cluster yet" : first.summary;
+  if (nodes.length === 0) return first.up ? "the exporter does not know the nodes of the cluster yet" : first.summary;
+  const unanswered = nodes.filter(({ status }) => status === null);
+  if (unanswered.length === 0) return `no exporter sees corosync${stoppedNodesSuffix(nodes)}`;
+  return `no exporter that answers sees corosync${stoppedNodesSuffix(nodes)}; ${listNames(unanswered)} could not be asked, and may be working`;
 }
 
 function stoppedNodesSuffix(nodes: readonly NodeStatus[]): string {
@@ -146,7 +148,8 @@ function reportMissingNodes(
   const away = missing.filter((node) => !removed.includes(node));
   const clause = (nodes: readonly NodeStatus[], state: string) =>
     nodes.length === 0 ? [] : [`${listNames(nodes)} ${nodes.length === 1 ? "is" : "are"} ${state}`];
-  // Messages about a cut send their reader here, and a silent exporter does not prove that fencing has settled it.
+  // With two_node, a node that is only cut off keeps quorum. If its exporter cannot be asked and it did not stop cleanly,
+  // it may be fenced or still running, so the reader must not take "missing" for "off".
   const mayRunApart =
     quorate.quorum.flags.includes("two_node") &&
     away.some(({ nodeId, status }) => status === null && !stoppedIds.includes(nodeId));

@@ -51,6 +51,8 @@ const HEARSAY_MS = 10_000;
 /** An exporter is reported after so long without an answer, and the last question can be this old. */
 const SILENT_FOR_MS = 15 * 60_000;
 const PEER_WATCH_MS = 5 * 60_000;
+/** A node asks at its polls, which the simulation leaves out for up to this long. */
+const LAST_ANSWER_MS = 130_000;
 const SPLIT_BRAIN_AFTER_MS = 60_000;
 /** A side that is blocked for no longer than this still belongs to the same split brain. */
 const SPLIT_BRAIN_GAP_MS = 30_000;
@@ -250,8 +252,18 @@ const sentences: readonly Statement[] = [
     isTrue: (scene, id) => wasReset(scene, Number(id)) && lacksCorosync(scene, Number(id)),
   },
   {
-    form: "No other node is known to have quorum",
-    isTrue: (scene) => lately(scene, (moment) => !canSeeQuorum(scene, moment), POLL_MS),
+    form: "No other node is known to work",
+    isTrue: (scene) =>
+      lately(scene, (moment) => !canSeeQuorum(scene, moment), POLL_MS) &&
+      nodeIdsOf(scene.recording).every((id) => lately(scene, (moment) => canAsk(scene, moment, id), LAST_ANSWER_MS)),
+  },
+  {
+    form: `(${NODES}) could not be asked, and may be working`,
+    isTrue: (scene, names) =>
+      lately(scene, (moment) => !canSeeQuorum(scene, moment), POLL_MS) &&
+      // The recording does not show which paths of the ring work while corosync is down.
+      (scene.route === "ring" ||
+        nodesIn(names).every((id) => lately(scene, (moment) => !canAsk(scene, moment, id), LAST_ANSWER_MS))),
   },
   { form: "The cluster has quorum", isTrue: (scene) => own(scene).isQuorate },
   {
@@ -350,6 +362,12 @@ function haveNotJoinedSinceStart(scene: Scene): boolean {
   const facts = during(scene.recording, 0, ms).map((moment) => factsOf(moment, sender));
   const start = facts.findLastIndex(({ corosync }) => corosync === "stopped" || corosync === "crashed");
   return start >= 0 && facts.slice(start).every(({ members }) => !missing(scene).some((id) => members.includes(id)));
+}
+
+function canAsk({ route, message: { sender } }: Scene, moment: Moment, nodeId: number): boolean {
+  const { exporter, isExporterBlind, isUnplugged } = factsOf(moment, nodeId);
+  const runs = exporter !== undefined || isExporterBlind;
+  return nodeId === sender || (route !== "nowhere" && runs && !isUnplugged && !factsOf(moment, sender).isUnplugged);
 }
 
 /** Whether the sender can ask a node on which the cluster works. */

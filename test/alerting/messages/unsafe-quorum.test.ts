@@ -12,6 +12,7 @@ import {
 import { noFailureStartTimes } from "../../../src/alerting/messages/onsets.ts";
 import { buildClusterView, type ClusterView, type Symptom } from "../../../src/alerting/messages/view.ts";
 import type { Warning } from "../../../src/alerting/messages/warnings.ts";
+import { noPeersAfterReset } from "../../../src/alerting/rules/availability.ts";
 import { emptyEvaluation } from "../../../src/alerting/rules/evaluation.ts";
 import { messageTopics, type TrackedProblem } from "../../../src/api/messages.ts";
 import { currentQuorumState } from "../../../src/state/quorum/current.ts";
@@ -127,7 +128,12 @@ for (const [what, [{ listed, members, own, typed = listed.length }, isReported]]
     assert.equal(state.known.areVotesForced, true);
     const now = at(4_000);
     const observed = { state, quorum: currentQuorumState(state, now), now, changes: [], externalLabels: {} };
-    const view = buildClusterView({ ...emptyEvaluation, ...observed, splitBrainSides: undefined, notStartedIds: [] });
+    const view = buildClusterView({
+      ...emptyEvaluation,
+      ...observed,
+      splitBrainSides: undefined,
+      peersAfterReset: noPeersAfterReset,
+    });
     assert.deepEqual(
       view?.symptoms.map(({ kind }) => kind),
       isReported ? ["forced"] : [],

@@ -220,6 +220,15 @@ test("if no exporter can read corosync, the cluster's health is UNKNOWN, and eac
   ]);
 });
 
+test("nodes that could not be asked are not told as nodes without corosync", () => {
+  const { health, headline } = stateOf((id) => (id < 4 ? withoutCorosync(id) : null));
+  assert.equal(health, "UNKNOWN");
+  assert.equal(
+    headline,
+    "no exporter that answers sees corosync; pve4 and pve5 could not be asked, and may be working",
+  );
+});
+
 test("the headline of a healthy cluster says how many nodes agree, even if a timeout differs", () => {
   const { headline } = stateOf((id) => withConfig(seenBy(id), { totem: { ...TOTEM, tokenTimeoutSeconds: id } }));
   assert.match(headline, /^5 nodes agree: quorate/);

@@ -26,7 +26,10 @@ test("quorum is at risk only by the count from which Prometheus pages, and a pee
 
 test("a pair in which the peer lacks the device's vote is not told that nothing has failed", () => {
   const { findings } = statusIn(withOwnVoteOnly(2, []));
-  assert.equal(findings.find(({ code }) => code === "no-margin")?.message, "The next node failure can stop the cluster.");
+  assert.equal(
+    findings.find(({ code }) => code === "no-margin")?.message,
+    "The next node failure can stop the cluster.",
+  );
 });
 
 test("an exporter that does not say for which members the device votes does not deny them that vote", () => {
