@@ -62,6 +62,7 @@ const lastObservationSchema = v.object({
   life: v.optional(v.string()),
   known: v.object({
     quorate: v.exactOptional(v.boolean()),
+    hadQuorum: v.exactOptional(v.boolean()),
     expectedVotes: v.exactOptional(countSchema),
     totalVotes: v.exactOptional(countSchema),
     isQdeviceVoting: v.exactOptional(v.boolean()),

@@ -110,7 +110,7 @@ function adviceLines(kind: ProblemKind, view: ClusterView): readonly string[] {
 
 function problemTitle(kind: ProblemKind, problems: readonly TrackedProblem[], view: ClusterView): string {
   if (kind === "no-quorum" && isEveryNode(problems, view)) return "no node has quorum";
-  if (kind === "no-quorum" && isWaitingSinceStart(view))
+  if (kind === "no-quorum" && view.isWaitingSinceStart === true)
     return headline(problems, { one: "has no quorum", many: "have no quorum" }, view);
   const title = headline(problems, phrasesByProblemKind[kind].now, view);
   const members = view.nodes.filter(({ isMember }) => isMember);
@@ -228,15 +228,9 @@ function cleanStopSentence(nodes: readonly NamedSubject[]): readonly string[] {
 
 function votesSentence(who: string, votes: string, silent: readonly NamedSubject[], view: ClusterView): string {
   if (silent.length === 0) return `${who} has ${votes} and may be fenced.`;
-  return isWaitingSinceStart(view)
+  return view.isWaitingSinceStart === true
     ? `${who} has ${votes}, and has been waiting for ${listNames(silent)} since corosync started.`
     : `${who} cannot reach ${listNames(silent)}, has ${votes}, and may be fenced.`;
-}
-
-/** Whether none of the missing nodes has joined since corosync started, so that there may have been no quorum to lose. */
-function isWaitingSinceStart({ quorum }: ClusterView): boolean {
-  const missing = quorum?.nodes.filter((node) => !node.isMember) ?? [];
-  return missing.length > 0 && missing.every(({ votes }) => votes === undefined);
 }
 
 function problemDetailSentences(

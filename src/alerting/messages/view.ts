@@ -67,6 +67,8 @@ export interface ClusterView {
    * stop.
    */
   readonly stopped: readonly string[];
+  /** Whether corosync has had no quorum since it started, and none of the missing nodes has joined in that time. */
+  readonly isWaitingSinceStart?: boolean;
   /** How often corosync has crashed or hung in a row. */
   readonly corosyncFailures?: number;
   /** Whether it has just turned out that the journal, and so the log of messages, is that of another node. */
@@ -136,6 +138,7 @@ export function buildClusterView(sources: ClusterViewSources): ClusterView | und
       ({ subject }) => subject,
     ),
     stopped: stoppedIdsWithOwn(ownId, sources).map((id) => nodeOf(id).subject),
+    isWaitingSinceStart: isWaitingSinceStart(sources),
     isClone: sources.changes.some(revealsClonedHost),
     isDownSinceReset: isDownSinceReset(state),
     unanswered: sources.peersAfterReset.unansweredIds.map(nodeOf),
@@ -195,6 +198,12 @@ function stoppedIdsWithOwn(ownId: number, { departures, changes }: ClusterViewSo
  */
 function confirmedMemberIds({ state, quorum }: ClusterViewSources): readonly number[] {
   return quorum ? memberIds(quorum).filter((nodeId) => state.known.members?.includes(nodeId)) : [];
+}
+
+/** corosync knows the votes of each node that has joined since its start. A node that was just added has not. */
+function isWaitingSinceStart({ state, quorum }: ClusterViewSources): boolean {
+  const missing = quorum?.nodes.filter(({ isMember }) => !isMember) ?? [];
+  return state.known.hadQuorum !== true && missing.length > 0 && missing.every(({ votes }) => votes === undefined);
 }
 
 /** Forced votes that a majority does not need are left to the ticket, because the other nodes cannot have quorum too. */

@@ -58,7 +58,7 @@ function stateAfterEvent(state: State, event: CorosyncEvent): State {
       return {
         ...state,
         isUndeclared: false,
-        known: { ...state.known, quorate: event.quorate },
+        known: { ...state.known, quorate: event.quorate, ...(event.quorate && { hadQuorum: true }) },
         sync: "ended",
         calledBackAt: at,
         isGathering: false,

@@ -24,6 +24,8 @@ export type Connection =
 /** The values that are compared to detect changes. Each is missing until this corosync process has reported it. */
 interface LastKnownValues {
   readonly quorate?: boolean;
+  /** Set once this corosync process has been seen with quorum. */
+  readonly hadQuorum?: boolean;
   readonly expectedVotes?: number;
   readonly totalVotes?: number;
   readonly isQdeviceVoting?: boolean;

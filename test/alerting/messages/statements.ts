@@ -245,7 +245,8 @@ const sentences: readonly Statement[] = [
       isSame(who === "It" ? scene.titled : nodesIn(who), [scene.message.sender]) &&
       hasVotes(scene, votes) &&
       isSame(nodesIn(awaited), missing(scene)) &&
-      haveNotJoinedSinceStart(scene),
+      haveNotJoinedSinceStart(scene) &&
+      !hasSeenQuorumSinceStart(scene),
   },
   {
     form: String.raw`node(\d+) was reset, and corosync is not running there`,
@@ -362,6 +363,16 @@ function haveNotJoinedSinceStart(scene: Scene): boolean {
   const facts = during(scene.recording, 0, ms).map((moment) => factsOf(moment, sender));
   const start = facts.findLastIndex(({ corosync }) => corosync === "stopped" || corosync === "crashed");
   return start >= 0 && facts.slice(start).every(({ members }) => !missing(scene).some((id) => members.includes(id)));
+}
+
+/** Whether the exporter that sends has seen the present corosync with quorum, which that has then lost. */
+function hasSeenQuorumSinceStart(scene: Scene): boolean {
+  const { ms, sender } = scene.message;
+  const facts = during(scene.recording, 0, ms).map((moment) => factsOf(moment, sender));
+  const start = facts.findLastIndex(({ corosync }) => corosync === "stopped" || corosync === "crashed");
+  return facts
+    .slice(start + 1)
+    .some(({ corosync, exporter }) => corosync === "works" && exporter === own(scene).exporter);
 }
 
 function canAsk({ route, message: { sender } }: Scene, moment: Moment, nodeId: number): boolean {

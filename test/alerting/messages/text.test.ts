@@ -1,0 +1,51 @@
+// The words of messages in situations that the simulated histories lack, because their node list never changes.
+import assert from "node:assert/strict";
+import { test } from "node:test";
+import { problemText } from "../../../src/alerting/messages/text.ts";
+import { buildClusterView } from "../../../src/alerting/messages/view.ts";
+import { noPeersAfterReset } from "../../../src/alerting/rules/availability.ts";
+import { emptyEvaluation } from "../../../src/alerting/rules/evaluation.ts";
+import type { TrackedProblem } from "../../../src/api/messages.ts";
+import type { CorosyncEvent } from "../../../src/state/quorum/corosync-event.ts";
+import { currentQuorumState } from "../../../src/state/quorum/current.ts";
+import { flagBits } from "../../../src/state/quorum/flags.ts";
+import type { State } from "../../../src/state/quorum/state.ts";
+import { at, cmap, connected, nodelist, poll, quorum, restarted, run } from "../../state/quorum/events.ts";
+
+const lost: TrackedProblem = {
+  subject: "node/1",
+  name: "node1",
+  kind: "no-quorum",
+  phase: "firing",
+  phaseSinceMs: 0,
+  lastSeenMs: 0,
+  beganMs: 0,
+  count: 1,
+  lastedMs: 0,
+  wasReset: false,
+  wasAnnounced: true,
+};
+
+/** Node 1 is alone, and its corosync has never met another node. */
+function alone(ms: number, isQuorate: boolean): readonly CorosyncEvent[] {
+  const answer = poll(ms, [1], { flags: isQuorate ? flagBits.quorate : 0 });
+  return [nodelist(ms, [1]), quorum(ms, isQuorate), cmap(ms), { ...answer, nodes: [answer.nodes[0]] }];
+}
+
+function messageIn(state: State): string {
+  const now = at(2_000);
+  const observed = { state, quorum: currentQuorumState(state, now), now, changes: [], externalLabels: {} };
+  const peers = { splitBrainSides: undefined, peersAfterReset: noPeersAfterReset };
+  const view = buildClusterView({ ...emptyEvaluation, ...observed, ...peers }) ?? assert.fail();
+  const { title, body } = problemText(lost, [lost], view);
+  return `${title} | ${body}`;
+}
+
+test("a node that had quorum has lost it, even if the missing nodes were only just added", () => {
+  const waiting = run([connected(2_000), ...alone(2_000, false)]).state;
+  assert.match(messageIn(waiting), /has no quorum \| .* waiting for node2 and node3 since corosync started/);
+  const founder = run([connected(1_000), ...alone(1_000, true)]).state;
+  const loss = /has lost quorum \| It cannot reach node2 and node3/;
+  assert.match(messageIn(run(alone(2_000, false), founder).state), loss);
+  assert.match(messageIn(run([connected(2_000), ...alone(2_000, false)], restarted(founder, 1_500)).state), loss);
+});
