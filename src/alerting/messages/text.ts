@@ -365,13 +365,17 @@ function withOverallKind(problem: TrackedProblem): TrackedProblem {
  * of it. The result is sorted by node ID.
  */
 function mergeProblemsBySubject(problems: readonly TrackedProblem[]): readonly TrackedProblem[] {
-  return [...groupBy(problems, ({ subject }) => subject).values()]
-    .map((group) => ({
-      ...group.reduce((a, b) => (byMostObserved(a, b) <= 0 ? a : b)),
-      wasReset: group.some(({ wasReset }) => wasReset),
-      wasAnnounced: group.some(({ wasAnnounced }) => wasAnnounced),
-    }))
-    .sort((a, b) => a.subject.length - b.subject.length || (a.subject < b.subject ? -1 : 1));
+  // A node whose ID has changed is two subjects, and still one name to the reader.
+  const merged = mergeProblemsBy("name", mergeProblemsBy("subject", problems));
+  return merged.sort((a, b) => a.subject.length - b.subject.length || (a.subject < b.subject ? -1 : 1));
+}
+
+function mergeProblemsBy(key: "subject" | "name", problems: readonly TrackedProblem[]): TrackedProblem[] {
+  return [...groupBy(problems, (problem) => problem[key]).values()].map((group) => ({
+    ...group.reduce((a, b) => (byMostObserved(a, b) <= 0 ? a : b)),
+    wasReset: group.some(({ wasReset }) => wasReset),
+    wasAnnounced: group.some(({ wasAnnounced }) => wasAnnounced),
+  }));
 }
 
 function byMostObserved(a: TrackedProblem, b: TrackedProblem): number {

@@ -1,7 +1,7 @@
 // The words of messages in situations that the simulated histories lack, because their node list never changes.
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { problemText } from "../../../src/alerting/messages/text.ts";
+import { allClearText, problemText } from "../../../src/alerting/messages/text.ts";
 import { buildClusterView } from "../../../src/alerting/messages/view.ts";
 import { noPeersAfterReset } from "../../../src/alerting/rules/availability.ts";
 import { emptyEvaluation } from "../../../src/alerting/rules/evaluation.ts";
@@ -11,6 +11,7 @@ import { currentQuorumState } from "../../../src/state/quorum/current.ts";
 import { flagBits } from "../../../src/state/quorum/flags.ts";
 import type { State } from "../../../src/state/quorum/state.ts";
 import { at, cmap, connected, nodelist, poll, quorum, restarted, run } from "../../state/quorum/events.ts";
+import { working } from "../delivery/views.ts";
 
 const lost: TrackedProblem = {
   subject: "node/1",
@@ -48,4 +49,10 @@ test("a node that had quorum has lost it, even if the missing nodes were only ju
   const loss = /has lost quorum \| It cannot reach node2 and node3/;
   assert.match(messageIn(run(alone(2_000, false), founder).state), loss);
   assert.match(messageIn(run([connected(2_000), ...alone(2_000, false)], restarted(founder, 1_500)).state), loss);
+});
+
+test("the all-clear has one sentence about a node whose ID has changed during the incident", () => {
+  const over: TrackedProblem = { ...lost, phase: "over", lastedMs: 6_000 };
+  const { body } = allClearText([{ ...over, subject: "node/2", lastedMs: null }, over], [], working);
+  assert.equal(body, "node1 had no quorum for 6 s.");
 });
