@@ -13,11 +13,6 @@ export interface NodeDepartures {
   readonly stoppedIds: readonly number[];
   /** When a node last joined, on the monotonic clock. */
   readonly joinedAtMs: number;
-  /**
-   * False during a long sync, when the token is not sampled. A node that fails then looks like one that was stopped
-   * cleanly.
-   */
-  readonly isTokenWatched: boolean;
 }
 
 interface DeparturesUpdate {
@@ -31,23 +26,19 @@ export const noDepartures: NodeDepartures = {
   vanished: [],
   stoppedIds: [],
   joinedAtMs: -Infinity,
-  isTokenWatched: true,
 };
 
 export function updateDepartures(
   before: NodeDepartures,
   changes: readonly Change[],
-  { life, sync, isGathering, isCmapSilent, connection }: State,
+  { life, sync, isGathering, connection }: State,
 ): DeparturesUpdate {
   const earlier = before.life === life ? before : noDepartures;
   const vanished = changes.reduce(addVanishedPeer, earlier.vanished);
-  const stoppedIds = changes.reduce(
-    (nodeIds, change) => updateStoppedIds(nodeIds, change, earlier),
-    earlier.stoppedIds,
-  );
+  const stoppedIds = changes.reduce(updateStoppedIds, earlier.stoppedIds);
   const join = changes.findLast(({ kind }) => kind === "node-joined");
   const joinedAtMs = join?.at.monotonicMs ?? earlier.joinedAtMs;
-  const departures = { life, vanished, stoppedIds, joinedAtMs, isTokenWatched: !isCmapSilent };
+  const departures = { life, vanished, stoppedIds, joinedAtMs };
   // A poll can show that nodes have left before corosync has recalculated quorum. Wait for the membership change to end,
   // or a node that is about to lose quorum would report the others as vanished.
   const isSettled = sync === "none" && !isGathering && connection.kind === "answering";
@@ -61,13 +52,9 @@ function addVanishedPeer(peers: readonly PeerNode[], change: Change): readonly P
   return [...others, { nodeId, nodeName }].sort((a, b) => a.nodeId - b.nodeId);
 }
 
-function updateStoppedIds(
-  nodeIds: readonly number[],
-  change: Change,
-  { isTokenWatched }: NodeDepartures,
-): readonly number[] {
+function updateStoppedIds(nodeIds: readonly number[], change: Change): readonly number[] {
   if (change.kind !== "node-left" && change.kind !== "node-joined") return nodeIds;
   const others = nodeIds.filter((nodeId) => nodeId !== change.nodeId);
   const isStopped = change.kind === "node-left" && change.isTokenLost === false;
-  return isStopped && isTokenWatched ? [...others, change.nodeId] : others;
+  return isStopped ? [...others, change.nodeId] : others;
 }

@@ -16,7 +16,7 @@ import { applyConfig, configChanges } from "./node-list.ts";
 import { applyPoll } from "./poll.ts";
 import { applyEventToRing } from "./ring.ts";
 import { emptyCorosyncProcessState, type State, type StateTransition } from "./state.ts";
-import { type TokenTrackingState, initialTokenState } from "../ring/token.ts";
+import { initialTokenState } from "../ring/token.ts";
 
 export function applyCorosyncEvent(before: State, event: CorosyncEvent): StateTransition {
   const ring = applyEventToRing(before, stateAfterEvent(before, event), event);
@@ -90,7 +90,7 @@ function stateAfterEvent(state: State, event: CorosyncEvent): State {
       const wasConnected = ["answering", "timeout"].includes(state.connection.kind);
       const reason = isUnprovided ? "NO_PROVIDER" : code;
       // A boot removes the PID file too, so its absence shows a clean stop only if corosync has run since then.
-      const isStopped = state.life !== undefined && event.hasPidFile !== true;
+      const isStopped = state.life !== undefined && event.hasPidFile === false;
       return {
         ...state,
         isLost,
@@ -209,7 +209,7 @@ function memberChanges(before: State, after: State, event: CorosyncEvent): reado
   const isWatched = isCorosyncAnswering(before, at);
   const ring = isWatched ? ringIdOfEvent(event) : undefined;
   const seen = { at, ...(isWatched ? ring : { since: before.countedUntil }) };
-  const token = tokenStateWhenNodeLeft(before.token, after.token, isWatched);
+  const token = tokenStateWhenNodeLeft(before, after, isWatched);
   const changes = [
     ...from
       .filter((nodeId) => !to.includes(nodeId))
@@ -240,13 +240,11 @@ function ringIdOfEvent(event: CorosyncEvent): { readonly ringId: string } | unde
 }
 
 /** Decides `isTokenLost` for `node-left` events, which tells a failure from a clean stop. Nothing else decides that. */
-function tokenStateWhenNodeLeft(
-  before: TokenTrackingState,
-  after: TokenTrackingState,
-  isWatched: boolean,
-): { readonly isTokenLost?: boolean } {
-  if (after.endedLoss !== undefined) return { isTokenLost: true };
-  const wasCirculating = isWatched && before.sample !== undefined && before.awayMs === 0;
+function tokenStateWhenNodeLeft(before: State, after: State, isWatched: boolean): { readonly isTokenLost?: boolean } {
+  if (after.token.endedLoss !== undefined) return { isTokenLost: true };
+  // During a long sync the token is not sampled, so a node that fails then would look like one that was stopped.
+  const isSampled = isWatched && !before.isCmapSilent && before.token.sample !== undefined;
+  const wasCirculating = isSampled && before.token.awayMs === 0;
   return wasCirculating ? { isTokenLost: false } : {};
 }
 
