@@ -3,6 +3,7 @@ import { type VotequorumFlag, hasFlag } from "../state/quorum/flags.ts";
 import { configuredVotes } from "../state/quorum/margin.ts";
 import type { ScrapeSnapshot, MetricSection } from "./section.ts";
 import { countMissingVoters } from "../state/verdict/voters.ts";
+import { isRetransmitStorm } from "../state/ring/degradation.ts";
 
 /** The flags that `votequorum_flag` exports. The other flags of votequorum have metrics of their own. */
 const votequorumOptionFlags = [
@@ -19,7 +20,7 @@ const FIRST_CMAP_READ_SECONDS = 3;
 export const quorumSection: MetricSection = {
   title: "Quorum and votes",
   absent:
-    "While `votequorum_up` is 0, all others are absent. `votequorum_sync_in_progress` can also be absent for up to 3 s after connecting.",
+    "While `votequorum_up` is 0, all others are absent. `votequorum_sync_in_progress` can also be absent for up to 3 s after connecting. It and `votequorum_sync_blocked_seconds` are absent while messages do not get through, if the exporter has seen no membership change since it connected.",
   metrics: {
     votequorum_up: {
       help: "Whether corosync answered within the last poll interval plus timeout (votequorum_getinfo).",
@@ -89,8 +90,7 @@ export const quorumSection: MetricSection = {
     },
     votequorum_sync_blocked_seconds: {
       help: "How long cluster membership has been stuck, which blocks services; 0 during a normal membership change (node list and quorum callbacks, stats.srp.gather_entered).",
-      read: ({ quorum, at: { monotonicMs } }) =>
-        quorum && (monotonicMs - (quorum.blockedSince?.monotonicMs ?? monotonicMs)) / 1e3,
+      read: blockedSeconds,
     },
   },
 };
@@ -99,8 +99,28 @@ export const quorumSection: MetricSection = {
  * Returns undefined just after connecting, until cmap answers or times out, because no callback announces a sync that
  * began earlier.
  */
-function isSyncing({ quorum, config }: ScrapeSnapshot): boolean | undefined {
-  if (quorum === undefined) return undefined;
+function isSyncing(scrape: ScrapeSnapshot): boolean | undefined {
+  const { quorum, config } = scrape;
+  if (quorum === undefined || mayHideStuckSync(scrape)) return undefined;
   const awaitsCmap = config === undefined && quorum.observedSeconds < FIRST_CMAP_READ_SECONDS;
   return awaitsCmap && !quorum.isSyncing ? undefined : quorum.isSyncing;
+}
+
+function blockedSeconds(scrape: ScrapeSnapshot): number | undefined {
+  const { quorum, at } = scrape;
+  if (quorum === undefined || mayHideStuckSync(scrape)) return undefined;
+  return (at.monotonicMs - (quorum.blockedSince ?? at).monotonicMs) / 1e3;
+}
+
+/**
+ * A sync cannot end while a member gets no messages. If it began before the exporter connected, corosync shows nothing of
+ * it but the retransmits.
+ */
+function mayHideStuckSync({ state, quorum, at }: ScrapeSnapshot): boolean {
+  return (
+    quorum?.isSyncing === false &&
+    quorum.blockedSince === undefined &&
+    !state.hasSeenSyncEnd &&
+    isRetransmitStorm(state, at)
+  );
 }

@@ -52,6 +52,7 @@ function stateAfterEvent(state: State, event: CorosyncEvent): State {
         hadPidFile: event.hasPidFile === true,
         connection: { kind: "connected" },
         sync: "none",
+        hasSeenSyncEnd: false,
       };
     case "quorum":
       if (event.isProvisional === true) return { ...state, isUndeclared: true };
@@ -60,6 +61,7 @@ function stateAfterEvent(state: State, event: CorosyncEvent): State {
         isUndeclared: false,
         known: { ...state.known, quorate: event.quorate, ...(event.quorate && { hadQuorum: true }) },
         sync: "ended",
+        hasSeenSyncEnd: state.connection.kind !== "connected",
         calledBackAt: at,
         isGathering: false,
       };

@@ -100,6 +100,11 @@ export interface State extends CorosyncProcessState, StateOptions {
   readonly polledAt: Instant | undefined;
   /** A sync runs from the node list callback to the quorum callback. The next poll has the new votes. */
   readonly sync: "none" | "running" | "ended";
+  /**
+   * Whether corosync has ended a sync or changed quorum since the exporter connected. Until then, a sync may be running
+   * that began earlier, because no callback announces it again.
+   */
+  readonly hasSeenSyncEnd: boolean;
   /** Time of the last node list or quorum callback. */
   readonly calledBackAt: Instant;
 
@@ -169,6 +174,7 @@ export function initialState(now: Instant, options: StateOptions): State {
     connectedAt: now,
     polledAt: undefined,
     sync: "none",
+    hasSeenSyncEnd: false,
     calledBackAt: now,
     config: undefined,
     configAt: undefined,
