@@ -1,4 +1,5 @@
 // What `status --cluster` prints below its first line.
+import { problemsNotInFindings } from "../api/health.ts";
 import type { StatusDocument } from "../api/status.ts";
 import type { ClusterState } from "./cluster/compare-views.ts";
 import { conclusionText, explainUnreadableCorosync } from "./cluster/compare.ts";
@@ -24,12 +25,20 @@ export function clusterDetailLines({ first, nodes, state, hostChecks }: ClusterD
     ...conclusionNotes(state),
     ...hostChecks.map(({ text }) => `On ${reportingNodeName(first)}: ${text}`),
     ...explainUnreadableCorosync(nodes),
+    ...exporterProblemNotes(nodes),
   ];
   if (nodes.length === 0 && first.up) notes.push(`On ${reportingNodeName(first)}: ${first.summary}.`);
   return [
     ...formatBullets([...notes, ...formatFindingNotes(state.findings, notes), ...explainFailures(nodes)]),
     ...(nodes.length === 0 ? [] : ["", ...formatTable(nodeRows(nodes))]),
   ];
+}
+
+/** What is wrong with the exporters and has no finding, such as a journal that cannot be written. */
+function exporterProblemNotes(nodes: readonly NodeStatusResult[]): readonly string[] {
+  return nodes.flatMap(({ name, status }) =>
+    (status ? problemsNotInFindings(status) : []).map((problem) => `On ${name}: ${problem}`),
+  );
 }
 
 function conclusionNotes({ headline, conclusions }: ClusterState): readonly string[] {
