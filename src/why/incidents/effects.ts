@@ -10,7 +10,7 @@ import {
 import type { Fault } from "../causes/fault.ts";
 import { earliestStartMs, periodLengthMs, maxOf, minOf, nodesOf, type Period, sortByStart } from "../periods.ts";
 import type { NodeId } from "../records.ts";
-import { hadQuorum, undatedPausesIn } from "../timeline/lookups.ts";
+import { hadQuorum, undatedPausesIn, withoutLaterNodes } from "../timeline/lookups.ts";
 import { wasStartRecorded, wasStartRecordedBy, type LossPeriod } from "../timeline/losses.ts";
 import { type Downtime, hasKnownTime, isHangOrPause, isHostReboot, type Timeline } from "../timeline/timeline.ts";
 import { QUORUM_LAG_MS, RECORDING_LAG_MS, CROSS_NODE_SKEW_MS } from "../tolerances.ts";
@@ -149,15 +149,18 @@ function endedWithDeviceVote({ nodes, endMs }: LossPeriod, { qdeviceLosses }: Ti
 }
 
 /** Finds the periods in which corosync ran on no node: from when the last node went down until the first is up again. */
-function findAllNodesDownPeriods({ downtimes, answering }: Timeline): readonly Downtime[] {
+function findAllNodesDownPeriods(timeline: Timeline): readonly Downtime[] {
+  const { downtimes, answering } = timeline;
   const isDown = (downtime: Downtime) => hasKnownTime(downtime) && !isHangOrPause(downtime);
   return downtimes.all.filter(isDown).flatMap((downtime) => {
     const atMs = certainlyDownSinceMs(downtime);
+    const nodes = withoutLaterNodes(timeline, answering, atMs);
+    if (!nodes.includes(downtime.node)) return [];
     const down = downtimes
       .during(atMs, atMs)
-      .filter((each) => isDown(each) && certainlyDownSinceMs(each) <= atMs)
+      .filter((each) => nodes.includes(each.node) && isDown(each) && certainlyDownSinceMs(each) <= atMs)
       .filter(({ kind, endMs }) => kind !== "ended" || endMs > atMs + EXPORTER_RECONNECT_DELAY_MS);
-    if (nodesOf(down).length < answering.length) return [];
+    if (nodesOf(down).length < nodes.length) return [];
     return { ...downtime, endMs: minOf(down, ({ endMs }) => endMs) };
   });
 }

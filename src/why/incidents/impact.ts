@@ -3,7 +3,7 @@ import { type Group, groupBy } from "../../groups.ts";
 import type { Fault } from "../causes/fault.ts";
 import { earliestStartMs, latestEndMs, periodLengthMs, maxOf, nodesOf, type Period } from "../periods.ts";
 import type { NodeId } from "../records.ts";
-import { hadQuorum, runStateOf } from "../timeline/lookups.ts";
+import { configuredNodesAt, hadQuorum, runStateOf, withoutLaterNodes } from "../timeline/lookups.ts";
 import { wasStartRecorded, wasStartRecordedBy } from "../timeline/losses.ts";
 import { isHangOrPause, isHostReboot, type Timeline } from "../timeline/timeline.ts";
 import { QUORUM_LAG_MS, RECORDING_LAG_MS } from "../tolerances.ts";
@@ -49,10 +49,12 @@ const SAME_QUORUM_LOSS_WINDOW_MS = 18_000;
 const JOIN_AFTER_BOOT_MS = 60_000;
 
 export function worstImpact(faults: Group<Fault>, effects: FaultEffects, isKept: boolean, timeline: Timeline): Impact {
-  const { nodeIds, answering, gaps } = timeline;
+  const { gaps } = timeline;
   const { splitBrains, blackouts, moves, quorumLosses } = effects;
-  const areAll = (nodes: readonly NodeId[]) => nodeIds.every((node) => nodes.includes(node));
-  const isAllDown = blackouts.length > 0 && areAll(answering);
+  const areAll = (nodes: readonly NodeId[], periods: readonly Period[]) =>
+    configuredNodesAt(timeline, earliestStartMs(periods)).every((node) => nodes.includes(node));
+  const down = blackouts.length > 0 ? withoutLaterNodes(timeline, timeline.answering, earliestStartMs(blackouts)) : [];
+  const isAllDown = down.length > 0 && areAll(down, blackouts);
   // Two nodes that fence each other had a split brain first, but that both were down matters more.
   if (splitBrains.some(({ reset }) => !isAllDown || reset.length === 0)) {
     return {
@@ -72,7 +74,7 @@ export function worstImpact(faults: Group<Fault>, effects: FaultEffects, isKept:
   if (quorumLosses.length > 0)
     return {
       kind: "quorum-lost",
-      isEverywhere: areAll(nodesOf(quorumLosses)),
+      isEverywhere: areAll(nodesOf(quorumLosses), quorumLosses),
       wasNoneLeft: wereAllNodesWithoutQuorum(
         maxOf(quorumLosses, ({ startMs }) => startMs),
         timeline,
@@ -80,7 +82,7 @@ export function worstImpact(faults: Group<Fault>, effects: FaultEffects, isKept:
       isEndObserved: !quorumLosses.some(endsAfterGap),
     };
   if (isKept) return { kind: "quorum-kept" };
-  return { kind: "unknown", down: blackouts.length > 0 ? answering : [], wait: findWaitForQuorum(faults, timeline) };
+  return { kind: "unknown", down, wait: findWaitForQuorum(faults, timeline) };
 }
 
 /** Finds the nodes that have started without quorum and still lack it, unless these faults are over. */
@@ -149,7 +151,8 @@ function hasProvablyKeptQuorum(node: NodeId, fromMs: number, untilMs: number, ti
 }
 
 /** Whether the journal of each node shows that it was down or without quorum. */
-function wereAllNodesWithoutQuorum(atMs: number, { nodeIds, downtimes, quorumLosses }: Timeline): boolean {
+function wereAllNodesWithoutQuorum(atMs: number, timeline: Timeline): boolean {
+  const { downtimes, quorumLosses } = timeline;
   const without = nodesOf([...quorumLosses.during(atMs, atMs), ...downtimes.during(atMs, atMs)]);
-  return nodeIds.every((node) => without.includes(node));
+  return configuredNodesAt(timeline, atMs).every((node) => without.includes(node));
 }

@@ -40,6 +40,7 @@ export function buildTimeline(cluster: ClusterRecords): Timeline {
   return {
     nodeIds: cluster.nodeIds,
     answering: [...cluster.records.keys()],
+    addedAtMs: firstAdditionTimes(entries),
     recordingDowntimes: nodesWithEventKind("exporter-started", entries),
     recordingStarts: nodesWithEventKind("observation-started", entries),
     notStarted: [...cluster.records].flatMap(([node, { isNotStarted }]) => (isNotStarted ? node : [])),
@@ -79,6 +80,15 @@ function isStallOfFrozenNode({ nodes, startMs, endMs }: TokenStall, downtimes: P
 
 function nodesWithEventKind(kind: AnalyzedEventKind, entries: readonly JournalEntry[]): ReadonlySet<NodeId> {
   return new Set(entries.filter(({ event }) => event.kind === kind).map(({ by }) => by));
+}
+
+/** A node that was off at the time records an addition only at its next start, so the earliest record counts. */
+function firstAdditionTimes(entries: readonly JournalEntry[]): ReadonlyMap<NodeId, number> {
+  const times = new Map<NodeId, number>();
+  for (const { event, atMs } of entries) {
+    if (event.kind === "node-added") times.set(event.nodeId, Math.min(atMs, times.get(event.nodeId) ?? Infinity));
+  }
+  return times;
 }
 
 function findSeparations(

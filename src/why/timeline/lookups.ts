@@ -1,4 +1,5 @@
 // Queries on the timeline about a node or a pair of nodes, each for one moment or for the range `fromMs` to `untilMs`.
+import { CMAP_INTERVAL_MS } from "../../state/cmap/cmap-stats.ts";
 import type { ClockPause } from "../clocks/pauses.ts";
 import { involvesAllNodes, latestEndMs, type Period } from "../periods.ts";
 import type { NodeId } from "../records.ts";
@@ -7,14 +8,30 @@ import type { LossPeriod } from "./losses.ts";
 import type { Downtime, Timeline } from "./timeline.ts";
 
 type RunState =
-  /** The node's journal covers all of the time, and has no downtime in it. */
+  /** The node's journal covers all of the time that was asked about, and shows that corosync ran throughout. */
   | "ran"
-  /** The node's journal has a downtime in some of the time. */
+  /** The node's journal shows that corosync was stopped, hung or paused for at least a part of the time. */
   | "down"
+  /** The node's journal was not read, or does not cover all of the time. */
   | "unknown";
 
 /** systemd stops the exporter within this time after corosync, unless another unit holds the shutdown up. */
 const MAX_EXIT_TO_SHUTDOWN_MS = 8_000;
+/** A reload takes effect at once, but the exporter records a new node only when it next reads the node list. */
+const NODE_LIST_LAG_MS = 2 * CMAP_INTERVAL_MS;
+
+/** Leaves out the nodes that were added to the cluster only after this time. */
+export function withoutLaterNodes({ addedAtMs }: Timeline, nodes: readonly NodeId[], atMs: number): readonly NodeId[] {
+  return nodes.filter((node) => (addedAtMs.get(node) ?? -Infinity) <= atMs + NODE_LIST_LAG_MS);
+}
+
+/** The nodes that were configured at this time, including those that have been removed since. */
+export function configuredNodesAt(timeline: Timeline, atMs: number): readonly NodeId[] {
+  const removedLater = timeline.configChanges.all
+    .filter(({ edit, startMs }) => edit.subject === "node" && edit.action === "removed" && startMs > atMs)
+    .flatMap(({ edit }) => edit.nodeId ?? []);
+  return [...withoutLaterNodes(timeline, timeline.nodeIds, atMs), ...removedLater];
+}
 
 /** Whether corosync ran on a node, by that node's own journal. */
 export function runStateOf(

@@ -15,6 +15,8 @@ export interface Timeline {
   readonly nodeIds: readonly NodeId[];
   /** The nodes whose journal was read. */
   readonly answering: readonly NodeId[];
+  /** When each node was first recorded as a new entry of the node list. Nodes that were there all along are missing. */
+  readonly addedAtMs: ReadonlyMap<NodeId, number>;
   /** The answering nodes whose exporter is new enough to record boots and pauses. */
   readonly recordingDowntimes: ReadonlySet<NodeId>;
   /** The nodes whose exporter is new enough to record when it has reached corosync. */
