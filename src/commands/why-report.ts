@@ -20,8 +20,8 @@ interface WhyReport {
   readonly main: Incident | undefined;
   readonly journals: ClusterJournals;
   readonly log: LogFacts;
-  /** Why corosync does not answer now, on the nodes that were asked about. */
-  readonly downReasons: readonly string[];
+  /** What is wrong now on the nodes that were asked about, apart from what the incidents say. */
+  readonly present: readonly string[];
   readonly manager: ClusterManager;
   readonly nameOf: NodeNameLookup;
   /** A split brain that the exporters show now. The journals lack one whose sides have started apart. */
@@ -31,19 +31,16 @@ interface WhyReport {
 const MAX_OTHER_INCIDENTS = 10;
 
 export function reportLines(report: WhyReport): readonly string[] {
-  const { main, journals, log, downReasons, splitBrain } = report;
+  const { main, journals, log, present, splitBrain } = report;
+  const others = otherIncidentLines(report);
   return [
     ...(splitBrain ? [...wrapParagraph("", conclusionText(splitBrain)), ""] : []),
     ...(main ? incidentDetailLines(main, report) : noIncidentsLines(report)),
-    ...labelledParagraphs("Now", downReasons),
     ...labelledParagraphs("Unknown", explainFailures(journals.unread)),
-    ...labelledParagraphs("Note", [
-      ...log.notes,
-      ...journalAndClockNotes(report),
-      ...unexplainedNoQuorumNotes(report),
-      ...assumedTimeoutNotes(report),
-    ]),
-    ...otherIncidentLines(report),
+    ...labelledParagraphs("Note", [...log.notes, ...journalAndClockNotes(report), ...assumedTimeoutNotes(report)]),
+    ...others,
+    ...(others.length > 0 && present.length > 0 ? [""] : []),
+    ...labelledParagraphs("Now", present),
   ];
 }
 
@@ -114,22 +111,6 @@ function journalAndClockNotes({ journals, nameOf }: WhyReport): readonly string[
       `The oldest events of ${listText(short)} are missing: the journal is full, or could not be read completely.`,
     );
   return notes;
-}
-
-/**
- * Adds a note for nodes that lack quorum now, but appear in no ongoing incident. A node that has had no quorum since
- * corosync started has never recorded a loss.
- */
-function unexplainedNoQuorumNotes({ journals, incidents, question, nameOf }: WhyReport): readonly string[] {
-  const explained = incidents
-    .filter(({ endMs }) => endMs === Infinity)
-    .flatMap(({ quorumLost, faults }) => [...quorumLost, ...faults.flatMap(({ nodes }) => nodes)]);
-  const names = [...journals.cluster.records]
-    .filter(([node]) => question.nodes.length === 0 || question.nodes.includes(node))
-    .filter(([node, { view }]) => view?.isQuorate === false && !explained.includes(node))
-    .map(([node]) => nameOf(node));
-  if (names.length === 0) return [];
-  return [`Quorum is not confirmed on ${listText(names)} right now: run "votequorum-exporter status --cluster".`];
 }
 
 function assumedTimeoutNotes({ main, journals }: WhyReport): readonly string[] {

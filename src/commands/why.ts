@@ -14,12 +14,13 @@ import { createNodeLabelLookup, createNodeNameLookup } from "../why/names.ts";
 import type { NodeId } from "../why/records.ts";
 import { mainIncident, selectIncidents } from "../why/incidents/selection.ts";
 import type { Command } from "../runtime/command.ts";
-import { explainUnreadableCorosync, type NodeStatus } from "./cluster/compare.ts";
+import type { NodeStatus } from "./cluster/compare.ts";
 import { clusterRunbook } from "./cluster/runbook.ts";
 import { detectSplitBrain } from "./cluster/split-brain.ts";
 import { installedClusterManager } from "./doctor/cluster-manager.ts";
 import { runbookLines } from "./help/manual.ts";
 import { readLogFacts } from "./why-log.ts";
+import { presentStateNotes } from "./why-now.ts";
 import { debugLines, reportLines } from "./why-report.ts";
 
 export const command: Command<"why"> = {
@@ -66,10 +67,9 @@ export const command: Command<"why"> = {
         ? await readLogFacts(main, { localNodeId, answers, cluster, env })
         : { facts: [], notes: [] };
     const manager = exporter.isLocal ? await installedClusterManager() : "unknown";
-    const asked = answers.filter(({ nodeId }) => nodes.length === 0 || nodes.includes(nodeId));
-    const downReasons = explainUnreadableCorosync(asked);
+    const present = presentStateNotes(answers, nodes, incidents);
     const splitBrain = detectSplitBrain(answers);
-    const report = { question, incidents, main, journals, log, downReasons, splitBrain, manager, nameOf };
+    const report = { question, incidents, main, journals, log, present, splitBrain, manager, nameOf };
     reportLines(report).forEach(print);
     if (line.flags.debug) debugLines(report).forEach(print);
     runbookLines(clusterRunbook(answers, exporter.status)).forEach(print);

@@ -6,6 +6,7 @@ import { test } from "node:test";
 import * as v from "valibot";
 import { incidentsSchema } from "../../src/api/incidents.ts";
 import { installedClusterManager } from "../../src/commands/doctor/cluster-manager.ts";
+import { statusOf } from "../commands/cluster/statuses.ts";
 import { type StandIn, why } from "./exporters.ts";
 import { absence, before, cutOff, ended, type Lines, merged, recorded, START_MS, timeOf, totemOf } from "./journals.ts";
 
@@ -96,8 +97,21 @@ test("with empty journals, why says that nothing is recorded", async () => {
 });
 
 test("a node that reports no quorum state is pointed out, even if the journals are empty", async () => {
-  const { prose } = await why([old(), { ...old(), status: { quorum: null } }]);
-  assert.match(prose, /Quorum is not confirmed on n2 right now/);
+  const { prose } = await why([old(), { ...old(), status: { quorum: null, summary: "corosync is starting" } }]);
+  assert.match(prose, /Now On n2: corosync is starting\.$/);
+});
+
+test("why ends with what status finds wrong, unless an incident that is not over has named it", async () => {
+  const finding = (code: string, message: string) => ({ code, severity: "warning", message, nextSteps: [] }) as const;
+  const findings = [finding("qdevice-not-voting", "No vote."), finding("no-margin", "No margin.")];
+  const neverVoted = await why([{ ...current(), status: { findings } }, current(), current()]);
+  assert.match(neverVoted.prose, /Now On n1: No vote\.$/);
+  const quorum = { ...(statusOf(1).quorum ?? assert.fail()), qdevice: { votes: 1, voting: false } };
+  const stopped = { ...current([[100, "qdevice-vote-lost"]]), status: { findings, quorum } };
+  const recordedLoss = await why([stopped, current(), current()]);
+  assert.match(recordedLoss.prose, /quorum device/);
+  assert.doesNotMatch(recordedLoss.prose, /Now/);
+  assert.doesNotMatch((await why([current(left), current(left), current(isolated)])).prose, /Now/);
 });
 
 test("--json keeps the fields of version 0.1.0, and uses the timeouts from the only exporter that reports them", async () => {
