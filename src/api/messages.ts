@@ -5,6 +5,8 @@ import { countSchema, described, type Parsed } from "./schema.ts";
 /** The maximum length of each list in a message log: several times the number of nodes in the largest cluster. */
 export const MAX_MESSAGE_LOG_ENTRIES = 256;
 
+export const MAX_PERIODS_APART = 16;
+
 /** corosync supports no more nodes than this. */
 const MAX_INVOLVED_NODES = 384;
 
@@ -105,16 +107,36 @@ export const messageLogSchema = v.object({
   ),
 });
 
+const periodApartSchema = v.object({
+  members: described(
+    "The node IDs of the partition.",
+    v.pipe(v.array(countSchema), v.minLength(1), v.maxLength(MAX_INVOLVED_NODES)),
+  ),
+  fromMs: relativeTimeMsSchema,
+  untilMs: relativeTimeMsSchema,
+  followsFailure: described("Whether a missing node had left without a clean stop, or quorum was forced.", v.boolean()),
+  isRestored: described("Whether an earlier process of the exporter has recorded it.", v.boolean()),
+});
+
+export const periodsApartSchema = v.exactOptional(
+  described(
+    "When the cluster lately worked on this node while other nodes were missing.",
+    v.pipe(v.array(periodApartSchema), v.maxLength(MAX_PERIODS_APART)),
+  ),
+);
+
 const receiverReportSchema = v.object({
   receiver: described("The same on all nodes with the same URL.", v.string()),
   sending: described("The topics of the messages that this node is about to send.", v.array(v.string())),
   ...messageLogSchema.entries,
+  periodsApart: periodsApartSchema,
 });
 
 /** One report for each receiver. */
 export const receiverReportsSchema = v.array(receiverReportSchema);
 
 export type TrackedProblem = Parsed<typeof problemSchema>;
+export type PeriodApart = Parsed<typeof periodApartSchema>;
 export type SentMessage = Parsed<typeof sentMessageSchema>;
 /** The log as peers and the journal get it. */
 export type ExportedMessageLog = Parsed<typeof messageLogSchema>;

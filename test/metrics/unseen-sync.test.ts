@@ -7,7 +7,10 @@ import { metricsOf } from "./metrics-of.ts";
 const END_MS = 30_000;
 
 /** The names of the metrics about a sync, after half a minute in which each second has this many retransmits. */
-async function syncMetricsAfter(first: readonly CorosyncEvent[], retransmitsPerSecond: number): Promise<readonly string[]> {
+async function syncMetricsAfter(
+  first: readonly CorosyncEvent[],
+  retransmitsPerSecond: number,
+): Promise<readonly string[]> {
   const events = [...first];
   for (let ms = 2_000; ms <= END_MS; ms += 2_000) {
     const { stats = assert.fail(), ...read } = cmap(ms);

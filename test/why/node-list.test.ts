@@ -9,7 +9,9 @@ const down: Lines = [
   [160, "corosync-back"],
 ];
 const added = (seconds: number): Lines => [[seconds, "node-added", { nodeName: "n3", isMember: true }]];
-const removed: Lines = [[900, "config-changed", { subject: "node", action: "removed", name: "n3", nodeId: 3, since: 895 }]];
+const removed: Lines = [
+  [900, "config-changed", { subject: "node", action: "removed", name: "n3", nodeId: 3, since: 895 }],
+];
 
 function impactOf(nodes: Nodes): string | undefined {
   return findIncidents(clusterOf(nodes, totemOf(3)))[0]?.impact.kind;

@@ -1,6 +1,13 @@
 // Delivers to one `--notify.url` the messages that messages/due.ts finds due, unless another node does.
-import { type TrackedProblem, type ReceiverReport, type MessageTopic, messageTopics } from "../../api/messages.ts";
+import {
+  type PeriodApart,
+  type TrackedProblem,
+  type ReceiverReport,
+  type MessageTopic,
+  messageTopics,
+} from "../../api/messages.ts";
 import type { NotifierConfig } from "../../config/receivers/notify-config.ts";
+import { addRestoredPeriods, noPeriodsApart, shiftPeriods, updatePeriodsApart } from "../messages/apart.ts";
 import { type DueMessage, dueMessage, isMessageStillAccurate } from "../messages/due.ts";
 import {
   mergeRestoredLog,
@@ -14,7 +21,7 @@ import {
 } from "../messages/log.ts";
 import { updateFailureStartTimes, noFailureStartTimes } from "../messages/onsets.ts";
 import { trackAbsences } from "../messages/problems.ts";
-import { restoreMessageLog, saveMessageLog } from "../messages/saved.ts";
+import { restoreMessageLog, restorePeriodsApart, saveMessageLog } from "../messages/saved.ts";
 import type { ClusterView } from "../messages/view.ts";
 import type { Warning } from "../messages/warnings.ts";
 import { type DueRequest, startDispatcher } from "./dispatcher.ts";
@@ -25,8 +32,12 @@ import { type PeerReportsFetcher, createSendLock, staggeredSendDelayMs } from ".
 
 /** A peer's answer is used for this long. If it has held back a message, that message is then tried again. */
 const PEER_ANSWER_TTL_MS = 10_000;
-/** How often to retry a recipient that the mail server has deferred. With greylisting, that lasts for some minutes. */
+/**
+ * A mail server can accept a mail for some recipients and tell the sender to try the others later, as greylisting does for
+ * some minutes. Those are tried again at this interval.
+ */
 const RETRY_DEFERRED_MS = 60_000;
+/** After this many attempts, or four hours, only an urgent mail is still tried for those recipients. */
 const MAX_DEFERRALS = 240;
 
 export interface NotifyReceiver extends ConfiguredReceiver<NotifierConfig>, Recorder<"messages"> {
@@ -46,6 +57,7 @@ export interface NotifyDeps extends ReceiverDeps {
 interface PeerAnswer {
   readonly askedAtMs: number;
   readonly problems: readonly TrackedProblem[];
+  readonly periodsApart: readonly PeriodApart[];
   readonly sending: readonly string[];
 }
 
@@ -72,6 +84,7 @@ export function startNotifyReceiver(config: NotifierConfig, deps: NotifyDeps): N
   const deferrals = new Map<MessageTopic, DeferredMail>();
   let log = emptyMessageLog;
   let onsets = noFailureStartTimes;
+  let apart = noPeriodsApart;
   let view: ClusterView | undefined;
   let warnings: readonly Warning[] = [];
   let streak: FailureStreak | undefined;
@@ -94,6 +107,7 @@ export function startNotifyReceiver(config: NotifierConfig, deps: NotifyDeps): N
       warnings,
       log,
       peerProblems: recent.flatMap(({ problems }) => problems),
+      periodsApart: [...apart.periods, ...recent.flatMap(({ periodsApart }) => periodsApart)],
       sending: [...sendLock.sending(), ...recent.flatMap(({ sending }) => sending)],
       nowMs: nowMs(),
     });
@@ -138,7 +152,8 @@ export function startNotifyReceiver(config: NotifierConfig, deps: NotifyDeps): N
     const report = reports?.find(({ receiver }) => receiver === endpoint.id());
     const theirs = importMessageLog(report ?? emptyMessageLog, askedAtMs);
     const sending = report?.sending ?? [];
-    answers.set(nodeId, { askedAtMs, problems: theirs.problems, sending });
+    const periodsApart = shiftPeriods(report?.periodsApart ?? [], askedAtMs);
+    answers.set(nodeId, { askedAtMs, problems: theirs.problems, periodsApart, sending });
     log = mergeMessageLog(log, theirs, nowMs());
     if (streak !== undefined && hasReceiverRecovered(streak, theirs.sent)) {
       streak = undefined;
@@ -213,16 +228,23 @@ export function startNotifyReceiver(config: NotifierConfig, deps: NotifyDeps): N
       warnings = latestWarnings;
       onsets = updateFailureStartTimes(onsets, view, nowMs());
       log = updateMessageLog(log, view, onsets, nowMs());
+      apart = updatePeriodsApart(apart, view, log, nowMs());
       // Read `url_file` again at each new problem, even if this node never sends: peers look up its log by the current
       // URL.
       if (log.problems.length > problemsBefore) void endpoint.reload();
       for (const [topic, { message }] of deferrals) if (!isMessageStillAccurate(message, log)) deferrals.delete(topic);
       dispatcher.wake();
     },
-    report: () => ({ receiver: endpoint.id(), sending: sendLock.sending(), ...exportMessageLog(log, nowMs()) }),
-    saved: () => saveMessageLog(log, now()),
+    report: () => ({
+      receiver: endpoint.id(),
+      sending: sendLock.sending(),
+      ...exportMessageLog(log, nowMs()),
+      ...(apart.periods.length > 0 && { periodsApart: shiftPeriods(apart.periods, -nowMs()) }),
+    }),
+    saved: () => saveMessageLog(log, now(), isClosed ? apart.periods : []),
     restore(saved) {
       log = mergeRestoredLog(log, restoreMessageLog(saved, now()));
+      apart = addRestoredPeriods(apart, restorePeriodsApart(saved, now()));
     },
     reload: endpoint.reload,
     status: () => ({ ...endpoint.status(), pending: due().length }),

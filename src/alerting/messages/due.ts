@@ -1,5 +1,13 @@
 // Decides which messages are due for a receiver. None is queued: each is written from what is true when it is sent.
-import type { MessageLog, TrackedProblem, ProblemKind, SentMessage, MessageTopic } from "../../api/messages.ts";
+import type {
+  MessageLog,
+  PeriodApart,
+  TrackedProblem,
+  ProblemKind,
+  SentMessage,
+  MessageTopic,
+} from "../../api/messages.ts";
+import { findPastSplitBrain } from "./apart.ts";
 import type { MessagePriority } from "./message.ts";
 import { FLAP_WINDOW_MS, isFlapping } from "../rules/flapping.ts";
 import { nextResendTimeMs } from "../rules/repeats.ts";
@@ -14,6 +22,8 @@ interface MessageInput {
   readonly log: MessageLog;
   /** The problems that other exporters have reported in their recent answers. */
   readonly peerProblems: readonly TrackedProblem[];
+  /** When the cluster worked on this node, or on one of those exporters' nodes, while others were missing. */
+  readonly periodsApart?: readonly PeriodApart[];
   /** The topics for which this node or another exporter is sending a message now. */
   readonly sending: readonly string[];
   readonly nowMs: number;
@@ -139,7 +149,7 @@ function flappingMessage(input: MessageInput): DueMessage | undefined {
 }
 
 function allClearMessage(input: MessageInput): DueMessage | undefined {
-  const { view, log, peerProblems, sending } = input;
+  const { view, log, peerProblems, periodsApart = [], sending } = input;
   if (!view.isSteady || view.forcedVotes !== undefined) return undefined;
   if (!log.problems.some(({ phase }) => phase === "over")) return undefined;
   // With two_node, send no all-clear while the other node is missing. Both sides of a split have quorum, so each would
@@ -157,7 +167,8 @@ function allClearMessage(input: MessageInput): DueMessage | undefined {
     phase === "over" && !lasting.some((each) => each.subject === subject);
   const own = log.problems.filter(isOver);
   if (own.length === 0) return undefined;
-  const over = known.filter(isOver);
+  const splitBrain = findPastSplitBrain(periodsApart, view, log);
+  const over = [...known, ...(splitBrain ? [splitBrain] : [])].filter(isOver);
   return {
     text: allClearText(over, lasting, view),
     priority: "normal",

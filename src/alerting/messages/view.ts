@@ -102,7 +102,7 @@ type ViewWithoutSymptoms = Omit<ClusterView, "symptoms">;
 const NOT_ANSWERING_AFTER_MS = 30_000;
 
 const VOTES_SUBJECT = { subject: "votes", name: "quorum" };
-const PARTITIONS_SUBJECT = { subject: "partitions", name: "the cluster" };
+export const PARTITIONS_SUBJECT = { subject: "partitions", name: "the cluster" };
 const MEMBERSHIP_SUBJECT = { subject: "membership", name: "cluster membership" };
 const QDEVICE_SUBJECT = { subject: "qdevice", name: "the quorum device" };
 
@@ -226,7 +226,7 @@ function unsafeQuorumSymptoms(view: ViewWithoutSymptoms, sources: ClusterViewSou
   return symptoms;
 }
 
-function subjectOfNode(nodeId: number): string {
+export function subjectOfNode(nodeId: number): string {
   return `node/${nodeId}`;
 }
 

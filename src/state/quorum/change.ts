@@ -49,7 +49,10 @@ export type ChangePayload =
   /** Follows `corosync-lost`, and says whether the PID file indicates a crash. A later `corosync-exited` overrides it. */
   | {
       readonly kind: "corosync-exited";
-      /** This is missing if it has become doubtful whether corosync crashed. */
+      /**
+       * True if the PID file stayed, and false if corosync removed it. It is missing if the file went only much later, which
+       * takes back an earlier "crashed": the stop may just have been slow.
+       */
       readonly hasCrashed?: boolean;
     }
   | { readonly kind: "corosync-back" }

@@ -72,8 +72,9 @@ function compareVotesWithConfig({ infos, config, isUnlisted }: State): ForcedVot
 
 function findLoweredExpectedVotes(own: NodeInfo, config: ClusterConfig): VotesDifference | undefined {
   const { expectedVotes, qdeviceVotes, flags } = own;
-  // corosync raises what was typed to the votes of the members and of the quorum device, even if those are not cast. The
-  // key keeps the number after the other nodes have joined again, when it no longer has an effect.
+  // `typed` is the number that was given to "corosync-quorumtool -e". corosync keeps it in cmap even after the other nodes
+  // have joined and raised the expected votes again, so it is in force only while those are no higher. They may exceed
+  // it by the votes of the quorum device, which corosync always adds, whether or not the device votes.
   const typed = typedExpectedVotes(config) ?? Infinity;
   const isTypedInForce = wereExpectedVotesTypedLower(config) && expectedVotes <= typed + qdeviceVotes;
   // A node that joins such a partition adopts its expected votes, although nothing was typed there.

@@ -67,6 +67,13 @@ function rowsFor({ name, nodes, mode }: SmallCluster): readonly Row[] {
     plain: [lost("node1"), ALL_BACK],
     three: [lost("node1"), ALL_BACK],
   }[name];
+  const shortSplit: Row = {
+    name: "short-split",
+    what: "the ring is cut for 40 s, and nobody is fenced",
+    steps: ["cut 2", "wait 40", "heal 2", CALM],
+    story: [afterCut, ALL_BACK],
+    lastBody: /had a split brain\.\nCheck the data/,
+  };
   return [
     {
       name: "cut",
@@ -94,6 +101,7 @@ function rowsFor({ name, nodes, mode }: SmallCluster): readonly Row[] {
       ],
       lastBody: /had a split brain/,
     },
+    ...(name === "two-node" ? [shortSplit] : []),
     {
       name: "power",
       what: "node2 loses power, and comes back",

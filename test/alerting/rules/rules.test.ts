@@ -8,6 +8,7 @@ import { currentQuorumState } from "../../../src/state/quorum/current.ts";
 import { flagBits } from "../../../src/state/quorum/flags.ts";
 import { disconnected, membership, poll, quorum } from "../../state/quorum/events.ts";
 import { ALL, scriptedNode } from "./scripted-node.ts";
+import { noPeersAfterReset } from "../../../src/alerting/rules/availability.ts";
 
 const VOTING = flagBits.qdevice_registered | flagBits.qdevice_cast_vote;
 
@@ -26,7 +27,7 @@ function startNode({ hasQdevice }: { readonly hasQdevice: boolean }) {
         ...node.evaluation(),
         externalLabels: {},
         splitBrainSides: undefined,
-        notStartedIds: [],
+        peersAfterReset: noPeersAfterReset,
         changes: [],
         state: node.state(),
         now: node.now(),

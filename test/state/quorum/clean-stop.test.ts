@@ -13,7 +13,10 @@ test("corosync counts as stopped only if its PID file was looked for and is gone
 
 test("how a node left is unknown if the token was not sampled meanwhile", () => {
   function isTokenLostAfter(...events: readonly CorosyncEvent[]): boolean | undefined {
-    const { changes } = run([cmap(1_100), tokenArrived(1_200, 1_100), ...events, ...membership(1_400, [1, 2])], healthy);
+    const { changes } = run(
+      [cmap(1_100), tokenArrived(1_200, 1_100), ...events, ...membership(1_400, [1, 2])],
+      healthy,
+    );
     return (changes.find((change) => change.kind === "node-left") ?? assert.fail()).isTokenLost;
   }
   assert.equal(isTokenLostAfter(), false);
