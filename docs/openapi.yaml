@@ -454,6 +454,11 @@ components:
                 type: array
                 items:
                   type: string
+              ageSeconds:
+                type: number
+                minimum: 0
+                maximum: 10000000000
+                description: "For a split brain: how long ago the other side was asked"
             required:
               - code
               - severity
@@ -804,6 +809,43 @@ components:
                 maxItems: 256
                 description: The last attempt for each message that the receiver may have stored without confirming it.
                 default: []
+              periodsApart:
+                type: array
+                items:
+                  type: object
+                  properties:
+                    members:
+                      type: array
+                      items:
+                        type: integer
+                        minimum: 0
+                      minItems: 1
+                      maxItems: 384
+                      description: The node IDs of the partition.
+                    fromMs:
+                      type: number
+                      minimum: -10000000000000
+                      maximum: 0
+                      description: Relative to this answer, so that clocks need not agree.
+                    untilMs:
+                      type: number
+                      minimum: -10000000000000
+                      maximum: 0
+                      description: Relative to this answer, so that clocks need not agree.
+                    followsFailure:
+                      type: boolean
+                      description: Whether a missing node had left without a clean stop, or quorum was forced.
+                    isRestored:
+                      type: boolean
+                      description: Whether an earlier process of the exporter has recorded it.
+                  required:
+                    - members
+                    - fromMs
+                    - untilMs
+                    - followsFailure
+                    - isRestored
+                maxItems: 16
+                description: When the cluster lately worked on this node while other nodes were missing.
             required:
               - receiver
               - sending
@@ -1141,6 +1183,43 @@ components:
                 maxItems: 256
                 description: The last attempt for each message that the receiver may have stored without confirming it.
                 default: []
+              periodsApart:
+                type: array
+                items:
+                  type: object
+                  properties:
+                    members:
+                      type: array
+                      items:
+                        type: integer
+                        minimum: 0
+                      minItems: 1
+                      maxItems: 384
+                      description: The node IDs of the partition.
+                    fromMs:
+                      type: number
+                      minimum: -10000000000000
+                      maximum: 0
+                      description: Relative to this answer, so that clocks need not agree.
+                    untilMs:
+                      type: number
+                      minimum: -10000000000000
+                      maximum: 0
+                      description: Relative to this answer, so that clocks need not agree.
+                    followsFailure:
+                      type: boolean
+                      description: Whether a missing node had left without a clean stop, or quorum was forced.
+                    isRestored:
+                      type: boolean
+                      description: Whether an earlier process of the exporter has recorded it.
+                  required:
+                    - members
+                    - fromMs
+                    - untilMs
+                    - followsFailure
+                    - isRestored
+                maxItems: 16
+                description: When the cluster lately worked on this node while other nodes were missing.
             required:
               - receiver
               - sending

@@ -30,7 +30,11 @@ const incidents: Readonly<Record<string, Incident>> = {
     rows: [cut, ["crash corosync", [2], 240, 270]],
     told: 1,
   },
-  "that cut, which ends with a clean reboot of one side": { mode: "two_node", rows: [cut, ["reboot", [2], 60, 90]], told: 1 },
+  "that cut, which ends with a clean reboot of one side": {
+    mode: "two_node",
+    rows: [cut, ["reboot", [2], 60, 90]],
+    told: 1,
+  },
   "that cut twice, each with its all-clear": { mode: "two_node", rows: [cut, ["cut", [2], 300, 350]], told: 2 },
   "quorum that is forced on both sides": { mode: "majority", rows: [cut, ["force quorum", [1, 2], 45, 80]], told: 1 },
   "quorum that is forced beside a majority": {
