@@ -98,14 +98,14 @@ test("with empty journals, why says that nothing is recorded", async () => {
 
 test("a node that reports no quorum state is pointed out, even if the journals are empty", async () => {
   const { prose } = await why([old(), { ...old(), status: { quorum: null, summary: "corosync is starting" } }]);
-  assert.match(prose, /Now On n2: corosync is starting\.$/);
+  assert.match(prose, /Now On n2: corosync is starting\./);
 });
 
 test("why ends with what status finds wrong, unless an incident that is not over has named it", async () => {
   const finding = (code: string, message: string) => ({ code, severity: "warning", message, nextSteps: [] }) as const;
   const findings = [finding("qdevice-not-voting", "No vote."), finding("no-margin", "No margin.")];
   const neverVoted = await why([{ ...current(), status: { findings } }, current(), current()]);
-  assert.match(neverVoted.prose, /Now On n1: No vote\.$/);
+  assert.match(neverVoted.prose, /Now On n1: No vote\. What to do/);
   const quorum = { ...(statusOf(1).quorum ?? assert.fail()), qdevice: { votes: 1, voting: false } };
   const stopped = { ...current([[100, "qdevice-vote-lost"]]), status: { findings, quorum } };
   const recordedLoss = await why([stopped, current(), current()]);

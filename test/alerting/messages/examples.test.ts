@@ -153,17 +153,17 @@ const examples: Readonly<Record<string, Example>> = {
   "with two_node, a split that fencing ends is not urgent": {
     history: { ...historyOf(2, ["cut", [1], 60, 400], ["reset", [1], 100, 400]), mode: "two_node" },
     route: "management network",
-    says: /^(?![^]*a split brain)[^]*both nodes are back/,
+    says: /^(?![^]*has a split brain)[^]*both nodes are back[^]*had a split brain/,
   },
   "a split brain is not over when the exporter of the other side stops answering": {
     history: { ...historyOf(2, ["cut", [1], 60, 1_500], ["stop exporter", [1], 300, 1_400]), mode: "two_node" },
     route: "management network",
     says: /^The cluster had a split brain\.$/m,
   },
-  "with two_node, two short cuts do not add up to a split brain": {
+  "with two_node, two short cuts do not add up to an urgent message, and the all-clear tells of the split brain": {
     history: { ...historyOf(2, ["cut", [1], 60, 110], ["cut", [1], 115, 165]), mode: "two_node" },
     route: "management network",
-    says: /^(?![^]*a split brain)[^]*both nodes are back/,
+    says: /^(?![^]*has a split brain)[^]*both nodes are back[^]*had a split brain/,
   },
   "with two_node, a fenced node that cannot ask the survivor does not say that the survivor was away": {
     history: { ...historyOf(2, ["cut", [2], 60, 200], ["reset", [2], 90, 200]), mode: "two_node" },
