@@ -6,6 +6,11 @@ WORKDIR /src
 COPY . .
 RUN npm run package
 
+# Only writes the packages out: docker build --target packages --output build/packages .
+FROM scratch AS packages
+COPY --from=build /src/build/packages/ /
+
+# The image comes last, which makes it the default target.
 FROM docker.io/library/debian:13-slim
 COPY --from=build /src/build/packages/*.deb /packages/
 RUN apt-get update \
