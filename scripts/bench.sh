@@ -5,6 +5,7 @@ set -eu
 cd "$(dirname "$0")/.."
 sh scripts/bootstrap.sh bench
 gcc -O2 -Wall -Wextra -o build/listener test/bench/listener.c -lvotequorum
+gcc -O2 -Wall -Wextra -o build/cpu-time test/bench/cpu-time.c
 # The environment that the packages give the exporter.
 eval "$(grep '^ *export' packaging/start.sh)"
 exec node --import tsx test/bench/main.ts "$@"

@@ -1,4 +1,5 @@
 // Shared by the parts of the benchmark.
+import { execFileSync } from "node:child_process";
 import { readdirSync, readFileSync } from "node:fs";
 import { run } from "../../lab/process.ts";
 import type { Service } from "../../lab/service.ts";
@@ -37,11 +38,16 @@ interface ThreadUsage {
   readonly wakeUps: number;
 }
 
+/** CPU time of the whole process, including the threads that have ended. */
+export function processMs({ pid }: Service): number {
+  return Number(execFileSync("build/cpu-time", [String(pid)], { encoding: "utf8" }));
+}
+
 /** Of all threads that it has now. */
-export function threadUsage({ pid }: Service): ThreadUsage {
+export function countWakeUps({ pid }: Service): number {
   return readdirSync(`/proc/${pid}/task`)
-    .map((thread) => usageOf(`/proc/${pid}/task/${thread}`))
-    .reduce((a, b) => ({ ms: a.ms + b.ms, wakeUps: a.wakeUps + b.wakeUps }));
+    .map((thread) => usageOf(`/proc/${pid}/task/${thread}`).wakeUps)
+    .reduce((a, b) => a + b);
 }
 
 export function mainThreadMs({ pid }: Service): number {

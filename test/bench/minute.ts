@@ -9,12 +9,31 @@ import { type ExporterOptions, startExporter } from "../../lab/exporter.ts";
 import type { LaunchOptions } from "../../lab/launcher.ts";
 import { requestsPerSecond } from "../../lab/usage.ts";
 import { secure, SECURED_FLAG } from "../alerting/messages/secure.ts";
-import { childrenMs, mainThreadMs, privateMiB, quantile, type Row, type Section, threadUsage } from "./measure.ts";
+import {
+  childrenMs,
+  countWakeUps,
+  mainThreadMs,
+  privateMiB,
+  processMs,
+  quantile,
+  residentMiB,
+  type Row,
+  type Section,
+} from "./measure.ts";
+import { startUsualReceivers } from "./receivers.ts";
 import { startHaClusterExporter, type Target } from "./targets.ts";
 
 interface Contender {
   readonly name: string;
-  readonly start: (node: ClusterNode, access: ExporterOptions) => Promise<Target>;
+  readonly start: (node: ClusterNode, access: ExporterOptions, flags: readonly string[]) => Promise<Target>;
+}
+
+interface Setup {
+  readonly nodes: number;
+  /** Whether all exporters have TLS and a password. */
+  readonly isSecured?: boolean;
+  /** Whether this exporter has ntfy, an Alertmanager and a heartbeat. */
+  readonly hasReceivers?: boolean;
 }
 
 /** Times are in milliseconds a minute. */
@@ -26,6 +45,7 @@ interface Costs {
   readonly requestsPerSecond: number;
   readonly scrapeMs: number;
   readonly privateMiB: number;
+  readonly residentMiB: number;
 }
 
 const SCRAPE_INTERVAL_MS = 15_000;
@@ -47,15 +67,21 @@ const HEAD = [
   "requests/s",
   "scrape, ms",
   "private MiB",
+  "resident MiB",
 ];
 
 /** @param otherLauncher the start.sh of another version, to be measured as well */
 export async function measureMinute(otherLauncher?: string): Promise<Section> {
   const contenders = contendersWith(otherLauncher);
+  const small = await Promise.all([
+    measureCluster({ nodes: 3 }, contenders),
+    measureCluster({ nodes: 3, hasReceivers: true }, contenders),
+  ]);
+  const large = await measureCluster({ nodes: 32 }, contenders);
   return {
     title: "A minute",
-    text: "CPU time in a quiet minute, with default timeouts and a scrape every 15 s. 600 ms are 1% of a core. 3 nodes have one link, 32 have two. Each exporter runs on a node of its own, and is measured with its child processes for 90 s after a warm-up. corosync's time is what its main thread uses more than without the exporter, or 0 if that is lost in the noise. Requests count on lasting connections only.",
-    table: [HEAD, ...(await measureCluster(3, contenders)), ...(await measureCluster(32, contenders))],
+    text: "CPU time in a quiet minute, with default timeouts and a scrape every 15 s. 600 ms are 1% of a core. 3 nodes have one link, 32 have two. The receivers are ntfy and a heartbeat over HTTPS, and an Alertmanager. Each exporter runs on a node of its own, and is measured with all its threads and child processes for 90 s after a warm-up. corosync's time is what its main thread uses more than without the exporter, or 0 if that is lost in the noise. Requests count on lasting connections only. Private memory belongs to the process alone. Resident memory, which `top` shows, also counts the code of Node.js, which all Node.js processes of a host share.",
+    table: [HEAD, ...small.flat(), ...large],
   };
 }
 
@@ -63,7 +89,7 @@ export async function measureSecuredMinute(otherLauncher?: string): Promise<Sect
   return {
     title: "A minute with TLS",
     text: "That minute with TLS and a password for all exporters.",
-    table: [HEAD, ...(await measureCluster(3, contendersWith(otherLauncher), true))],
+    table: [HEAD, ...(await measureCluster({ nodes: 3, isSecured: true }, contendersWith(otherLauncher)))],
   };
 }
 
@@ -78,36 +104,38 @@ function contendersWith(launcher: string | undefined): readonly Contender[] {
   ];
 }
 
-function exporter(name: string, options: LaunchOptions, flags: readonly string[] = []): Contender {
+function exporter(name: string, options: LaunchOptions, ownFlags: readonly string[] = []): Contender {
   // Under systemd it also reports that it is alive. Nothing has to listen for that work to be done.
   const env = { NOTIFY_SOCKET: "/run/notify" };
   return {
     name,
-    start: (node, access) =>
-      startExporter(node, access.tls ? [...flags, SECURED_FLAG] : flags, { ...options, ...access, env }),
+    start: (node, access, flags) =>
+      startExporter(node, [...ownFlags, ...flags], { ...options, ...access, env: { ...access.env, ...env } }),
   };
 }
 
 /** Totals are relative to the first contender. */
 async function measureCluster(
-  nodes: number,
+  { nodes, isSecured = false, hasReceivers = false }: Setup,
   contenders: readonly Contender[],
-  isSecured = false,
 ): Promise<readonly Row[]> {
   await using cluster = await startCluster({ nodes, twoRings: nodes > 3, timers: "default" });
-  const access = isSecured ? await secure(cluster) : {};
+  using receivers = hasReceivers ? await startUsualReceivers(cluster) : undefined;
+  const access = { ...(isSecured && (await secure(cluster))), env: receivers?.env ?? {} };
+  const flags = [...(isSecured ? [SECURED_FLAG] : []), ...(receivers?.flags ?? [])];
   const measured = await Promise.all(
     contenders.map(async ({ name, start }, index) => {
       // Node 1 last, because it is the one that holds the token of an idle ring.
       const node = cluster.node(nodes - index);
       const offsetMs = (index * SCRAPE_INTERVAL_MS) / contenders.length;
-      const costs = await measureNode(node, await start(node, access), access, offsetMs);
+      const costs = await measureNode(node, await start(node, access, flags), access, offsetMs);
       const totalMs = costs.ownMs + costs.childrenMs + costs.corosyncMs;
       return { name, totalMs, ...costs };
     }),
   );
+  if (receivers?.heartbeats() === 0) throw new Error("No heartbeat has arrived, so the receivers were not in use");
   return measured.map((each) => [
-    nodes,
+    hasReceivers ? `${nodes}, receivers` : nodes,
     each.name,
     each.totalMs,
     each.totalMs / (measured[0]?.totalMs ?? NaN),
@@ -117,6 +145,7 @@ async function measureCluster(
     each.requestsPerSecond,
     each.scrapeMs,
     each.privateMiB,
+    each.residentMiB,
   ]);
 }
 
@@ -135,8 +164,8 @@ async function measureNode(
   const requests = await requestsPerSecond(node, service, WARM_UP_MS);
   await sleep(offsetMs);
 
-  const own = perMinute(() => threadUsage(service).ms);
-  const wakeUps = perMinute(() => threadUsage(service).wakeUps);
+  const own = perMinute(() => processMs(service));
+  const wakeUps = perMinute(() => countWakeUps(service));
   const children = perMinute(() => childrenMs(service));
   const watched = perMinute(() => mainThreadMs(node.corosync));
   const times = await scrapeLikePrometheus(url, access, SCRAPES, SCRAPE_INTERVAL_MS);
@@ -148,6 +177,7 @@ async function measureNode(
     requestsPerSecond: requests,
     scrapeMs: quantile(times, 0.5),
     privateMiB: privateMiB(service),
+    residentMiB: residentMiB(service),
   };
   await service.stop();
 

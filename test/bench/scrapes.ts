@@ -5,13 +5,13 @@ import type { Service } from "../../lab/service.ts";
 import {
   childrenMs,
   privateMiB,
+  processMs,
   quantile,
   residentMiB,
   type Row,
   scrapeTimes,
   type Section,
   serviceFlags,
-  threadUsage,
 } from "./measure.ts";
 import { startHaClusterExporter, startTarget, type Target } from "./targets.ts";
 
@@ -29,7 +29,7 @@ export async function measureScrapes(cluster: Cluster): Promise<Section> {
   const peer = await startHaClusterExporter(node);
   return {
     title: "A scrape",
-    text: "This is the cost of one scrape on a node of a cluster with three nodes. The duration is the median of 200 scrapes at 10 per second. The figures of ha_cluster_exporter include the CPU time of the programs that it starts for each scrape. The row for express, the web framework of this exporter, shows what serving the same text costs without computing it. Private memory belongs to the process alone. Resident memory also counts the code of Node.js, which all Node.js processes of a host share.",
+    text: "This is the cost of one scrape on a node of a cluster with three nodes. The duration is the median of 200 scrapes at 10 per second. The figures of ha_cluster_exporter include the CPU time of the programs that it starts for each scrape. The row for express, the web framework of this exporter, shows what serving the same text costs without computing it.",
     table: [
       ["", "duration, ms", "CPU time, ms", "CPU time of corosync, ms", "private memory, MiB", "resident memory, MiB"],
       ["this exporter", ...(await costs(node, exporter, 5_000))],
@@ -57,5 +57,5 @@ async function costs({ corosync }: ClusterNode, { service, url }: Target, count:
 
 /** CPU time, including child processes. */
 function processorMs(service: Service): number {
-  return threadUsage(service).ms + childrenMs(service);
+  return processMs(service) + childrenMs(service);
 }
