@@ -115,6 +115,18 @@ test("apt installs the package from the signed repository, and the service then 
   assert.equal(await debian.run(verify), "");
 });
 
+test("systemd shows the exporter's status, and restarts it when it hangs", async () => {
+  const show = (property: string) => debian.run(`systemctl show --value --property=${property} votequorum-exporter`);
+  await until("the status has the votes", async () => (await show("StatusText")).includes("3 of 3"));
+  await debian.run("systemctl kill --signal=STOP votequorum-exporter");
+  await until("systemd has restarted it", async () => (await show("NRestarts")) === "1\n");
+  assert.match(await debian.run("journalctl -u votequorum-exporter"), /Watchdog timeout/);
+  await showsQuorum();
+  // This resets the count of failures for the other tests.
+  await debian.run("systemctl restart votequorum-exporter");
+  await showsQuorum();
+});
+
 test("the exporter of the quorum device runs where corosync-qnetd is installed", async () => {
   const metrics = "wget -qO - http://localhost:10065/metrics";
   await until("it answers", async () => (await debian.run(metrics)) !== "");

@@ -21,6 +21,7 @@ const releases = [
   { commit: "6d8e3d2", commands: ["status", "status --cluster", "ok-to-stop", "why"] },
   { commit: "2544a51", commands: ["status", "status --cluster", "ok-to-stop", "why"] },
   { commit: "89bac01", commands: ["status", "status --cluster", "ok-to-stop", "why"] },
+  { commit: "b9c3999a", commands: ["status", "status --cluster", "ok-to-stop", "why"] },
 ];
 
 /** They differ between two processes of the same version as well. Pings, for example, count from the start of the exporter. */
