@@ -30,6 +30,8 @@ struct Sampling {
   std::string signal;
   double interval_ms;
   double rest_ms;
+  // Whether the next sample is reported even if it shows nothing new.
+  bool must_report;
 };
 
 using Value = std::variant<double, std::string>;
@@ -162,7 +164,7 @@ class Sampler {
  public:
   void Configure(Sampling sampling) {
     sampling_ = std::move(sampling);
-    must_report_ = true;
+    if (sampling_.must_report) must_report_ = true;
   }
 
   MapId map() const { return sampling_.request.map; }
@@ -312,7 +314,8 @@ Napi::Value Open(const Napi::CallbackInfo& info) {
   object["sample"] = Napi::Function::New(env, [thread, orders](const Napi::CallbackInfo& call) {
     const auto given = call[0].As<Napi::Object>();
     orders->sampling.Put({ToRequest(given.Get("map"), given.Get("names")), given.Get("signal").As<Napi::String>(),
-                          given.Get("intervalMs").As<Napi::Number>(), given.Get("restMs").As<Napi::Number>()});
+                          given.Get("intervalMs").As<Napi::Number>(), given.Get("restMs").As<Napi::Number>(),
+                          call[1].As<Napi::Boolean>()});
     thread->Wake();
   });
   object["setPaused"] = Napi::Function::New(env, [thread, orders](const Napi::CallbackInfo& call) {

@@ -43,6 +43,8 @@ struct Event {
   const char* kind;
   Instant at;
   std::function<void(Napi::Object&)> fill;
+  // It only confirms what JavaScript knows, so it need not wake JavaScript while the cluster is quiet.
+  bool can_wait = false;
 };
 
 inline Napi::Object InstantToObject(Napi::Env env, const Instant& instant) {
@@ -101,11 +103,18 @@ class Thread {
     return thread;
   }
 
-  // Returns { take(), stop(), isRunning(), hasOverflowed() }.
+  // Returns a NativeThread, see src/corosync/addon.ts.
   static Napi::Object ToObject(Napi::Env env, const std::shared_ptr<Thread>& thread) {
     auto object = Napi::Object::New(env);
     object["take"] = Napi::Function::New(
         env, [thread](const Napi::CallbackInfo& info) -> Napi::Value { return thread->Take(info.Env()); });
+    object["newestQueuedMs"] = Napi::Function::New(env, [thread](const Napi::CallbackInfo& info) -> Napi::Value {
+      const std::lock_guard lock(thread->mutex_);
+      if (thread->queue_.empty()) return info.Env().Undefined();
+      return Napi::Number::New(info.Env(), thread->queue_.back().at.monotonic_ms);
+    });
+    object["setQuiet"] = Napi::Function::New(
+        env, [thread](const Napi::CallbackInfo& info) { thread->SetQuiet(info[0].As<Napi::Boolean>()); });
     object["stop"] = Napi::Function::New(env, [thread](const Napi::CallbackInfo&) { thread->Stop(); });
     object["isRunning"] = Napi::Function::New(env, [thread](const Napi::CallbackInfo& info) -> Napi::Value {
       const std::lock_guard lock(thread->mutex_);
@@ -142,6 +151,7 @@ class Thread {
   // `has_more` means that another event follows immediately, and both should be taken together.
   void Push(Event event, bool has_more = false) {
     const std::lock_guard lock(mutex_);
+    const bool can_wait = is_quiet_ && event.can_wait;
     // corosync never repeats a callback, so the events after a lost one would give a wrong state. The thread ends
     // instead, and its successor learns the whole state by connecting.
     if (has_overflowed_ || queue_.size() == kMaxQueued) {
@@ -152,9 +162,7 @@ class Thread {
     }
     has_more_ = has_more;
     changed_.notify_all();
-    if (notify_ != nullptr) {
-      napi_call_threadsafe_function(notify_, nullptr, napi_tsfn_nonblocking);
-    }
+    if (!can_wait || has_overflowed_) Notify();
   }
 
  private:
@@ -175,6 +183,17 @@ class Thread {
       events.swap(queue_);
     }
     return ToArray(env, events, EventToObject);
+  }
+
+  void SetQuiet(bool is_quiet) {
+    const std::lock_guard lock(mutex_);
+    const bool has_quiet_ended = std::exchange(is_quiet_, is_quiet) && !is_quiet;
+    if (has_quiet_ended && !queue_.empty()) Notify();
+  }
+
+  // Call it with the mutex.
+  void Notify() {
+    if (notify_ != nullptr) napi_call_threadsafe_function(notify_, nullptr, napi_tsfn_nonblocking);
   }
 
   void Stop() {
@@ -214,6 +233,7 @@ class Thread {
   std::condition_variable changed_;
   std::deque<Event> queue_;
   bool has_more_ = false;
+  bool is_quiet_ = false;
   bool has_overflowed_ = false;
   bool is_running_ = true;
   napi_threadsafe_function notify_ = nullptr;

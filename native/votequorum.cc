@@ -62,17 +62,21 @@ bool HasQdevice(const votequorum_info& info) {
 // The answers of a poll, and of those that follow it without a change.
 struct Answers {
   std::vector<votequorum_info> infos;
+  // Only for the thread that polls.
+  bool is_queued = false;
   // Only for the JavaScript thread.
   bool is_delivered = false;
 };
 
 // Only the first event that JavaScript takes has `nodes`, because converting them is costly.
 Event ToPollEvent(Instant asked_at, Instant at, const std::shared_ptr<Answers>& answers) {
-  return {"poll", at, [asked_at, answers](Napi::Object& event) {
-            event["askedAt"] = InstantToObject(event.Env(), asked_at);
-            if (std::exchange(answers->is_delivered, true)) return;
-            event["nodes"] = ToArray(event.Env(), answers->infos, ToObject);
-          }};
+  const auto fill = [asked_at, answers](Napi::Object& event) {
+    event["askedAt"] = InstantToObject(event.Env(), asked_at);
+    if (std::exchange(answers->is_delivered, true)) return;
+    event["nodes"] = ToArray(event.Env(), answers->infos, ToObject);
+  };
+  const bool is_unchanged = std::exchange(answers->is_queued, true);
+  return {"poll", at, fill, /*can_wait=*/is_unchanged};
 }
 
 // One votequorum handle for callbacks, and another one for polls, so that withdrawing a poll loses no callback. All calls

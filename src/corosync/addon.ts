@@ -11,6 +11,10 @@ import type { RawTokenSample, TokenSamplingOptions } from "../state/cmap/token-s
 export interface NativeThread<Event> {
   /** Empties the queue. Returns its events, oldest first. */
   readonly take: () => readonly Event[];
+  /** The time of the newest event in the queue, by CLOCK_MONOTONIC. */
+  readonly newestQueuedMs: () => number | undefined;
+  /** While the cluster is quiet, a poll with unchanged answers is queued without a call of `notify`. */
+  readonly setQuiet: (isQuiet: boolean) => void;
   /** Asks the thread to end without waiting for it. A frozen corosync can block it for ever. */
   readonly stop: () => void;
   readonly isRunning: () => boolean;
@@ -33,8 +37,11 @@ interface UnchangedPoll {
 export interface CmapThread extends NativeThread<CmapAnswer | CmapSample> {
   /** Reads keys, and answers with one event. Only one read may run at a time. */
   readonly read: (map: CmapName, names: readonly string[]) => void;
-  /** Starts sampling keys of a map that was just read, until its connection ends. The first sample is always reported. */
-  readonly sample: (sampling: TokenSamplingOptions) => void;
+  /**
+   * Samples keys of a map that was just read, until its connection ends. The first sample of a connection is always
+   * reported, and with `mustReport` the next one too.
+   */
+  readonly sample: (sampling: TokenSamplingOptions, mustReport: boolean) => void;
   /** While paused, the thread sends no request to corosync: reads and samples wait. */
   readonly setPaused: (isPaused: boolean) => void;
 }

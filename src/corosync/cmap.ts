@@ -16,6 +16,8 @@ import { type SyncState, syncStateAfterMembershipCount, syncStateAfterEvent } fr
 export interface CorosyncDeps {
   /** Called with all new events, oldest first. */
   readonly apply: (events: readonly CorosyncEvent[]) => void;
+  /** Whether the cluster is quiet, as of the last call of `apply`. If this is missing, it never is. */
+  readonly isQuiet?: () => boolean;
   readonly log: Log;
   readonly now: () => Instant;
 }
@@ -33,7 +35,7 @@ const CMAP_READ_TIMEOUT_MS = 2_000;
 
 export function createCmapReader(
   options: { readonly collectCmap: boolean; readonly addonDirectory: string },
-  { apply, log, now }: CorosyncDeps,
+  { apply, isQuiet = () => false, log, now }: CorosyncDeps,
 ): CmapReader {
   let thread: CmapThread | undefined;
   let answer: (answer: CmapAnswer) => void = () => undefined;
@@ -99,7 +101,8 @@ export function createCmapReader(
   function sampleToken(values: CmapValues): void {
     sampled = values;
     const sampling = tokenSamplingOptions(values);
-    if (sampling !== undefined) thread?.sample(sampling);
+    // The order is repeated after each read, because the sampling ends with its connection.
+    if (sampling !== undefined) thread?.sample(sampling, !isQuiet());
   }
 
   async function ask(map: CmapName, names: readonly string[]): Promise<CmapReply | undefined> {

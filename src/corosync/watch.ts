@@ -2,7 +2,7 @@
 import { existsSync } from "node:fs";
 import { setTimeout as delay } from "node:timers/promises";
 import type { Config } from "../config/config.ts";
-import { createSerialTask } from "../runtime/background.ts";
+import { createSerialTask, repeatInStep } from "../runtime/background.ts";
 import { CMAP_INTERVAL_MS } from "../state/cmap/cmap-stats.ts";
 import type { CorosyncEvent, Installation } from "../state/quorum/corosync-event.ts";
 import { errorText } from "../text.ts";
@@ -32,16 +32,18 @@ const MAX_RECONNECT_DELAY_MS = 10_000;
 const ADDON_RETRY_INTERVAL_MS = 10_000;
 
 export function watchCorosync(options: CorosyncOptions, deps: CorosyncDeps): CorosyncWatch {
-  const { apply, log, now } = deps;
+  const { isQuiet = () => false, log, now } = deps;
   const { pollIntervalMs, timeoutMs, bootId, addonDirectory } = options;
   const failures = createFailureLog(log, "Cannot monitor corosync");
-  const cmap = createCmapReader(options, deps);
-  const cmapTimer = setInterval(() => {
+  const cmap = createCmapReader(options, { ...deps, apply: applyAfterQueue });
+  const stopReadingCmap = repeatInStep(CMAP_INTERVAL_MS, now, () => {
     if (hasAnswered || isRefused) cmap.read();
-  }, CMAP_INTERVAL_MS);
+  });
   let thread: NativeThread<VotequorumEvent> | undefined;
   let loadTimer: NodeJS.Timeout | undefined;
   let pollTimer: NodeJS.Timeout | undefined;
+  /** The time from which `pollTimer` counts, by CLOCK_MONOTONIC. */
+  let awaitedSinceMs = -Infinity;
   let lastPoll: Extract<CorosyncEvent, { kind: "poll" }> | undefined;
   let hasAnswered = false;
   /**
@@ -70,6 +72,17 @@ export function watchCorosync(options: CorosyncOptions, deps: CorosyncDeps): Cor
       apply([{ kind: "disconnected", at: now(), ...failure }]);
       loadTimer = setTimeout(start, ADDON_RETRY_INTERVAL_MS);
     }
+  }
+
+  function apply(events: readonly CorosyncEvent[]): void {
+    deps.apply(events);
+    thread?.setQuiet(isQuiet());
+  }
+
+  /** Without the polls that wait in the queue, `events` would meet a state that seems to have expired. */
+  function applyAfterQueue(events: readonly CorosyncEvent[]): void {
+    pump();
+    apply(events);
   }
 
   function pump(): void {
@@ -116,7 +129,8 @@ export function watchCorosync(options: CorosyncOptions, deps: CorosyncDeps): Cor
       isRefused = false;
       installation = undefined;
       failures.clear();
-      awaitPoll();
+      if (isQuiet()) awaitPollAfter(event.at.monotonicMs);
+      else awaitPoll();
     } else if (event.kind === "disconnected") {
       awaitPoll(MAX_RECONNECT_DELAY_MS);
       installationReading.start();
@@ -128,15 +142,25 @@ export function watchCorosync(options: CorosyncOptions, deps: CorosyncDeps): Cor
     }
   }
 
-  function awaitPoll(dueMs = pollIntervalMs): void {
+  /** Restarts the timeout from a poll that may have waited in the queue. Returns false if it runs from then already. */
+  function awaitPollAfter(polledMs: number): boolean {
+    if (polledMs <= awaitedSinceMs) return false;
+    awaitPoll(pollIntervalMs, polledMs);
+    return true;
+  }
+
+  function awaitPoll(dueMs = pollIntervalMs, sinceMs = now().monotonicMs): void {
     clearTimeout(pollTimer);
-    const deadlineMs = now().monotonicMs + dueMs + timeoutMs;
+    awaitedSinceMs = sinceMs;
+    const deadlineMs = sinceMs + dueMs + timeoutMs;
+    const waitMs = Math.max(0, Math.ceil(deadlineMs - now().monotonicMs));
     pollTimer = setTimeout(() => {
+      if (awaitPollAfter(thread?.newestQueuedMs() ?? -Infinity)) return;
       // Wait longer if this process was stopped, because corosync may have been stopped too.
       const stoppedMs = now().monotonicMs - deadlineMs;
       const graceMs = Math.max(POLL_GRACE_MS, Math.min(stoppedMs, timeoutMs));
       pollTimer = setTimeout(reportTimeout, graceMs);
-    }, dueMs + timeoutMs);
+    }, waitMs);
   }
 
   function reportTimeout(): void {
@@ -164,8 +188,9 @@ export function watchCorosync(options: CorosyncOptions, deps: CorosyncDeps): Cor
   return {
     pump,
     async close() {
+      pump();
       noticeStop();
-      clearInterval(cmapTimer);
+      stopReadingCmap();
       clearTimeout(loadTimer);
       clearTimeout(pollTimer);
       const threads = [thread, cmap];

@@ -1,6 +1,28 @@
+import type { Instant } from "../instant.ts";
+
+/** Node.js counts whole milliseconds on a coarser clock, so a timer can fire a little early. */
+const TIMER_TOLERANCE_MS = 10;
+
 interface BackgroundTask {
   readonly start: () => void;
   readonly ended: () => Promise<void>;
+}
+
+/**
+ * Runs `task` whenever the monotonic clock reaches a multiple of `intervalMs`. Tasks whose intervals divide each other
+ * thus share their wake-ups, which cost more than most of them do. Returns a function that stops it.
+ */
+export function repeatInStep(intervalMs: number, now: () => Instant, task: () => void): () => void {
+  let timer = schedule();
+  function schedule(): NodeJS.Timeout {
+    const sinceStepMs = ((now().monotonicMs + TIMER_TOLERANCE_MS) % intervalMs) - TIMER_TOLERANCE_MS;
+    return setTimeout(run, Math.ceil(intervalMs - sinceStepMs));
+  }
+  function run(): void {
+    timer = schedule();
+    task();
+  }
+  return () => clearTimeout(timer);
 }
 
 /** Wraps a task so that it never runs twice at the same time. If it is started while it runs, it runs again afterwards. */

@@ -4,6 +4,7 @@ import type { Config } from "../config/config.ts";
 import { watchCorosync } from "../corosync/watch.ts";
 import type { Instant } from "../instant.ts";
 import type { Journal } from "../journal/journal.ts";
+import { repeatInStep } from "../runtime/background.ts";
 import { logChange } from "../runtime/log.ts";
 import { initialState, SAVE_INTERVAL_MS } from "../state/quorum/state.ts";
 import { createStore } from "../state/store.ts";
@@ -13,6 +14,7 @@ import { addReloadRoutes } from "./http/reload.ts";
 import { addRoutes, type RouteDeps } from "./http/routes.ts";
 import type { ExporterView, Part } from "./part.ts";
 import { startPersistence } from "./persistence.ts";
+import { trackQuiet } from "./quiet.ts";
 import { createReaders } from "./readers.ts";
 import { createReloader, type Reloader } from "./reload.ts";
 import { createWeb, type WebDeps } from "./web.ts";
@@ -49,7 +51,9 @@ export async function startExporter(config: Config, deps: ExporterDeps): Promise
   const { journal, log, now, bootId } = deps;
   let isStopping = false;
   const parts = createAttachedParts();
-  const store = createStore(initialState(now(), { freshForMs: config.pollIntervalMs + config.timeoutMs, bootId }));
+  let applyQueued = (): void => undefined;
+  const freshForMs = config.pollIntervalMs + config.timeoutMs;
+  const store = createStore(initialState(now(), { freshForMs, bootId }), () => applyQueued());
   const persistence = startPersistence({ journal, store, parts, now, isStopping: () => isStopping });
   const web = createWeb(config, deps);
   const reloader = createReloader(
@@ -101,16 +105,16 @@ export async function startExporter(config: Config, deps: ExporterDeps): Promise
   });
   const isConfigured = parts.configure(config);
 
-  const saveTimer = setInterval(persistence.refresh, SAVE_INTERVAL_MS);
-  const corosync = (deps.watchCorosync ?? watchCorosync)({ ...config, ...deps }, { apply: store.apply, log, now });
+  const stopRefreshing = repeatInStep(SAVE_INTERVAL_MS, now, persistence.refresh);
+  const corosync = (deps.watchCorosync ?? watchCorosync)(
+    { ...config, ...deps },
+    { apply: store.apply, isQuiet: trackQuiet(store, now), log, now },
+  );
+  applyQueued = corosync.pump;
   const routeDeps: RouteDeps = {
     ...feed,
     subscribe,
-    metrics() {
-      // Apply corosync's queued events first. After a stall of this process, the scrape could otherwise overtake them.
-      corosync.pump();
-      return metrics();
-    },
+    metrics,
     isReady: () => store.state().polledAt !== undefined,
     reports: () => parts.read("messages"),
   };
@@ -128,7 +132,7 @@ export async function startExporter(config: Config, deps: ExporterDeps): Promise
     reload: reloader.reload,
     async close(): Promise<void> {
       isStopping = true;
-      clearInterval(saveTimer);
+      stopRefreshing();
       await corosync.close();
       await parts.close();
       persistence.save();

@@ -5,6 +5,7 @@ import type { ServerConfig } from "../config/flags/server-flags.ts";
 import { UsageError } from "../config/usage-error.ts";
 import type { ProcessAddon } from "../corosync/addon.ts";
 import { ListenError } from "./http/listen.ts";
+import { now } from "../runtime/clock.ts";
 import { createLog, type Log } from "../runtime/log.ts";
 import { notifySystemd } from "./systemd.ts";
 
@@ -65,7 +66,7 @@ async function serveUntilSignal(
     );
   });
   const service = await starting;
-  const stopping = notifySystemd(env, addon.notify, service.summary, log);
+  const stopping = notifySystemd(env, addon.notify, service.summary, log, now);
   const failure = service.ready.then(() => signal);
   const [name] = await Promise.race([signal, failure]);
   log.info({ signal: name }, "Stopping");

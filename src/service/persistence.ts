@@ -31,7 +31,11 @@ export interface Persistence {
 
 /** Call it before subscribing the parts to the store, because alerts are explained from the journal's events. */
 export function startPersistence({ journal, store, parts, now, isStopping }: PersistenceDeps): Persistence {
-  const saved = (): SavedParts => ({ ...parts.saved(), state: toSavedState(store.state(), now(), isStopping()) });
+  function saved(): SavedParts {
+    // The state comes first, because reading it can update the parts.
+    const state = toSavedState(store.state(), now(), isStopping());
+    return { ...parts.saved(), state };
+  }
 
   store.subscribe((changes, _state, revised) => {
     if (revised !== undefined) journal.revise(revised, saved());

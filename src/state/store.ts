@@ -9,6 +9,7 @@ import { rebaseCounters } from "./quorum/counters.ts";
 import { resumeFromSavedState, type SavedState, type State, type StateTransition } from "./quorum/state.ts";
 
 export interface Store {
+  /** The state with all that corosync has reported. It may first apply queued events, and so call the listeners. */
   readonly state: () => State;
   /** False until the journal has been read. Until then the counters are not known. */
   readonly isRestored: () => boolean;
@@ -46,8 +47,10 @@ const MAX_REPLAYED_EVENTS = 500;
 /** Caps the changes that are buffered until the journal has been read. The journal could not hold more anyway. */
 const MAX_BACKLOG_CHANGES = 10_000;
 
-export function createStore(initial: State): Store {
+/** @param applyQueued passes the events that wait in a queue to `apply` */
+export function createStore(initial: State, applyQueued: () => void = () => undefined): Store {
   let state = initial;
+  let hasCaughtUp = false;
   let isWaiting = true;
   let backlog: PreRestoreBacklog | undefined = {
     firstEvents: [],
@@ -56,6 +59,16 @@ export function createStore(initial: State): Store {
   };
   const listeners: Listener[] = [];
 
+  /** Looks at the queue only once in a tick, so that the state does not change under a listener or between two reads. */
+  function catchUp(): void {
+    if (hasCaughtUp) return;
+    holdForThisTick();
+    applyQueued();
+  }
+  function holdForThisTick(): void {
+    if (!hasCaughtUp) queueMicrotask(() => (hasCaughtUp = false));
+    hasCaughtUp = true;
+  }
   function notify(changes: readonly Change[], revised?: readonly Change[]): void {
     for (const listener of listeners) listener(changes, state, revised);
   }
@@ -66,9 +79,13 @@ export function createStore(initial: State): Store {
   }
 
   return {
-    state: () => state,
+    state() {
+      catchUp();
+      return state;
+    },
     isRestored: () => backlog === undefined,
     apply(events) {
+      holdForThisTick();
       const applied = applyAll({ state, changes: [] }, events);
       state = applied.state;
       if (backlog !== undefined) addToBacklog(backlog, events, applied);
@@ -76,6 +93,7 @@ export function createStore(initial: State): Store {
       else if (applied.changes.some(({ kind }) => kind === "quorum-lost")) stopWaiting();
     },
     restore(saved) {
+      catchUp();
       if (backlog === undefined) return;
       const { firstEvents, first, laterChanges } = backlog;
       const replayed = applyAll(resumeFromSavedState(initial, saved), firstEvents);

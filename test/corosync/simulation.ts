@@ -9,6 +9,7 @@ import type { TestContext } from "node:test";
 import { setImmediate as settle } from "node:timers/promises";
 import type { CmapAnswer, CmapSample, CmapThread, NativeThread, VotequorumEvent } from "../../src/corosync/addon.ts";
 import type { CorosyncDeps } from "../../src/corosync/cmap.ts";
+import type { Instant } from "../../src/instant.ts";
 import type { CmapName } from "../../src/state/cmap/cmap-stats.ts";
 import type { TokenSamplingOptions } from "../../src/state/cmap/token-sample.ts";
 import type { CorosyncEvent } from "../../src/state/quorum/corosync-event.ts";
@@ -17,6 +18,8 @@ import { at } from "../state/quorum/events.ts";
 export interface SimulatedThread<Event> extends NativeThread<Event> {
   /** Queues the events, and resolves once the exporter has handled them. */
   readonly send: (...events: readonly Event[]) => Promise<void>;
+  /** Queues polls with unchanged answers, which wake the exporter only if the cluster is not quiet. */
+  readonly sendUnchanged: (...events: readonly Event[]) => Promise<void>;
   readonly overflow: () => Promise<void>;
 }
 
@@ -31,7 +34,7 @@ export interface Simulation {
   readonly files: Map<string, string | Error>;
   /** Each key that corosync was asked for, in order. */
   readonly asked: string[];
-  readonly samplings: TokenSamplingOptions[];
+  readonly samplings: (TokenSamplingOptions & { readonly mustReport: boolean })[];
   readonly watchOptions: object[];
   readonly events: CorosyncEvent[];
   /** Each line begins with its level, and ends with its fields as JSON. */
@@ -113,9 +116,10 @@ function installAddon(path: string, exports: object): void {
   createRequire(import.meta.url).cache[path] = Object.assign(new Module(path), { exports, loaded: true });
 }
 
-function createThread<Event>(notify: () => void): SimulatedThread<Event> {
+function createThread<Event extends { readonly at: Instant }>(notify: () => void): SimulatedThread<Event> {
   const queue: Event[] = [];
   let state: "running" | "stopped" | "overflowed" = "running";
+  let isQuiet = false;
   function send(...events: readonly Event[]): Promise<void> {
     queue.push(...events);
     notify();
@@ -123,6 +127,13 @@ function createThread<Event>(notify: () => void): SimulatedThread<Event> {
   }
   return {
     send,
+    sendUnchanged(...events) {
+      if (!isQuiet) return send(...events);
+      queue.push(...events);
+      return settle();
+    },
+    newestQueuedMs: () => queue.at(-1)?.at.monotonicMs,
+    setQuiet: (value) => (isQuiet = value),
     overflow() {
       state = "overflowed";
       return send();
@@ -157,7 +168,7 @@ function createCmapThread(simulation: Simulation, notify: () => void): CmapThrea
       waiting = { map, names };
       answer();
     },
-    sample: (sampling) => simulation.samplings.push(sampling),
+    sample: (sampling, mustReport) => simulation.samplings.push({ ...sampling, mustReport }),
     setPaused(value) {
       isPaused = value;
       answer();

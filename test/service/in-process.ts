@@ -37,6 +37,8 @@ export interface InProcessService {
   readonly errors: readonly string[];
   /** Sets the clock, and applies the events. */
   readonly apply: (time: Instant, events: readonly CorosyncEvent[]) => void;
+  /** Sets the clock, and leaves the events in corosync's queue, as a quiet cluster does with its polls. */
+  readonly queue: (time: Instant, events: readonly CorosyncEvent[]) => void;
   /** Uses the control socket. */
   readonly ask: (path: string, method?: string) => Promise<{ status: number | undefined; body: string }>;
   readonly scrape: () => Promise<Scrape>;
@@ -71,6 +73,10 @@ export async function startInProcess(t: TestContext, options: Options = {}): Pro
   const journal = openJournal({ path: join(folder, "journal.jsonl") }, { log, now, lock: () => true });
   const socketPath = join(folder, "control.sock");
   let applyEvents: (events: readonly CorosyncEvent[]) => void = ignore;
+  const queued: CorosyncEvent[] = [];
+  function pump(): void {
+    if (queued.length > 0) applyEvents(queued.splice(0));
+  }
   const exporter = await startExporter(config, {
     build: { version: "1.2.3", revision: "abc" },
     addonDirectory: "",
@@ -84,7 +90,7 @@ export async function startInProcess(t: TestContext, options: Options = {}): Pro
     createParts: (view) => createParts(changeView(view), options.asksPeers ? undefined : noPeers).map(changePart),
     watchCorosync(_options, { apply }) {
       applyEvents = apply;
-      return { pump: ignore, close: () => Promise.resolve() };
+      return { pump, close: () => Promise.resolve() };
     },
   });
   await journal.flushed();
@@ -107,6 +113,10 @@ export async function startInProcess(t: TestContext, options: Options = {}): Pro
     apply(next, events) {
       time = next;
       applyEvents(events);
+    },
+    queue(next, events) {
+      time = next;
+      queued.push(...events);
     },
     ask,
     scrape: async () => parseSamples((await ask("/metrics")).body),

@@ -1,10 +1,17 @@
 import assert from "node:assert/strict";
-import { mock, test } from "node:test";
+import { test } from "node:test";
 import { notifySystemd } from "../../src/service/systemd.ts";
+import { at } from "../state/quorum/events.ts";
 
 test("systemd is notified of readiness, liveness and status, even if a message was lost", (t) => {
-  mock.timers.enable({ apis: ["setInterval"] });
-  t.after(() => mock.timers.reset());
+  t.mock.timers.enable({ apis: ["setTimeout"] });
+  let nowMs = 0;
+  function pass(seconds: number): void {
+    for (let second = 0; second < seconds; second += 1) {
+      nowMs += 1_000;
+      t.mock.timers.tick(1_000);
+    }
+  }
   const received: string[] = [];
   const warnings: unknown[] = [];
   const warn = (fields: unknown) => warnings.push(fields);
@@ -12,21 +19,25 @@ test("systemd is notified of readiness, liveness and status, even if a message w
   const stopping = notifySystemd(
     { NOTIFY_SOCKET: "/run/notify", WATCHDOG_USEC: "6000000" },
     (address, text) => {
-      if (error === undefined) received.push(`${address} ${text}`);
+      if (error === undefined) received.push(`${nowMs} ${address} ${text}`);
       return error;
     },
     () => "quorate,\n3 of 3",
     { debug: warn, info: warn, warn, error: warn },
+    () => at(nowMs),
   );
-  mock.timers.tick(2_000);
+  pass(2);
   assert.deepEqual([received.length, warnings.length], [0, 1]);
 
   error = undefined;
-  mock.timers.tick(6_000);
-  assert.equal(received.length, 3);
-  const expected = "/run/notify READY=1\nWATCHDOG=1\nSTATUS=quorate, 3 of 3";
-  assert.ok(received.every((text) => text === expected));
+  pass(6);
+  assert.deepEqual(received.splice(0), [
+    "4000 /run/notify READY=1\nWATCHDOG=1",
+    "5000 /run/notify STATUS=quorate, 3 of 3",
+    "6000 /run/notify READY=1\nWATCHDOG=1",
+    "8000 /run/notify READY=1\nWATCHDOG=1",
+  ]);
   stopping();
-  mock.timers.tick(60_000);
-  assert.deepEqual(received.slice(3), ["/run/notify STOPPING=1"]);
+  pass(60);
+  assert.deepEqual(received, ["8000 /run/notify STOPPING=1"]);
 });

@@ -36,6 +36,7 @@ for await (const round of soak({
   seed,
   maxRounds,
   maxMs: minutes * 60_000,
+  withQuietStretches: true,
   withReceivers: true,
   launcher: values.launcher,
 })) {

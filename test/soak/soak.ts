@@ -24,6 +24,8 @@ interface SoakOptions extends LaunchOptions {
   readonly maxRounds: number;
   /** No round begins after this time. */
   readonly maxMs?: number;
+  /** Lets the cluster become quiet before every fourth round. */
+  readonly withQuietStretches?: boolean;
   /** Also judges what a webhook and an Alertmanager receive, in a last round that takes minutes. */
   readonly withReceivers?: boolean;
 }
@@ -44,6 +46,11 @@ export interface Usage {
 
 const NODES = 5;
 const SCRAPE_INTERVAL_MS = 250;
+const ROUNDS_PER_QUIET_STRETCH = 4;
+/** Longer than the exporter takes to consider a cluster quiet. */
+const QUIET_STRETCH_MS = 45_000;
+/** A scrape empties the queue of polls. So that they pile up, this is longer than the state stays current. */
+const QUIET_SCRAPE_INTERVAL_MS = 4_300;
 
 /** The cluster ends when the caller stops iterating. Throws if a corosync has exited by itself. */
 export async function* soak(options: SoakOptions): AsyncGenerator<Round> {
@@ -52,7 +59,8 @@ export async function* soak(options: SoakOptions): AsyncGenerator<Round> {
   using audit = options.withReceivers ? await startAudit(cluster) : undefined;
   const witnesses = await Promise.all(cluster.nodes.map((node) => startWitness(node, audit?.flags ?? [], options)));
   const done = new AbortController();
-  const scraping = witnesses.map((each) => keepScraping(each, done.signal));
+  let scrapeIntervalMs = SCRAPE_INTERVAL_MS;
+  const scraping = witnesses.map((each) => keepScraping(each, () => scrapeIntervalMs, done.signal));
   try {
     let before = await settle(witnesses);
     audit?.watch(witnesses);
@@ -67,8 +75,15 @@ export async function* soak(options: SoakOptions): AsyncGenerator<Round> {
       return { faults, ...judged, usage: usageOf(at(witnesses, 0)) };
     }
 
+    async function restQuietly(): Promise<void> {
+      scrapeIntervalMs = QUIET_SCRAPE_INTERVAL_MS;
+      await sleep(QUIET_STRETCH_MS);
+      scrapeIntervalMs = SCRAPE_INTERVAL_MS;
+    }
+
     for (const [index, faults] of randomRounds(seed, NODES, maxRounds).entries()) {
       if (clockMs() > endMs) break;
+      if (options.withQuietStretches && index % ROUNDS_PER_QUIET_STRETCH === 0) await restQuietly();
       const reload = at(reloads, index);
       await Promise.all([
         ...faults.map((fault) => inflict(fault, at(witnesses, fault.nodeId - 1))),
@@ -88,12 +103,12 @@ export async function* soak(options: SoakOptions): AsyncGenerator<Round> {
   }
 }
 
-async function keepScraping(witness: Witness, signal: AbortSignal): Promise<void> {
+async function keepScraping(witness: Witness, intervalMs: () => number, signal: AbortSignal): Promise<void> {
   while (!signal.aborted) {
     // An exporter that is being restarted does not answer.
     const scrape = await takeScrape(witness).catch(() => undefined);
     if (scrape !== undefined) witness.scrapes.push(scrape);
-    await sleep(SCRAPE_INTERVAL_MS);
+    await sleep(intervalMs());
   }
 }
 

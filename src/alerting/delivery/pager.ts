@@ -15,7 +15,7 @@ import type { RestoreOptions } from "../../journal/saved-state.ts";
 import { buildClusterView } from "../messages/view.ts";
 import { type WarningCandidate, updateWarnings, noWarnings } from "../messages/warnings.ts";
 import type { Change } from "../../state/quorum/change.ts";
-import { currentQuorumState } from "../../state/quorum/current.ts";
+import { type CurrentQuorum, currentQuorumState } from "../../state/quorum/current.ts";
 import { receiverFindings } from "../../state/health/exporter-findings.ts";
 import type { Finding, Severity } from "../../state/health/finding.ts";
 import { sidesText, splitBrainFindings } from "../../state/health/split-brain.ts";
@@ -36,6 +36,11 @@ import { testReceiver } from "./test-alert.ts";
 export interface PagerDeps extends ReceiverDeps, Pick<NotifyDeps, "askPeer">, Pick<HeartbeatDeps, "keepsFailing"> {
   /** Called when `saved()` may have changed. */
   readonly onChange: () => void;
+  /**
+   * Returns the current state. On a quiet cluster polls wait in a queue, and without them the state of the last update
+   * can seem to have expired.
+   */
+  readonly state?: () => State;
   /** Adds to the journal what only the answers of other exporters show. */
   readonly record?: (change: Change) => void;
   /** Names the cause of an alert. It must not throw. */
@@ -111,7 +116,7 @@ export function createPager(firstConfig: ReceiversConfig, deps: PagerDeps): Page
   let warnings = noWarnings;
   let latestState: State | undefined;
 
-  const quorum = () => latestState && currentQuorumState(latestState, now());
+  const currentState = () => latestState && (deps.state?.() ?? latestState);
   let running = noReceivers;
   const receivers = () => running.receivers;
   const ofKind = <Kind extends ReceiverKind>(kind: Kind) => receiversOfKind(running, kind);
@@ -129,6 +134,11 @@ export function createPager(firstConfig: ReceiversConfig, deps: PagerDeps): Page
   });
   const resetWatch = createResetWatch({ askStatus, nowMs, onError });
 
+  function quorum(): CurrentQuorum | undefined {
+    const state = currentState();
+    return state && currentQuorumState(state, now());
+  }
+
   function statusOf(receiver: Receiver): ReceiverStatus {
     const status = receiver.status();
     return { ...status, error: status.error ?? deps.whyUnreachable?.(receiver.target()) ?? null };
@@ -145,7 +155,8 @@ export function createPager(firstConfig: ReceiversConfig, deps: PagerDeps): Page
   }
 
   function evaluateAgain(): void {
-    if (latestState !== undefined) update([], latestState);
+    const state = currentState();
+    if (state !== undefined) update([], state);
   }
 
   function update(changes: readonly Change[], state: State): void {

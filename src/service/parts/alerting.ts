@@ -39,6 +39,7 @@ export function createAlertingPart(
     now,
     network,
     explainer,
+    state: exporter.state,
     createClient: createHttpClient,
     generatorUrl: exporter.statusPageUrl,
     onChange: exporter.save,

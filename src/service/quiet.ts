@@ -1,0 +1,26 @@
+// Decides whether the cluster is quiet, so that polls with unchanged answers may wait in their queue for up to 5 s.
+// Polls are also the clock of state and alerting, which is why a cluster is never quiet during an incident.
+import type { Instant } from "../instant.ts";
+import { type CurrentQuorum, currentQuorumState } from "../state/quorum/current.ts";
+import type { Store } from "../state/store.ts";
+
+/** Nothing must have changed for this long, because what follows a change is timed in seconds. */
+const QUIET_AFTER_MS = 30_000;
+
+/** Returns a function that tells whether the cluster was quiet after the last batch of events. */
+export function trackQuiet(store: Pick<Store, "subscribe">, now: () => Instant): () => boolean {
+  let changedMs = now().monotonicMs;
+  let isQuiet = false;
+  store.subscribe((changes, state) => {
+    const at = now();
+    if (changes.length > 0) changedMs = at.monotonicMs;
+    isQuiet = at.monotonicMs - changedMs >= QUIET_AFTER_MS && isComplete(currentQuorumState(state, at));
+  });
+  return () => isQuiet;
+}
+
+function isComplete(quorum: CurrentQuorum | undefined): boolean {
+  if (quorum === undefined) return false;
+  const { quorate, totalVotes, expectedVotes, isSyncing, blockedSince } = quorum;
+  return quorate && totalVotes >= expectedVotes && !isSyncing && blockedSince === undefined;
+}
