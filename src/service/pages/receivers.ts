@@ -27,13 +27,14 @@ export function renderReceivers({ receivers, alertmanagers }: StatusDocument): H
     </ul>`;
 }
 
-function renderHealth({ kind, error, pending, sent }: ReceiverStatus): Html {
+function renderHealth({ kind, error, warning, pending, sent }: ReceiverStatus): Html {
   if (error !== null) {
     const runbook = kind === "alertmanager" ? "VotequorumAlertsNotDelivered" : "VotequorumWebhookFailing";
     return html`${withToneSymbol("bad", error)} ${pending > 0 && `(${pending} waiting)`}
       <a href="runbooks/${runbook}">Runbook</a>`;
   }
   if (pending > 0) return withToneSymbol("warning", `${pending} waiting`);
+  if (warning !== undefined) return withToneSymbol("warning", warning);
   // Until something has been delivered, there is no proof that the receiver works.
   if (sent === 0) return html`<span class="quiet">Nothing sent yet. Check it with <code>test-alert</code>.</span>`;
   return withToneSymbol("good", `${sent} sent`);

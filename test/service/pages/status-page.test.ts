@@ -78,6 +78,7 @@ test("the page shows findings, the health of each receiver, and incidents with t
   const receivers = [
     webhook,
     { ...webhook, kind: "heartbeat", name: "a", sent: 7 },
+    { ...webhook, kind: "heartbeat", name: "c", sent: 7, warning: "It answered with a web page" },
     { ...webhook, kind: "alertmanager", name: "b", error: "HTTP 503", pending: 2 },
   ];
   const events = [observing(900), ...vanishes(600, 3), ...returns(500, 3)];
@@ -86,6 +87,7 @@ test("the page shows findings, the health of each receiver, and incidents with t
   assert.match(text, /Warning The token was late. Check the load. Runbook/);
   assert.match(text, /ntfy.example.com Nothing sent yet/);
   assert.match(text, /heartbeat a ✓ 7 sent/);
+  assert.match(text, /heartbeat c \S It answered with a web page/);
   assert.match(text, /alertmanager b ✕ HTTP 503 \(2 waiting\) Runbook/);
   assert.match(text, /Incidents .* 10 min ago.* node3 .* Check .* Events 2026/);
 });
