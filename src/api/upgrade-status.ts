@@ -32,6 +32,7 @@ const qdeviceNotVotingFinding: DetectedFinding = {
 const equivalentFindingCodes: Partial<Record<FindingCode, FindingCode>> = {
   "qdevice-not-voting": "qdevice-not-running",
   "quorum-at-risk": "no-margin",
+  "no-margin": "quorum-at-risk",
 };
 
 /** Leaves a status of this version as it is. */

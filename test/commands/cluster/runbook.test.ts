@@ -66,6 +66,12 @@ test("forced quorum precedes the start of a missing node, because its runbook sa
   assert.equal(runbookFor([down("stopped"), forced]), "CorosyncQuorumForced.md");
 });
 
+test("that the next failure stops the cluster is said once, however an older exporter counts the missing voters", () => {
+  const atRisk = withFindings(withQuorum(seenBy(1, [1, 2, 3, 4]), { nodeFailuresTolerated: 0 }), "quorum-at-risk");
+  const codes = upgradeStatus(atRisk).findings.map(({ code }) => code);
+  assert.deepEqual(codes, ["quorum-at-risk", "node-missing"]);
+});
+
 test("the repairs of version 0.8.0 are not passed on, but its advice about the exporter is", () => {
   const start = 'start it with "systemctl start corosync"; under Pacemaker, also run "pcs cluster start"';
   const summaryOf = (summary: string) => upgradeStatus({ ...noCorosync, version: "0.8.0", summary }).summary;
