@@ -51,8 +51,8 @@ const linksByDownReason: Readonly<Record<DownCode, ManualLink>> = {
   "no-cluster": "VotequorumClusterUnknown.md",
 };
 
-/** What only a comparison of nodes or files shows, and has not cost quorum yet. */
-const linksByDifference: LinksByCode = {
+/** What only a comparison of the nodes or a check of the host shows, and has not cost quorum yet. */
+const linksByCheck: LinksByCode = {
   "nodes-missing": "CorosyncNodeLost.md",
   "node-list": "CorosyncConfigMismatch.md",
   "node-lists-differ": "CorosyncConfigMismatch.md",
@@ -60,6 +60,10 @@ const linksByDifference: LinksByCode = {
   "expected-votes-differ": "CorosyncConfigMismatch.md",
   "qdevices-differ": "CorosyncConfigMismatch.md",
   "cluster-name": "VotequorumClusterUnknown.md",
+  "flag-file": "VotequorumConfigInvalid.md",
+  config: "VotequorumConfigInvalid.md",
+  disk: "VotequorumJournalFailing.md",
+  journal: "VotequorumJournalFailing.md",
   "no-answer": NO_EXPORTER_RUNBOOK,
 };
 
@@ -69,7 +73,7 @@ const rankedLinks: readonly (readonly [code: string, link: ManualLink])[] = [
   linksByCause,
   linksByFinding,
   linksByDownReason,
-  linksByDifference,
+  linksByCheck,
 ].flatMap((links) => Object.entries<ManualLink>(links));
 
 /**

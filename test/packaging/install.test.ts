@@ -264,7 +264,7 @@ test("the qnetd exporter serves TLS with the same web config, and doctor checks 
   // corosync-qnetd itself does not run here.
   assert.match(
     await failing("votequorum-exporter doctor"),
-    /^ok The exporter of the quorum device answers \S+ \S+ FAIL (?!.*FAIL).*qnetd.* ok The flags and files of the service are valid $/,
+    /^ok The exporter of the quorum device answers \S+ \S+ FAIL (?!.*FAIL).*qnetd.* ok The flags and files of the service are valid What to do: \S+ runbook CorosyncQnetdDown\.md $/,
   );
   await debian.run(`chmod 600 ${FOLDER}/node.key`);
   assert.match(await failing("votequorum-exporter qnetd --config.check"), /permission denied for user coroqnetd/);

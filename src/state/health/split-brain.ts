@@ -8,6 +8,7 @@ export const DO_NOT_RECONNECT_ADVICE = "Do not reconnect the partitions yet.";
 
 const SPLIT_BRAIN_STEPS: readonly string[] = [
   DO_NOT_RECONNECT_ADVICE,
+  "Any fault of the network that is named below has to wait.",
   "Do not stop any node before you have checked the fencing, which the exporter cannot see.",
 ];
 

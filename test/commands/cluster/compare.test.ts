@@ -73,7 +73,10 @@ test("a split brain comes first, with what not to do, and says that the exporter
   const { conclusions } = stateOf((id) =>
     id < 5 ? withLastCutOff(id) : withQuorum(seenBy(5, [5]), { quorate: true, expectedVotes: 1 }),
   );
-  assert.match(conclusions[0]?.advice ?? "", /^Do not reconnect the partitions yet\. Do not stop.* cannot see\.$/);
+  assert.match(
+    conclusions[0]?.advice ?? "",
+    /^Do not reconnect the partitions yet\..* has to wait\. Do not stop.* cannot see\.$/,
+  );
 });
 
 test("a node that the newer node list of the others lacks is called removed, and its network is not suspected", () => {

@@ -36,7 +36,7 @@ test("status reports a cleanly stopped node and lowered expected votes, and doct
   const report = await says(
     first,
     "status --cluster",
-    /^VOTEQUORUM WARNING: quorate, 2 of 3 .*; node3 is missing \| .* - On node1, node2: node3 .*stopped cleanly.*\(left cleanly\) 1$/,
+    /^VOTEQUORUM WARNING: quorate, 2 of 3 .*; node3 is missing \| .* - On node1, node2: node3 .*stopped cleanly.*\(left cleanly\) What to do: \S+ runbook CorosyncNodeLost\.md 1$/,
   );
   assert.doesNotMatch(report, /Check|not down/);
 

@@ -7,16 +7,13 @@ import { startExporters, untilConfigured } from "../../../lab/exporter.ts";
 import { until } from "../../../lab/until.ts";
 import { startRecorder } from "../../alerting/delivery/recorder.ts";
 import { says } from "../../commands/doctor/says.ts";
-import { sectionOf } from "../../modes/texts.ts";
 
-const [, FIRST_ADVICE = assert.fail()] =
-  /\*\*Do now:\*\* (.*)/.exec(sectionOf("runbooks/CorosyncSplitBrain.md", "CorosyncSplitBrain").replaceAll("`", '"')) ??
-  [];
+const FIRST_ADVICE = "Do not reconnect the partitions yet. Any fault of the network that is named below has to wait.";
 const SIDES = "node1, node2 / node3";
 /** The all-clear waits for 2 calm minutes. */
 const ALL_CLEAR_TIMEOUT_MS = 300_000;
 
-test("a split brain is urgent on the phone, and every command has the advice of its runbook", async () => {
+test("a split brain is urgent on the phone, and every command says what not to do, and leads to its runbook", async () => {
   await using cluster = await startCluster({ nodes: 3, timers: "default", resolveNames: true });
   using phone = await startRecorder(cluster.hostAddress);
   const exporters = await startExporters(cluster, [`--notify.url=ntfy+${phone.url}/topic`]);
@@ -38,11 +35,11 @@ test("a split brain is urgent on the phone, and every command has the advice of 
     const page = await (await exporters[number - 1]?.get("/"))?.text();
     const texts = [(page ?? "").replace(/&quot;|&#34;|<\/?code>/g, '"')];
     for (const command of ["status", "status --cluster", "doctor", "why"]) {
-      texts.push(await says(cluster.node(number), command, /split brain/i));
+      texts.push(await says(cluster.node(number), command, /split brain.* runbook CorosyncSplitBrain\.md \d$/i));
     }
     for (const text of texts.map((each) => each.replace(/\s+/g, " "))) {
       assert.ok(text.includes(SIDES) && text.includes(FIRST_ADVICE), text);
-      assert.doesNotMatch(text, /ring network, and|network card|Check the (network|cable)|cfgtool -R/);
+      assert.doesNotMatch(text, /power its|nodes off|cfgtool -R/);
     }
   }
   await says(cluster.node(1), "status", /^VOTEQUORUM CRITICAL: .* 2$/);

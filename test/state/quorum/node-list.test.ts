@@ -158,10 +158,9 @@ test("expected votes above the configured ones are reported, unless a new node o
     const current = currentQuorumState(state, at(2300)) ?? assert.fail();
     return detectAllFindings(state, current, at(2300)).find(({ code }) => code === "expected-votes-raised");
   };
-  assert.match(after(raised, readWith({}))?.message ?? "", /are 4, .* only 3,/);
-  assert.match(after(raised, readWith({}))?.nextSteps.join() ?? "", /corosync-quorumtool -e 3/);
+  assert.match(after(raised, readWith({}))?.message ?? "", /are 4, .* only 3, [^.]*\.$/);
   const overridden = readWith({ quorum: { "quorum.expected_votes": "4" } });
-  assert.match(after(raised, overridden)?.nextSteps.join() ?? "", /remove expected_votes/);
+  assert.match(after(raised, overridden)?.message ?? "", /corosync\.conf sets them with expected_votes/);
 
   assert.equal(after(raised), undefined, "a reload has added a node, and the list is not read yet");
   assert.equal(after(raised, readWith(config([1, 2, 3, 4]))), undefined);
