@@ -93,3 +93,24 @@ test("after url_file changes, peers are shown the receiver's new ID even before 
   await clock.runUntil(1);
   assert.equal(receiver.report().receiver, start(clock, () => respond(), renewed).receiver.id());
 });
+
+for (const { title, views, expected } of [
+  { title: "tries an urgent message once more", views: [lost], expected: [LOST] },
+  { title: "leaves an all-clear to the peers or the next process", views: [lost, working], expected: [] },
+]) {
+  test(`a shutdown ${title}`, async () => {
+    using clock = startClock();
+    const titles: string[] = [];
+    const { receiver, stay } = start(clock, ({ headers }) => {
+      titles.push(headers?.["Title"] ?? "");
+      return respond({ status: 503 });
+    });
+    for (const view of views) await stay(view, 200);
+    assert.notDeepEqual(titles.splice(0), []);
+    assert.equal(receiver.status().pending, 1);
+    const closed = receiver.close();
+    await clock.runUntil(clock.nowMs() + 2_000);
+    await closed;
+    assert.deepEqual(titles, expected);
+  });
+}

@@ -282,3 +282,14 @@ test("the client greets with the host's fully qualified name or else its address
   await until("it has said QUIT", () => said.endsWith("QUIT\r\n"));
   assert.equal(said.split("\r\n")[0], `EHLO ${(await fullyQualifiedHostname()) ?? "[127.0.0.1]"}`);
 });
+
+test("a server that hangs up after its greeting is not blamed on the port or the scheme", async (t) => {
+  const port = await listen(t, (socket) => {
+    socket.write("220 mail\r\n");
+    socket.on("data", (line) => (String(line).startsWith("EHLO") ? socket.write("250 mail\r\n") : socket.end()));
+  });
+  const { kind, reason = "" } = await send(t, { url: `smtp://127.0.0.1:${port}?to=root` });
+  assert.equal(kind, "failed");
+  assert.match(reason, /see the mail server's log/);
+  assert.doesNotMatch(reason, /port 465/);
+});

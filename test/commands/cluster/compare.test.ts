@@ -389,3 +389,12 @@ test("with two_node, a missing node that does not answer may still have quorum, 
   assert.equal(adviceOf(["two_node"], true), "");
   assert.equal(adviceOf([], false), "");
 });
+
+test("the MTU that a link had before it went down is not compared", () => {
+  const linksOf = (id: number) =>
+    NODE_IDS.filter((peer) => peer !== id).map((peer) => {
+      const isDown = [id, peer].includes(3);
+      return { ...linkTo(peer, 1, !isDown), mtuBytes: isDown ? 1146 : 1446 };
+    });
+  assert.doesNotMatch(compared((id) => ({ ...seenBy(id), links: linksOf(id) })).join(), /MTU/);
+});

@@ -211,3 +211,10 @@ test("a token that was lost because a member booted within the timeouts does not
   assert.equal(lostTokensWith(0x1f), 0);
   assert.equal(lostTokensWith(0x1a), 1);
 });
+
+test("a membership without a ring sequence is no sign that a member has booted, so its lost token counts", () => {
+  const known = [{ ...nodelist(1200, ALL), ringSequence: 0x16 }, quorumCallback(1200, true), poll(1300, ALL)];
+  const lost = [poll(2900, ALL), tokenAway(3000, 1900, timedOut)];
+  const formed = [nodelist(4000, ALL), quorumCallback(4000, true), poll(4100, ALL)];
+  assert.equal(gapCounts(run([...known, ...lost, ...formed], sampled).state).at(-1), 1);
+});
