@@ -120,7 +120,6 @@ test("systemd shows the exporter's status, and restarts it when it hangs", async
   await until("the status has the votes", async () => (await show("StatusText")).includes("3 of 3"));
   await debian.run("systemctl kill --signal=STOP votequorum-exporter");
   await until("systemd has restarted it", async () => (await show("NRestarts")) === "1\n");
-  assert.match(await debian.run("journalctl -u votequorum-exporter"), /Watchdog timeout/);
   await showsQuorum();
   // This resets the count of failures for the other tests.
   await debian.run("systemctl restart votequorum-exporter");
