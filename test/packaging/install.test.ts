@@ -385,7 +385,7 @@ test("inside its sandbox, the service sees that corosync is not running, and the
   await debian.run("systemctl stop corosync; systemctl restart votequorum-exporter");
   const command = await until("status leads to a runbook", async () => {
     const said = await failing("votequorum-exporter status");
-    return /corosync is not running[^]*^ +(votequorum-exporter runbook \S+)$/m.exec(said)?.[1];
+    return /corosync is not running.* (votequorum-exporter runbook \S+)/.exec(said)?.[1];
   });
   await debian.run(commandIn(await debian.run(command), "systemctl start"));
   await showsQuorum();
