@@ -37,7 +37,9 @@ export function trackAbsences(
     .map((absence): TrackedProblem => {
       const symptom: Symptom = { ...absence, firingSinceMs: nowMs };
       const problem = applySymptom(newProblem(symptom, nowMs), symptom, onsets, nowMs);
-      return { ...problem, phase: "unclear", wasAnnounced: true };
+      // The receiver can take so long to answer that the subject is back by now, and the start of its absence forgotten.
+      const lastedMs = onsets.get(absence.subject) === "none" ? null : problem.lastedMs;
+      return { ...problem, phase: "unclear", wasAnnounced: true, lastedMs };
     });
   return [...problems, ...added];
 }

@@ -165,6 +165,11 @@ const examples: Readonly<Record<string, Example>> = {
     route: "management network",
     says: /^(?![^]*has a split brain)[^]*both nodes are back[^]*had a split brain/,
   },
+  "a node that returns while the all-clear that misses it is still unanswered gets no duration": {
+    history: historyOf(3, ["cut", [1, 2, 3], 1, 17], ["swallows", [1], 61, 166], ["reboot", [1], 80, 156]),
+    route: "management network",
+    says: /Still missing: node1[^]*node1 was away\./,
+  },
   "with two_node, a fenced node that cannot ask the survivor does not say that the survivor was away": {
     history: { ...historyOf(2, ["cut", [2], 60, 200], ["reset", [2], 90, 200]), mode: "two_node" },
     route: "nowhere",
