@@ -153,7 +153,7 @@ const examples: Readonly<Record<string, Example>> = {
   "with two_node, a split that fencing ends is not urgent": {
     history: { ...historyOf(2, ["cut", [1], 60, 400], ["reset", [1], 100, 400]), mode: "two_node" },
     route: "management network",
-    says: /^(?![^]*has a split brain)[^]*both nodes are back[^]*had a split brain/,
+    says: /^(?![^]*a split brain)[^]*both nodes are back/,
   },
   "a split brain is not over when the exporter of the other side stops answering": {
     history: { ...historyOf(2, ["cut", [1], 60, 1_500], ["stop exporter", [1], 300, 1_400]), mode: "two_node" },
