@@ -123,7 +123,7 @@ export const upkeepAdviceRows: readonly Row[] = [
       await stage.exporterOf(stage.cluster.node(2));
       await write({ replace: ["", ""] });
       const steps = await runbookAfter(stage.cluster.node(2), "doctor", new RegExp(`${right} instead of ${wrong} `));
-      assert.match(steps, /The ring does not work[^#]*systemctl stop corosync[^#]*Start all nodes/);
+      assert.match(steps, /The ring does not work[^]*systemctl stop corosync[^]*Start all nodes[^]*The ring works/);
       await stop(listed().slice(1));
       await start(listed(), listed().length);
       return assertNormal(stage);
