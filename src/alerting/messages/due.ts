@@ -63,7 +63,7 @@ const topicByProblemKind: Readonly<Record<ProblemKind, MessageTopic>> = {
 
 export function dueMessage(topic: MessageTopic, input: MessageInput): DueMessage | undefined {
   // Any other message would read as if the cluster were in order, or invite its reader to reconnect the partitions.
-  if (topic !== "outage" && mayHaveSplitBrain(input)) return undefined;
+  if (topic !== "outage" && isSplitBrainReported(input)) return undefined;
   switch (topic) {
     case "outage":
       return outageMessage(input);
@@ -83,9 +83,15 @@ export function isMessageStillAccurate({ entries }: DueMessage, log: MessageLog)
     : !entries.some(({ subject }) => hasFiringProblem(subject, log));
 }
 
-/** The other side may still run when its answers are lost, or while an exporter restarts. */
-function mayHaveSplitBrain({ log, nowMs }: MessageInput): boolean {
-  return log.problems.some(({ kind, lastSeenMs }) => kind === "split-brain" && nowMs - lastSeenMs < FLAP_WINDOW_MS);
+/**
+ * Whether the urgent message about a split brain is due, or has to remain the last word. The other side may still run when
+ * its answers are lost, or while an exporter restarts.
+ */
+function isSplitBrainReported({ log, nowMs }: MessageInput): boolean {
+  return log.problems.some(
+    ({ kind, phase, wasAnnounced, lastSeenMs }) =>
+      kind === "split-brain" && (phase === "firing" || (wasAnnounced && nowMs - lastSeenMs < FLAP_WINDOW_MS)),
+  );
 }
 
 function outageMessage(input: MessageInput): DueMessage | undefined {

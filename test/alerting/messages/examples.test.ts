@@ -165,6 +165,14 @@ const examples: Readonly<Record<string, Example>> = {
     route: "management network",
     says: /^(?![^]*has a split brain)[^]*both nodes are back[^]*had a split brain/,
   },
+  "with two_node, a split brain of which the receiver never heard does not hold back the message about the next cut": {
+    history: {
+      ...historyOf(2, ["answers 401", [1], 50, 180], ["cut", [1], 60, 170], ["cut", [1], 190, 230]),
+      mode: "two_node",
+    },
+    route: "management network",
+    says: /^prod: node\d is down or cut off\n[^]*had a split brain/,
+  },
   "a node that returns while the all-clear that misses it is still unanswered gets no duration": {
     history: historyOf(3, ["cut", [1, 2, 3], 1, 17], ["swallows", [1], 61, 166], ["reboot", [1], 80, 156]),
     route: "management network",
