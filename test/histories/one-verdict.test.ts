@@ -114,7 +114,7 @@ async function assertAgreement({ ms, readings, message }: Look): Promise<void> {
   const scrapes = await Promise.all(readings.map(async (reading) => (await reading?.scrape()) ?? ""));
   const statuses = readings.map((reading) => reading?.status ?? null);
   const problems = [
-    ...statuses.flatMap((status, index) => (status ? disagreementsOnNode(status, scrapes[index] ?? "") : [])),
+    ...statuses.flatMap((status, index) => (status ? disagreementsOnNode(status, scrapes[index] ?? "", scrapes) : [])),
     ...disagreementsOfCommands(statuses, scrapes),
     // A firewall can hide any one exporter from the commands, while the other exporters still reach it.
     ...statuses.flatMap((_, hidden) => disagreementsOfCommands(statuses.with(hidden, null), scrapes.with(hidden, ""))),
@@ -154,15 +154,24 @@ function lacksDeviceVoteIn(scrape: string): boolean {
   return valueIn(scrape, "corosync_qdevice_configured") === 1 && valueIn(scrape, "votequorum_qdevice_cast_vote") === 0;
 }
 
-function disagreementsOnNode({ quorum, findings }: StatusDocument, scrape: string): readonly string[] {
+/** The fewest voters that a member misses, as in the rule CorosyncQuorumAtRisk. NaN if a member has no such metric. */
+function fewestMissingVoters({ quorum }: StatusDocument, scrapes: readonly string[]): number {
+  const members = quorum?.nodes.filter(({ state }) => state === "member") ?? [];
+  return Math.min(...members.map(({ nodeId }) => valueIn(scrapes[nodeId - 1] ?? "", "votequorum_missing_voters")));
+}
+
+function disagreementsOnNode(status: StatusDocument, scrape: string, scrapes: readonly string[]): readonly string[] {
+  const { quorum, findings } = status;
   const finds = (...codes: readonly string[]) => findings.some(({ code }) => codes.includes(code));
-  const isAtRisk =
-    valueIn(scrape, "votequorum_quorate") === 1 &&
-    valueIn(scrape, "votequorum_node_failures_tolerated") === 0 &&
-    valueIn(scrape, "votequorum_missing_voters") >= 2;
+  const hasNoMargin =
+    valueIn(scrape, "votequorum_quorate") === 1 && valueIn(scrape, "votequorum_node_failures_tolerated") === 0;
+  const isAtRiskHere = hasNoMargin && valueIn(scrape, "votequorum_missing_voters") >= 2;
+  const fewestMissing = fewestMissingVoters(status, scrapes);
   return broken({
     "status and the metrics both see corosync": (quorum !== null) === (valueIn(scrape, "votequorum_up") === 1),
-    "quorum is at risk by the count of the metrics": finds("quorum-at-risk") === isAtRisk,
+    "quorum is at risk only by the count of this node's metrics": isAtRiskHere || !finds("quorum-at-risk"),
+    "quorum is at risk exactly if Prometheus would page":
+      Number.isNaN(fewestMissing) || finds("quorum-at-risk") === (hasNoMargin && fewestMissing >= 2),
     "status names a vote of the device that the metrics lack":
       !lacksDeviceVoteIn(scrape) || finds("qdevice-not-voting", "qdevice-not-running"),
   });

@@ -4,7 +4,7 @@ import { listNames } from "../../text.ts";
 import type { Finding } from "./finding.ts";
 import { type DetectedFinding, type FindingCode, toFindings } from "./table.ts";
 import type { PartitionView } from "../verdict/view.ts";
-import { anyMemberLacksQdeviceVote, countMissingVoters, memberIds, missingNodeIds } from "../verdict/voters.ts";
+import { anyMemberLacksQdeviceVote, countVotersMissingForAll, memberIds, missingNodeIds } from "../verdict/voters.ts";
 
 /** The input of the redundancy checks. It is limited to facts that every exporter version reports in its status. */
 export interface RedundancyFacts {
@@ -65,7 +65,7 @@ function detectMissingNodes(facts: RedundancyFacts): readonly DetectedFinding[] 
 function detectNoFailureTolerated(facts: RedundancyFacts): DetectedFinding | undefined {
   const { view, nodeFailuresTolerated } = facts;
   if (!view.quorate || nodeFailuresTolerated > 0) return undefined;
-  const missingVoters = countMissingVoters(view);
+  const missingVoters = countVotersMissingForAll(view);
   if (missingVoters >= MISSING_VOTERS_AT_RISK) {
     return {
       code: "quorum-at-risk",

@@ -27,10 +27,19 @@ export function anyMemberLacksQdeviceVote(view: PartitionView): boolean {
 }
 
 /**
- * The value of `votequorum_missing_voters`, from which Prometheus pages. Each vote of an unknown node counts as one voter.
- * The quorum device counts only on a node that lacks its vote.
+ * The value of `votequorum_missing_voters`. Each vote of an unknown node counts as one voter. The quorum device counts only
+ * on a node that lacks its vote.
  */
 export function countMissingVoters(view: PartitionView): number {
-  const missingNodes = view.nodes.filter(({ isMember, isVoter }) => isVoter && !isMember);
-  return missingNodes.length + view.unknownVotes + Number(lacksOwnQdeviceVote(view));
+  return countMissingNodes(view) + Number(lacksOwnQdeviceVote(view));
+}
+
+/** The lowest of those values among the members, on which Prometheus pages. */
+export function countVotersMissingForAll(view: PartitionView): number {
+  const hasAnyMemberVote = view.nodes.some(({ hasQdeviceVote }) => hasQdeviceVote === true);
+  return hasAnyMemberVote ? countMissingNodes(view) : countMissingVoters(view);
+}
+
+function countMissingNodes({ nodes, unknownVotes }: PartitionView): number {
+  return nodes.filter(({ isMember, isVoter }) => isVoter && !isMember).length + unknownVotes;
 }

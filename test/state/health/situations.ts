@@ -13,6 +13,8 @@ export interface Situation {
   readonly size?: number;
   readonly missing?: readonly number[];
   readonly own?: Partial<NodeInfo>;
+  /** Of node 2. */
+  readonly peer?: Partial<NodeInfo>;
   readonly config?: Partial<ClusterConfig>;
   readonly rings?: CmapStats["rings"];
   readonly totem?: (seconds: number) => Partial<CmapStats["totem"]>;
@@ -41,7 +43,8 @@ export function statusIn(situation: Situation): StatusDocument {
     totalVotes: members.length,
     quorum: needed,
   });
-  const nodes = [{ ...info(1), ...situation.own }, ...ids.slice(1).map(info)] as const;
+  const peers = ids.slice(1).map((nodeId) => ({ ...info(nodeId), ...(nodeId === 2 && situation.peer) }));
+  const nodes = [{ ...info(1), ...situation.own }, ...peers] as const;
   const events = [connected(0), nodelist(0, members), quorum(0, isQuorate)];
   for (let ms = 0; ms <= END_MS; ms += 5000) events.push({ ...poll(ms, members), nodes }, read(situation, ids, ms));
   events.push(tokenArrived(END_MS, END_MS), ...last);

@@ -24,6 +24,18 @@ test("quorum is at risk only by the count from which Prometheus pages, and a pee
   );
 });
 
+test("a node that lacks the device's vote finds quorum at risk only if no other member has that vote either", () => {
+  const own = { flags: flagBits.quorate, qdeviceVotes: 1, expectedVotes: 5 };
+  const situation = { size: 4, missing: [4], config: { hasQdevice: true }, own };
+  const isAtRisk = (peerFlags: number) => {
+    const status = statusIn({ ...situation, peer: { flags: peerFlags } });
+    assert.equal(countMissingVoters(viewOfAnswer(status) ?? assert.fail()), 2);
+    return status.findings.some(({ code }) => code === "quorum-at-risk");
+  };
+  assert.equal(isAtRisk(VOTING), false);
+  assert.equal(isAtRisk(flagBits.quorate), true);
+});
+
 test("a pair in which the peer lacks the device's vote is not told that nothing has failed", () => {
   const { findings } = statusIn(withOwnVoteOnly(2, []));
   assert.equal(
