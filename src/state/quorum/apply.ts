@@ -307,16 +307,16 @@ function advanceTimeCounters(before: State, { at, kind }: CorosyncEvent, next: S
   if (!isProof) return next;
   const sinceMs = at.monotonicMs - before.countedUntil.monotonicMs;
   const passedMs = Math.max(0, sinceMs);
-  const watchedMs = isWatched ? passedMs : 0;
+  const elapsed = isWatched ? { watchedMs: passedMs, unobservedMs: 0 } : { watchedMs: 0, unobservedMs: passedMs };
   const { inquorateMs, unobservedMs } = next.counters;
   return {
     ...next,
-    memberChange: trackMembershipChange(before, watchedMs, next, at),
+    memberChange: trackMembershipChange(before, elapsed, next, at),
     countedUntil: at,
     counters: {
       ...next.counters,
-      inquorateMs: inquorateMs + (before.known.quorate === false ? watchedMs : 0),
-      unobservedMs: unobservedMs + passedMs - watchedMs,
+      inquorateMs: inquorateMs + (before.known.quorate === false ? elapsed.watchedMs : 0),
+      unobservedMs: unobservedMs + elapsed.unobservedMs,
     },
   };
 }

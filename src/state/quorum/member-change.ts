@@ -23,27 +23,39 @@ export function isGathering({ isGathering, stats, statsAt, calledBackAt }: State
   return isGathering || (hasGathered && isUnannounced);
 }
 
+interface ElapsedTime {
+  readonly watchedMs: number;
+  /** The time in which corosync did not answer. */
+  readonly unobservedMs: number;
+}
+
 /** Adds the time until `at` to the membership change that was running in the state `before`. */
 export function trackMembershipChange(
   before: State,
-  passedMs: number,
+  { watchedMs, unobservedMs }: ElapsedTime,
   next: State,
   at: Instant,
 ): MemberChange | undefined {
   const change = before.memberChange;
   const begun = isMembershipChanging(next) ? { since: at, blockedMs: 0, settledMs: 0 } : undefined;
-  if (change === undefined) return begun;
+  // A change may have ended at any point of a long gap, as while corosync hung, so what follows is another.
+  if (change === undefined || unobservedMs >= longestPauseMs(before)) return begun;
   if (isMembershipChanging(before)) {
-    const blockedMs = change.blockedMs + passedMs;
+    const blockedMs = change.blockedMs + watchedMs;
     return { ...change, blockedMs, settledMs: 0 };
   }
-  const settledMs = change.settledMs + passedMs;
-  // Changes in quick succession count as one, so wait before treating this one as over. Members that cannot all reach
-  // each other stay together for up to a consensus timeout and a second, and noticing the next change through cmap takes
-  // its read interval plus its timeout.
-  const longestMs = consensusMs(before) + 2000 + CMAP_INTERVAL_MS + 2000;
-  const isOver = settledMs >= Math.min(change.blockedMs, longestMs);
+  const settledMs = change.settledMs + watchedMs;
+  // Changes in quick succession count as one, so wait before treating this one as over.
+  const isOver = settledMs >= Math.min(change.blockedMs, longestPauseMs(before));
   return isOver ? begun : { ...change, settledMs };
+}
+
+/**
+ * The longest time between two changes that count as one. Members that cannot all reach each other stay together for up to
+ * a consensus timeout and a second, and noticing the next change through cmap takes its read interval plus its timeout.
+ */
+function longestPauseMs(state: State): number {
+  return consensusMs(state) + 2000 + CMAP_INTERVAL_MS + 2000;
 }
 
 /** Since when membership has been stuck: changing for longer than failures or a quorum device explain. */

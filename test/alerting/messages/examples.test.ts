@@ -136,6 +136,13 @@ const examples: Readonly<Record<string, Example>> = {
     ),
     says: /^Cluster membership was stuck\.$/m,
   },
+  "stuck membership that ended just before corosync hung is not reported again when corosync resumes": {
+    history: {
+      ...historyOf(2, ["hang in sync", [1], 10, 60], ["freeze corosync", [1], 65, 900]),
+      mode: "two_node",
+    },
+    says: /^(?![^]*no working corosync[^]*is stuck)[^]*both nodes are back/,
+  },
   "a page is in time if the node to which it gave way stops, and a third exporter does not answer": {
     history: historyOf(3, ["reboot", [2], 33, 1_400], ["cut", [1], 35, 42], ["reboot", [1], 42, 492]),
     route: "management network",

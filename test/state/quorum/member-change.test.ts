@@ -46,6 +46,21 @@ test("a sync that lasts over 10 s is reported as blocking services, although cor
   assert.equal(blockedSinceMs(later, 75_000), undefined);
 });
 
+test("after a long hang of corosync, membership is stuck only if the sync still runs, and a short hang changes nothing", () => {
+  const running = watched(run([nodelist(2000, members)], healthy).state, [3000, 62_000], () => []);
+  const ended = run([quorum(62_000, true), poll(62_000, members)], running).state;
+  const blockedSinceAfterHang = (state: State, untilMs: number) => {
+    const hang: readonly CorosyncEvent[] = [
+      { kind: "cmap-timeout", at: at(64_000) },
+      { kind: "timeout", at: at(65_000) },
+    ];
+    return blockedSinceMs(run([...hang, poll(untilMs, members)], state).state, untilMs);
+  };
+  assert.equal(blockedSinceAfterHang(ended, 900_000), undefined);
+  assert.equal(blockedSinceAfterHang(running, 900_000), 900_000);
+  assert.equal(blockedSinceAfterHang(running, 70_000), 2000);
+});
+
 test("too few votes during a sync are shown as undecided quorum, but not yet counted as a quorum loss", () => {
   const { state } = run([nodelist(2000, [1]), poll(2500, [1])], healthy);
   const shown = currentQuorumState(state, at(2500)) ?? assert.fail();
