@@ -10,8 +10,11 @@ import type { Recording } from "./recording.ts";
 import { type Injection, schedule } from "./schedule.ts";
 import { createWorld, type Setup } from "./world.ts";
 
-/** Polls cost most of the time, so there are only a few: this long after a fault begins or ends, and before the next. */
-const POLLS_AFTER_SECONDS = [19, 39, 70, 100, 130, 170, 610, 3_660, 3_700];
+/**
+ * Polls cost most of the time, so there are only a few: this long after a fault begins or ends, and before the next. The
+ * first has to show that membership has settled, which takes 6.6 s for the new ring and 12.6 s without another change.
+ */
+const POLLS_AFTER_SECONDS = [20, 39, 70, 100, 130, 170, 610, 3_660, 3_700];
 const POLLS_BEFORE_MS = [60_000, 20_000];
 /** For the ring to form after the last fault. */
 const REFORM_MS = 10_000;

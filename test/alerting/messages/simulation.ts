@@ -34,7 +34,7 @@ export interface Played {
 export const PHONE = "phone";
 /** Messages wait for 2 and for 10 minutes, from a change that corosync notices up to 7 s after the fault. */
 const POLLS_AFTER_SECONDS = [
-  19,
+  20,
   39,
   70,
   100,
