@@ -87,6 +87,12 @@ const examples: Readonly<Record<string, History>> = {
     ["split", [7], 10, 400],
   ),
   "a node that flaps slowly opens at most three incidents": flapping,
+  "an exporter that starts while the token is lost holds back a resolved alert of the previous one": historyOf(
+    2,
+    ["cut", [1], 49, 59],
+    ["freeze corosync", [1, 2], 95, 167],
+    ["stop exporter", [1, 2], 134, 172],
+  ),
   "an alert resolves if the clock is corrected just after quorum is back": historyOf(
     3,
     ["cut", [3], 10, 60],

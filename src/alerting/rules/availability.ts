@@ -20,6 +20,8 @@ import { conditionOf, isWorking } from "../../state/verdict/condition.ts";
  * power failure some boot later than others.
  */
 const LASTING_OUTAGE_MS = 120_000;
+/** corosync's default, for as long as the actual timeout has not been read. */
+const DEFAULT_TOKEN_TIMEOUT_SECONDS = 3;
 
 export interface ClusterAvailability {
   readonly isWorking: boolean;
@@ -81,11 +83,16 @@ export function updateAvailability(
     return { isWorking: false, downSince, isLasting, isLossDeclared, condition: "unclear", failures };
   }
   if (quorum !== undefined) {
-    const condition = hasEarlyFailureSigns(quorum) ? "unclear" : "gone";
+    const condition = hasEarlyFailureSigns(quorum) || hasJustConnected(quorum) ? "unclear" : "gone";
     return { ...unknownAvailability, isWorking: true, condition, failures };
   }
   // A clean stop is planned work and ends the outage. Reconnecting to a corosync that keeps crashing does not.
   return state.connection.kind === "disconnected"
     ? { ...unknownAvailability, failures }
     : { ...before, isWorking: false, condition: "unknown", failures };
+}
+
+/** A token that was lost before the exporter connected shows only when it has been watched for its timeout. */
+function hasJustConnected({ observedSeconds, token }: CurrentQuorum): boolean {
+  return observedSeconds < (token?.timeoutSeconds ?? DEFAULT_TOKEN_TIMEOUT_SECONDS);
 }

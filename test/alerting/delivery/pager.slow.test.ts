@@ -390,7 +390,7 @@ test("an alert that fires in Alertmanager but is missing from the journal is res
   node.killExporter({ isBehind: true });
   await node.setMembers(ALL);
   await node.startExporter();
-  await node.pass(SECOND);
+  await node.pass(5 * SECOND);
   assert.equal(node.alertmanager.outcome(), "1 page, ended");
 });
 

@@ -116,7 +116,7 @@ test("stuck membership fires one alert, and a crash of corosync during it fires 
   node.wait(200);
   assert.deepEqual([node.open(), node.phase(STUCK)], [[STUCK], "firing"]);
   node.startCorosync(ALL);
-  node.wait(30);
+  node.wait(34);
   assert.deepEqual(node.resolvedKeys, [STUCK]);
 });
 
@@ -217,7 +217,7 @@ test("an alert about another node stays open while corosync is stopped here, and
   assert.deepEqual(node.open(), [VANISHED]);
   node.startCorosync([1, 2]);
   node.configure({ settings: config([1, 2]) });
-  node.wait(30);
+  node.wait(34);
   assert.deepEqual(node.resolvedKeys, [VANISHED]);
   assert.match(node.description(VANISHED), /no longer waiting for node3/);
 });
@@ -288,6 +288,16 @@ test("an alert that an earlier process may have left open is not resolved until 
   node.bootAfter("shutdown");
   node.startCorosync([1]);
   assert.equal(node.alert(LOSS).text, undefined);
+  node.wait(10);
   node.form(ALL);
+  assert.equal(node.phase(LOSS), "resolved");
+});
+
+test("a restarted exporter resolves nothing before it could have noticed a lost token", () => {
+  const node = scriptedNode();
+  node.restartExporter();
+  node.wait(2);
+  assert.equal(node.phase(LOSS), "idle");
+  node.wait(1);
   assert.equal(node.phase(LOSS), "resolved");
 });

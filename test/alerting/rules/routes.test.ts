@@ -17,14 +17,14 @@ test("an observed quorum loss goes to Alertmanager and webhooks, but a start wit
   assert.equal(kindsOf(node.route(LOSS)), "both");
   node.accept(LOSS);
   node.form(ALL);
-  node.wait(30);
+  node.wait(34);
   assert.equal(kindsOf(node.route(LOSS)), "both");
   node.startCorosync([1]);
   node.wait(130);
   node.restartExporter();
   assert.equal(kindsOf(node.route(LOSS)), "webhook");
   node.form(ALL);
-  node.wait(30);
+  node.wait(34);
   assert.equal(node.evaluation().missed, 0);
 });
 

@@ -109,6 +109,7 @@ test("an alert keeps the labels that Alertmanager accepted across a restart, unt
     node.wait(seconds);
     node.configure({ settings: { clusterName: "new" } });
     node.restartExporter();
+    node.wait(4);
     assert.deepEqual(node.open(), []);
     assert.equal(node.alert(LOSS).text?.labels["cluster_name"], name);
   }

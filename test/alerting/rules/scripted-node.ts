@@ -40,7 +40,7 @@ interface Setup {
   readonly facts?: Partial<Parameters<typeof evaluateAlerts>[1]>;
 }
 
-/** The node is healthy at first, and the time is 08:00:00 UTC. */
+/** The node has been healthy for a minute, and the time is 08:00:00 UTC. */
 export function scriptedNode(initial: Setup = {}) {
   let setup = initial;
   let ms = 0;
@@ -98,9 +98,9 @@ export function scriptedNode(initial: Setup = {}) {
     play([{ ...cmap(ms), config: settings }, answer()]);
   }
 
-  function connect(nodeIds: readonly number[]): void {
+  function connect(nodeIds: readonly number[], sinceMs = ms): void {
     corosync = "running";
-    play([connected(ms, `corosync/${starts}`)]);
+    play([connected(sinceMs, `corosync/${starts}`)]);
     form(nodeIds);
     configure({});
   }
@@ -121,7 +121,7 @@ export function scriptedNode(initial: Setup = {}) {
     return evaluation.alerts.find((each) => alertKey(each) === key) ?? assert.fail(`no ${key}`);
   }
 
-  connect(ALL);
+  connect(ALL, -60_000);
   return {
     /** These are the members from now on. The others have stopped cleanly. */
     form: (nodeIds: readonly number[]) => form(nodeIds),
