@@ -93,6 +93,12 @@ const examples: Readonly<Record<string, History>> = {
     ["freeze corosync", [1, 2], 95, 167],
     ["stop exporter", [1, 2], 134, 172],
   ),
+  "the alert about a reset ends in time, although the clock was ahead at that boot and the host is rebooted": historyOf(
+    2,
+    ["reset", [1], 5, 288],
+    ["clock ahead", [1], 76, 847],
+    ["reboot", [1], 893, 4_486],
+  ),
   "an alert resolves if the clock is corrected just after quorum is back": historyOf(
     3,
     ["cut", [3], 10, 60],

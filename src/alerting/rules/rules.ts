@@ -136,15 +136,13 @@ function observeNodeReset(input: RuleInput): RuleObservation {
   const boot = changes.some(revealsClonedHost) ? undefined : changes.find(isHostReset);
   const alert = findPreviousAlert(subject, input);
   const resetAt = boot?.at ?? alert?.beganAt ?? now;
-  // The time of the reset is restored from the wall clock, so its age is negative if the clock was set back before the
-  // exporter restarted.
   const ageMs = now.monotonicMs - resetAt.monotonicMs;
-  const isOver = Math.abs(ageMs) >= RESET_FIRES_FOR_MS || (boot === undefined && alert?.phase.kind === "resolved");
+  const isOver = ageMs >= RESET_FIRES_FOR_MS || (boot === undefined && alert?.phase.kind === "resolved");
   const loss = findPreviousAlert(QUORUM_LOST, input);
   // Mention only a quorum loss from before the reset. If the journal was read late, the open alert can be from this boot.
   const wasLost = loss && isOpen(loss) && loss.life !== state.life;
   const lostAtMs = wasLost ? loss.beganAt.realtimeMs : undefined;
-  const mayBeClone = state.configAt === undefined && Math.abs(ageMs) < NODE_IDENTITY_WAIT_MS;
+  const mayBeClone = state.configAt === undefined && ageMs < NODE_IDENTITY_WAIT_MS;
   const condition = mayBeClone ? "unknown" : "present";
   return {
     ...subject,

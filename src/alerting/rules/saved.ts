@@ -152,7 +152,8 @@ function restoreAlert(subject: AlertSubject, saved: SavedAlert, now: Instant): A
   const hasBegun =
     subject.name === "CorosyncNodeReset" ? details !== undefined : life !== undefined || saved.isForWebhooks === true;
   if (!hasBegun) return accepted;
-  const beganAt = instantAt(startsAtMs, now);
+  // The start lies in the future if the clock has been set back since.
+  const beganAt = instantAt(Math.min(startsAtMs, now.realtimeMs), now);
   const { pendingSinceMs: monotonicMs = beganAt.monotonicMs } = saved;
   return {
     ...accepted,
