@@ -7,6 +7,7 @@ import type {
   SentMessage,
   MessageTopic,
 } from "../../api/messages.ts";
+import { type Group, groupBy } from "../../groups.ts";
 import { findPastSplitBrain } from "./apart.ts";
 import type { MessagePriority } from "./message.ts";
 import { FLAP_WINDOW_MS, isFlapping } from "../rules/flapping.ts";
@@ -68,7 +69,7 @@ export function dueMessage(topic: MessageTopic, input: MessageInput): DueMessage
     case "outage":
       return outageMessage(input);
     case "fault":
-      return faultMessage(input) ?? flappingMessage(input);
+      return soonest([...faultMessages(input), flappingMessage(input)]);
     case "all-clear":
       return allClearMessage(input);
     case "warning":
@@ -117,17 +118,31 @@ function outageMessage(input: MessageInput): DueMessage | undefined {
   };
 }
 
-function faultMessage(input: MessageInput): DueMessage | undefined {
-  const { view, log, nowMs } = input;
+/**
+ * The message that may be sent first. One that got no answer can wait for hours to be repeated, and must not hold up
+ * another.
+ */
+function soonest(messages: readonly (DueMessage | undefined)[]): DueMessage | undefined {
+  const due = messages.filter((message) => message !== undefined);
+  const soonestMs = Math.min(...due.map(({ notBeforeMs }) => notBeforeMs));
+  return due.find(({ notBeforeMs }) => notBeforeMs === soonestMs);
+}
+
+/** One message for each kind of fault. */
+function faultMessages(input: MessageInput): readonly DueMessage[] {
+  const { log, nowMs } = input;
   // A node that has reported its own outage may be fenced next, which needs no second message at once. Only if it stays
   // away do the others report that it is down and that they have quorum.
   const news = unannouncedProblems("fault", log).filter(
     ({ subject, phaseSinceMs }) =>
       findLogEntry(log.sent, subject, "outage") === undefined || nowMs - phaseSinceMs >= FLAP_WINDOW_MS,
   );
-  const [first] = news;
-  if (first === undefined) return undefined;
-  const alike = news.filter(({ kind }) => kind === first.kind);
+  return [...groupBy(news, ({ kind }) => kind).values()].map((alike) => faultMessage(alike, input));
+}
+
+function faultMessage(alike: Group<TrackedProblem>, input: MessageInput): DueMessage {
+  const { view, log } = input;
+  const [first] = alike;
   return {
     text: problemText(first, alike, view),
     priority: first.kind === "vanished" || first.kind === "forced" ? "high" : "normal",
@@ -187,7 +202,7 @@ function allClearMessage(input: MessageInput): DueMessage | undefined {
 function warningMessage(input: MessageInput): DueMessage | undefined {
   const { view, warnings, log, nowMs } = input;
   if (warnings.length === 0 || !view.isWorking) return undefined;
-  if ((faultMessage(input) ?? allClearMessage(input)) !== undefined) return undefined;
+  if (faultMessages(input).length > 0 || allClearMessage(input) !== undefined) return undefined;
   // Most incidents also cause late tokens, dead links and failed requests. To avoid warnings about those, the warning
   // delay restarts whenever a problem changes phase or a message about one is sent.
   const lastNewsMs = Math.max(
@@ -205,7 +220,7 @@ function warningMessage(input: MessageInput): DueMessage | undefined {
     text: warningText(first, warnings, view),
     priority: "quiet",
     version: [...new Set(news.map(({ subject }) => subject))].sort().join(),
-    notBeforeMs: earliestResendTimeMs("warning", [first], log),
+    notBeforeMs: earliestResendTimeMs("warning", news, log),
     entries: sentLogEntries("warning", warnings, input),
   };
 }

@@ -143,6 +143,10 @@ const examples: Readonly<Record<string, Example>> = {
     },
     says: /^(?![^]*no working corosync[^]*is stuck)[^]*both nodes are back/,
   },
+  "a message that waits for its repetition does not hold up one about another node": {
+    history: historyOf(5, ["hangs", [1], 89, 1_900], ["reboot", [1], 119, 5_000], ["reset", [2], 3_000, 3_600]),
+    says: /^prod: node2 is down or cut off/,
+  },
   "a page is in time if the node to which it gave way stops, and a third exporter does not answer": {
     history: historyOf(3, ["reboot", [2], 33, 1_400], ["cut", [1], 35, 42], ["reboot", [1], 42, 492]),
     route: "management network",

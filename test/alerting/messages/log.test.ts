@@ -3,7 +3,12 @@ import { test } from "node:test";
 import type { MessageLog, MessageTopic } from "../../../src/api/messages.ts";
 import { restorePager } from "../../../src/alerting/delivery/saved.ts";
 import { dueMessage } from "../../../src/alerting/messages/due.ts";
-import { emptyMessageLog, recordDelivered, updateMessageLog } from "../../../src/alerting/messages/log.ts";
+import {
+  emptyMessageLog,
+  recordDelivered,
+  recordUnconfirmed,
+  updateMessageLog,
+} from "../../../src/alerting/messages/log.ts";
 import { noFailureStartTimes } from "../../../src/alerting/messages/onsets.ts";
 import { restoreMessageLog, saveMessageLog } from "../../../src/alerting/messages/saved.ts";
 import type { ClusterView } from "../../../src/alerting/messages/view.ts";
@@ -56,6 +61,18 @@ test("an early warning is sent after 10 minutes, and then once a day, however of
     log = restart(next.log, ms, ms + 5 * MINUTE);
   }
   assert.deepEqual(times, [10 * MINUTE, DAY + 10 * MINUTE]);
+});
+
+test("a warning that got no answer waits for its repetition, but does not hold up another", () => {
+  const nowMs = 20 * MINUTE;
+  const attempt = { subject: deadLink.subject, topic: "warning", atMs: nowMs, serial: 1 } as const;
+  const log = recordUnconfirmed(emptyMessageLog, [attempt], nowMs);
+  const isDue = (...warnings: readonly Warning[]) => {
+    const message = dueMessage("warning", { view: healthy, log, warnings, peerProblems: [], sending: [], nowMs });
+    return (message ?? assert.fail()).notBeforeMs <= nowMs;
+  };
+  assert.equal(isDue(deadLink), false);
+  assert.equal(isDue(deadLink, { ...deadLink, subject: "warning/token-late" }), true);
 });
 
 test("an outage message is sent again if the exporter was down for 2 minutes or its clock went back, but not after 20 s", () => {
