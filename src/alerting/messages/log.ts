@@ -213,5 +213,9 @@ function isFollowedByAllClear({ subject, atMs }: LogEntry, { sent }: MessageLog)
 /** Whether the message of an unconfirmed attempt has neither been delivered since, nor been overtaken by events. */
 function stillNeedsDelivery({ subject, topic, atMs }: LogEntry, log: MessageLog): boolean {
   if (topic !== "all-clear") return findLogEntry(log.sent, subject, topic) === undefined;
-  return log.problems.some((each) => each.subject === subject && each.lastSeenMs < atMs);
+  // An all-clear also covers problems that only other nodes have. Those nodes need its attempts, or each makes its own.
+  return (
+    !log.sent.some((each) => each.subject === subject && each.atMs >= atMs) &&
+    !log.problems.some((each) => each.subject === subject && each.lastSeenMs >= atMs)
+  );
 }

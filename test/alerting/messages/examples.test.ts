@@ -4,6 +4,7 @@ import { test } from "node:test";
 import type { History } from "../../histories/history.ts";
 import { historyOf } from "../../histories/rows.ts";
 import { judgeMessages } from "./judge.ts";
+import { isAllClear } from "./reading.ts";
 import { playMessages, type Route } from "./simulation.ts";
 
 interface Example {
@@ -249,3 +250,10 @@ for (const [title, { history, route = "ring", says }] of Object.entries(examples
     assert.match(texts.join("\n"), says);
   });
 }
+
+test("an all-clear that gets no answer is sent six times in all, however many nodes had lost quorum", async () => {
+  const history = historyOf(5, ["cut", [1, 2, 3, 4, 5], 10, 110], ["swallows", [1], 70, 10_000]);
+  const played = await playMessages(history, "ring");
+  assert.deepEqual(judgeMessages(played), []);
+  assert.equal(played.messages.filter(isAllClear).length, 6);
+});
