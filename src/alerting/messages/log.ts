@@ -34,14 +34,12 @@ export function updateMessageLog(
   return { ...log, problems: updateProblems(log.problems, view, onsets, nowMs) };
 }
 
-/** Adds the entries of a peer. */
-export function mergeMessageLog(
-  log: MessageLog,
-  theirs: Partial<Omit<MessageLog, "problems">>,
-  nowMs: number,
-): MessageLog {
+/** Adds the entries of a peer. Its problems stay its own, and only end the attempts that they have overtaken. */
+export function mergeMessageLog(log: MessageLog, theirs: Partial<MessageLog>, nowMs: number): MessageLog {
   const sent = latestPerSubjectAndTopic([...log.sent, ...(theirs.sent ?? [])]);
-  const unconfirmed = latestPerSubjectAndTopic([...log.unconfirmed, ...(theirs.unconfirmed ?? [])]);
+  const unconfirmed = latestPerSubjectAndTopic([...log.unconfirmed, ...(theirs.unconfirmed ?? [])]).filter(
+    (entry) => !isOvertakenAllClear(entry, theirs.problems ?? []),
+  );
   return pruneExpiredEntries({ ...log, sent, unconfirmed }, nowMs);
 }
 
@@ -211,11 +209,14 @@ function isFollowedByAllClear({ subject, atMs }: LogEntry, { sent }: MessageLog)
 }
 
 /** Whether the message of an unconfirmed attempt has neither been delivered since, nor been overtaken by events. */
-function stillNeedsDelivery({ subject, topic, atMs }: LogEntry, log: MessageLog): boolean {
-  if (topic !== "all-clear") return findLogEntry(log.sent, subject, topic) === undefined;
+function stillNeedsDelivery(entry: LogEntry, { sent, problems }: MessageLog): boolean {
+  const { subject, topic, atMs } = entry;
+  if (topic !== "all-clear") return findLogEntry(sent, subject, topic) === undefined;
   // An all-clear also covers problems that only other nodes have. Those nodes need its attempts, or each makes its own.
-  return (
-    !log.sent.some((each) => each.subject === subject && each.atMs >= atMs) &&
-    !log.problems.some((each) => each.subject === subject && each.lastSeenMs >= atMs)
-  );
+  return !sent.some((each) => each.subject === subject && each.atMs >= atMs) && !isOvertakenAllClear(entry, problems);
+}
+
+/** Whether the entry is an all-clear whose subject has failed again since. */
+function isOvertakenAllClear({ subject, topic, atMs }: LogEntry, problems: readonly TrackedProblem[]): boolean {
+  return topic === "all-clear" && problems.some((each) => each.subject === subject && each.lastSeenMs >= atMs);
 }

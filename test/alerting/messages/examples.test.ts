@@ -148,6 +148,19 @@ const examples: Readonly<Record<string, Example>> = {
     history: historyOf(5, ["hangs", [1], 89, 1_900], ["reboot", [1], 119, 5_000], ["reset", [2], 3_000, 3_600]),
     says: /^prod: node2 is down or cut off/,
   },
+  "the attempts at an all-clear start anew on all nodes after another failure, so that each learns of its delivery": {
+    history: {
+      ...historyOf(
+        2,
+        ["swallows", [1], 51, 765],
+        ["unplug", [1, 2], 68, 183],
+        ["unplug", [1, 2], 314, 429],
+        ["cut", [1], 7_366, 8_214],
+      ),
+      mode: "two_node",
+    },
+    says: /^node1 and node2 were away for 14 min\.$/m,
+  },
   "a page is in time if the node to which it gave way stops, and a third exporter does not answer": {
     history: historyOf(3, ["reboot", [2], 33, 1_400], ["cut", [1], 35, 42], ["reboot", [1], 42, 492]),
     route: "management network",
