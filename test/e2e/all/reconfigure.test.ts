@@ -24,6 +24,7 @@ interface EventList {
   readonly events: readonly RecordedEvent[];
 }
 
+type Answer = Awaited<ReturnType<typeof askExporters>>[number];
 type Step = () => Promise<unknown>;
 type Row = readonly [what: string, steps: readonly Step[], told: string];
 
@@ -36,7 +37,6 @@ let exporters: readonly Exporter[];
 let qdevices: readonly Service[];
 let settings: Settings = { nodes: 3, links: 1 };
 
-const start4: Step = () => cluster.node(4).corosync.start();
 const stop4: Step = () => cluster.node(4).corosync.stop();
 const kill4: Step = () => cluster.node(1).run("corosync-cfgtool -k 4");
 const startDevice: Step = () => Promise.all(qdevices.map((each) => each.start()));
@@ -97,20 +97,32 @@ for (const [index, [what, steps, told]] of rows.entries()) {
       const isNew = ({ kind, time }: RecordedEvent) => kind === "config-changed" && Date.parse(time) > startMs;
       return answers.every(({ events, status }) => events.some(isNew) && status.quorum?.missing.length === 0);
     });
-    const incidents = await incidentsAnHourLater();
+    const answers = await askExporters();
+    const incidents = await incidentsAnHourLater(answers);
     const faults = incidents.flatMap((incident) => incident.faults);
     const messages = faults.map(({ message }) => message).join("\n");
+    const evidence = [messages, ...answers.flatMap((answer) => journalLines(answer, startMs))].join("\n");
     const timesDone = rows.slice(0, index + 1).filter((row) => row[2] === told).length;
-    assert.equal(messages.split(told).length - 1, timesDone, messages);
+    assert.equal(messages.split(told).length - 1, timesDone, evidence);
     assert.ok(
       faults.every(({ cause }) => CAUSES.includes(cause)),
-      messages,
+      evidence,
     );
     assert.ok(
       incidents.every(({ isOngoing }) => isOngoing === false),
-      messages,
+      evidence,
     );
   });
+}
+
+/** The answers are replayed as if nothing changed for an hour, so a join that they lack would look like a lasting cut. */
+async function start4(): Promise<void> {
+  const startMs = Date.now();
+  await cluster.node(4).corosync.start();
+  const isNewJoin = ({ kind, time }: RecordedEvent) => kind === "node-joined" && Date.parse(time) > startMs;
+  await until("the first three nodes have recorded the join", async () =>
+    (await askExporters()).slice(0, 3).every(({ events }) => events.some(isNewJoin)),
+  );
 }
 
 function reload(changes: Partial<Settings>): Step {
@@ -140,8 +152,15 @@ async function askExporters() {
   );
 }
 
-async function incidentsAnHourLater(): Promise<readonly IncidentDocument[]> {
+/** The cluster is gone when a failure is read, so only these lines show whether corosync or `why` was at fault. */
+function journalLines({ nodeId, events }: Answer, sinceMs: number): readonly string[] {
+  return events
+    .filter(({ time }) => Date.parse(time) >= sinceMs)
+    .map((event) => `node${nodeId}: ${JSON.stringify(event)}`);
+}
+
+async function incidentsAnHourLater(answers: readonly Answer[]): Promise<readonly IncidentDocument[]> {
   const times = { startMs: Date.now(), askedMs: HOUR_MS, detectionMs: 0 };
   const truth = { cluster: "", nodes: settings.nodes, ...times, injections: [], views: [] };
-  return replayIncidents({ truth, answers: await askExporters() });
+  return replayIncidents({ truth, answers });
 }
