@@ -1,8 +1,9 @@
 // Opening a journal that an earlier process has left.
 import assert from "node:assert/strict";
-import { fstatSync } from "node:fs";
+import { spawnSync } from "node:child_process";
+import { fstatSync, realpathSync } from "node:fs";
 import { test } from "node:test";
-import { readJournalFile } from "../../src/journal/file.ts";
+import { readJournalFile, replaceJournal } from "../../src/journal/file.ts";
 import { MAX_GROWTH_BYTES } from "../../src/journal/size.ts";
 import { folderOf } from "../service/http/serve.ts";
 
@@ -28,4 +29,12 @@ test("a journal that another exporter uses is closed again, so that the retries 
   }
   await assert.rejects(readJournalFile(`${folder}/journal`, refuseLock), /another exporter uses it/);
   assert.throws(() => fstatSync(descriptor), { code: "EBADF" });
+});
+
+test("writing a journal anew leaves no descriptor open but that of the new file", async (t) => {
+  const folder = realpathSync(folderOf(t));
+  const file = await replaceJournal(`${folder}/journal`, { events: [], saved: {} }, () => true);
+  t.after(() => file.close());
+  const search = [`/proc/${process.pid}/fd`, "-ignore_readdir_race", "-lname", `${folder}*`, "-printf", "%l\n"];
+  assert.equal(spawnSync("find", search, { encoding: "utf8" }).stdout, `${folder}/journal\n`);
 });

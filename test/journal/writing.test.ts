@@ -4,7 +4,7 @@ import { readdirSync, readFileSync, rmSync, statSync, symlinkSync } from "node:f
 import { type FileHandle, open } from "node:fs/promises";
 import { dirname } from "node:path";
 import { test, type TestContext } from "node:test";
-import { replaceJournal } from "../../src/journal/file.ts";
+import { markJournalStale, replaceJournal } from "../../src/journal/file.ts";
 import { openJournal } from "../../src/journal/journal.ts";
 import { folderOf } from "../service/http/serve.ts";
 import { at } from "../state/quorum/events.ts";
@@ -44,6 +44,18 @@ test("an event is written even if the state is unchanged and a refresh follows a
     assert.equal(statSync(path).ino, ino, "the file is only appended to");
   }
   assert.equal((await opened(t, path)).events().length, 3);
+});
+
+test("a refresh is written even if it is the first write to a journal whose state is stale", async (t) => {
+  const path = emptyFile(t);
+  const file = await replaceJournal(path, { events: [], saved: { second: 1 } }, () => true);
+  await markJournalStale(file);
+  await file.close();
+  const journal = await opened(t, path);
+  assert.equal(journal.wasStale(), true);
+  journal.refresh({ second: 2 });
+  await journal.flushed();
+  assert.deepEqual(await (await opened(t, path)).restored, { second: 2 });
 });
 
 test("IDs of events rise even if the clock is set back or the journal is lost", async (t) => {

@@ -6,7 +6,7 @@ import { detectAllFindings } from "../../../src/state/health/explain.ts";
 import type { CorosyncEvent, NodeInfo } from "../../../src/state/quorum/corosync-event.ts";
 import { currentQuorumState } from "../../../src/state/quorum/current.ts";
 import { flagBits } from "../../../src/state/quorum/flags.ts";
-import { cmap, config, healthy, membership, poll, restarted, run } from "./events.ts";
+import { cmap, config, healthy, membership, nodelist, poll, restarted, run } from "./events.ts";
 
 const BARRIER = "runtime.votequorum.ev_barrier";
 const TRACKED = "runtime.votequorum.ev_tracking_barrier";
@@ -85,4 +85,9 @@ test("forced votes are recorded once, also across a restart of the exporter, and
   const forced = showing({ expectedVotes: 1 });
   assert.deepEqual(outcomeOf([...forced, ...membership(5_000, [1, 2, 3])]).kinds, ["votes-forced", "votes-restored"]);
   assert.equal(restarted(outcomeOf(forced).state, 6_000).known.areVotesForced, true);
+});
+
+test("forced votes do not end on a poll during a membership change, whose votes are not final", () => {
+  const joining = [nodelist(5_000, [1, 2]), poll(5_100, [1, 2])];
+  assert.deepEqual(outcomeOf([...showing({ expectedVotes: 1 }), ...joining]).kinds, ["votes-forced"]);
 });

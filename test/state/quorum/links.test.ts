@@ -21,6 +21,18 @@ test("each link loss is reported, even if the link was up again before the next 
   assert.deepEqual(linkChanges(up, cmap(3000, { ...down, downCount: 2 })), [...flapped, "link-down since 2000"]);
 });
 
+test("a single flap between two reads is reported, whether the link was up or down at both", () => {
+  assert.deepEqual(linkChanges(cmap(2000), cmap(3000, { downCount: 1 })), [
+    "link-down since 2000",
+    "link-up since 2000",
+  ]);
+  const down = { connected: false };
+  assert.deepEqual(linkChanges(cmap(2000, down), cmap(3000, { ...down, downCount: 1 })), [
+    "link-up since 2000",
+    "link-down since 2000",
+  ]);
+});
+
 test("link counters that start anew after a restart of corosync are not a link loss", () => {
   const events = [cmap(2000, { downCount: 2 }), connected(3000, "boot/2"), cmap(3000, { connected: false })];
   assert.deepEqual(linkChanges(...events), []);
