@@ -37,19 +37,29 @@ function serveCmap({ answers }: Standin, values: Readonly<Record<string, number>
   };
 }
 
-function neededCmapFunctions(): readonly string[] {
-  const needed = execFileSync("nm", ["--dynamic", "--undefined-only", "native/build/Release/cmap.node"], {
+/** The functions of corosync's services that an addon links. */
+function neededFunctions(addon: string): readonly string[] {
+  const needed = execFileSync("nm", ["--dynamic", "--undefined-only", `native/build/Release/${addon}.node`], {
     encoding: "utf8",
   });
-  return needed.match(/\bcmap_\w+/g) ?? [];
+  return needed.match(/\b(?:cmap|corosync_cfg|cpg|quorum|sam|votequorum)_\w+/g) ?? [];
 }
 
 test("the addon loads with the libcmap of corosync 2, which lacks cmap_initialize_map", () => {
-  assert.ok(!neededCmapFunctions().includes("cmap_initialize_map"));
+  assert.ok(!neededFunctions("cmap").includes("cmap_initialize_map"));
 });
 
 test("the addon cannot iterate over cmap, which can crash corosync, nor change or track it", () => {
-  assert.deepEqual(neededCmapFunctions(), ["cmap_fd_get", "cmap_finalize", "cmap_get", "cmap_initialize"]);
+  assert.deepEqual(neededFunctions("cmap"), ["cmap_fd_get", "cmap_finalize", "cmap_get", "cmap_initialize"]);
+});
+
+test("no addon can change votes or act as a quorum device", () => {
+  const reading = ["dispatch", "fd_get", "finalize", "getinfo", "initialize", "trackstart"];
+  assert.deepEqual(
+    neededFunctions("votequorum"),
+    reading.map((name) => `votequorum_${name}`),
+  );
+  assert.deepEqual(neededFunctions("process"), []);
 });
 
 for (const totem of ["stats.srp", "runtime.totem.pg.mrp.srp"]) {
