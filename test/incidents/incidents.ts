@@ -40,7 +40,11 @@ const untilTicket = "wait 390";
 /** Early warnings need 11 bad minutes, then an evaluation and group_wait. A second ticket would follow soon after. */
 const untilEarlyWarning = "wait 980";
 
-/** A `for` of 10 minutes takes 9 evaluations of 70 s. Before it come a scrape and two evaluations, and then group_wait. */
+/**
+ * Long enough for a ticket whose rule has `for: 10m`. Such rules are evaluated every 70 s, which rounds the 10 minutes
+ * up to 630 s. The rest is for the scrape and the two evaluations that may pass until the rule sees the fault, and for
+ * Alertmanager's group_wait.
+ */
 const untilLasting = "wait 830";
 
 /** The token timeout is 3.65 s. */
@@ -471,7 +475,8 @@ export const incidents: readonly Incident[] = [
       "traffic 1",
       "on 3 nft add table inet fault",
       "on 3 nft 'add chain inet fault input { type filter hook input priority 0; }'",
-      // At random: if it is always the same message that is dropped, the node fails to receive, and leaves.
+      // Packets are dropped at random, because dropping every tenth can hit each retransmit of one message. corosync
+      // then gives up on that message, and the node leaves the cluster.
       "on 3 nft add rule inet fault input udp dport 5405 meta length gt 800 numgen random mod 10 0 drop",
       untilEarlyWarning,
     ],
