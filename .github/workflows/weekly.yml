@@ -1,0 +1,49 @@
+# Looks for what can turn up without a commit: a new advisory, or a history that no seed has drawn yet.
+name: weekly
+on:
+  schedule:
+    - cron: "17 4 * * 1"
+  workflow_dispatch:
+
+permissions:
+  contents: read
+
+jobs:
+  audit:
+    runs-on: ubuntu-latest
+    timeout-minutes: 10
+    steps:
+      - uses: actions/checkout@v4
+        with:
+          persist-credentials: false
+      - uses: actions/setup-node@v4
+        with:
+          node-version: 22
+      # The optional dependencies count too, because they build what we ship, and an installation with npm has them.
+      - run: npm audit --omit=dev
+
+  # test/histories/README.md says how to read a failure, and which ones are known.
+  histories:
+    name: ${{ matrix.file }} with SEED=${{ github.run_id }}
+    strategy:
+      fail-fast: false
+      matrix:
+        file:
+          - test/histories/histories.test.ts
+          - test/histories/one-verdict.test.ts
+          - test/alerting/messages/histories.test.ts
+    runs-on: ubuntu-latest
+    timeout-minutes: 60
+    steps:
+      - uses: actions/checkout@v4
+        with:
+          persist-credentials: false
+      - uses: actions/setup-node@v4
+        with:
+          node-version: 22
+      - run: sh scripts/bootstrap.sh none
+      - run: node --import tsx --test ${{ matrix.file }}
+        env:
+          HISTORIES: 300
+          # A repeated run keeps its ID, and so plays the same histories.
+          SEED: ${{ github.run_id }}
