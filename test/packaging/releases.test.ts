@@ -22,6 +22,7 @@ const releases = [
   { commit: "2544a51", commands: ["status", "status --cluster", "ok-to-stop", "why"] },
   { commit: "89bac01", commands: ["status", "status --cluster", "ok-to-stop", "why"] },
   { commit: "b9c3999a", commands: ["status", "status --cluster", "ok-to-stop", "why"] },
+  { commit: "14de2238", commands: ["status", "status --cluster", "ok-to-stop", "why"] },
 ];
 
 /** They differ between two processes of the same version as well. Pings, for example, count from the start of the exporter. */
