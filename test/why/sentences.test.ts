@@ -41,7 +41,7 @@ const sentences: Readonly<Record<Cause, RegExp>> = {
   stalled: /^The token stopped circulating without any node leaving: .*network.*host/,
   link: /^n3 lost link 1; no node left/,
   qdevice: /^The quorum device stopped voting for n3/,
-  expected: /^Expected votes were changed on n3/,
+  expected: /^Expected votes were changed, as seen by n3/,
   quorum: /^n3 lost quorum for an unknown reason/,
   reconfigured: /^The configuration changed on n3: /,
 };

@@ -157,8 +157,9 @@ export const wordingsByCause: Readonly<Record<Cause, (subject: FaultTextParams) 
     summary: `The quorum device stopped voting for ${nodes}`,
     nextSteps: [`corosync-qnetd, and "systemctl status corosync-qdevice" on ${nodes}`],
   }),
+  // corosync passes expected votes on to all members, so no journal shows on which node they were set.
   expected: ({ nodes }) => ({
-    summary: `Expected votes were changed on ${nodes}`,
+    summary: `Expected votes were changed, as seen by ${nodes}`,
     nextSteps: ['corosync.conf, and who ran "corosync-quorumtool -e"'],
   }),
   quorum: ({ nodes }) => ({
