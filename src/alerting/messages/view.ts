@@ -211,12 +211,16 @@ function isQuorumForced({ state, quorum }: ClusterViewSources): boolean {
   return quorum?.quorate === true && !quorum.isQuorumPending && currentForcedVotes(state)?.isMinority === true;
 }
 
-/** No alert of a node covers these. For Alertmanager, Prometheus' rules report them. */
+/**
+ * Forced quorum and a split brain are symptoms without an alert, so a node sends them only to phone, chat and mail.
+ * Alertmanager hears of them from Prometheus' rules.
+ */
 function unsafeQuorumSymptoms(view: ViewWithoutSymptoms, sources: ClusterViewSources): readonly Symptom[] {
   const { state, splitBrainSides, now } = sources;
   const symptoms: Symptom[] = [];
   const firingSinceMs = now.monotonicMs;
-  // Adopted votes may come from planned work. If they do not, the node on which they were forced reports them.
+  // A node that joins takes over the partition's expected votes. In a rolling restart with a longer node list, those are
+  // too low although nobody has forced them. So only a node on which the votes were set by hand reports forced quorum.
   if (view.forcedVotes !== undefined && currentForcedVotes(state)?.isOnlyAdopted === false)
     symptoms.push({ ...VOTES_SUBJECT, kind: "forced", firingSinceMs });
   if (splitBrainSides !== undefined) {

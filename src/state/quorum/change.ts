@@ -19,7 +19,10 @@ export type ChangePayload =
     }
   | { readonly kind: "quorum-gained" }
   | { readonly kind: "expected-votes-changed" | "total-votes-changed"; readonly from: number; readonly to: number }
-  /** The votes let fewer nodes have quorum than corosync.conf requires, or no longer do. */
+  /**
+   * Votes are forced when they were changed at runtime, as by "corosync-quorumtool -e 1", so that quorum takes fewer nodes
+   * than by corosync.conf. They are restored when that ends.
+   */
   | { readonly kind: "votes-forced" | "votes-restored" }
   /** Exporters have reported for 30 seconds that each of these partitions works. corosync itself cannot show that. */
   | { readonly kind: "split-brain-seen"; readonly sides: readonly (readonly number[])[] }

@@ -174,7 +174,10 @@ function isBootTimeAmbiguous(
     );
 }
 
-/** The time from when a node first saw others join until they saw it join. Infinity if either is not recorded. */
+/**
+ * How far a boot has to be moved forward, so that its first record of other members coincides with their next record of
+ * its join. Both describe the same membership change. Returns Infinity if either record is missing.
+ */
 function delayUntilSeenJoiningMs({ by, entries }: JournalSegment, all: readonly JournalSegment[]): number {
   const own = entries.find(showsOtherMembers);
   if (own === undefined) return Infinity;
