@@ -1,12 +1,12 @@
 # Builds the Debian package, and installs it on a Debian without build tools: docker build -t votequorum-exporter .
-FROM docker.io/library/debian:13-slim AS build
-RUN apt-get update \
-  && apt-get install -y --no-install-recommends ca-certificates git libnode-dev nodejs npm
+
+# Only packages from Debian 12 suit all distributions of docs/platforms.md. Its own Node.js is too old for the build.
+FROM docker.io/library/node:22-bookworm-slim AS build
 WORKDIR /src
 COPY . .
 RUN npm run package
 
-# Only writes the packages out: docker build --target packages --output build/packages .
+# Only writes the packages out, with BuildKit or Podman: docker build --target packages --output build/packages .
 FROM scratch AS packages
 COPY --from=build /src/build/packages/ /
 

@@ -5,7 +5,12 @@ cd "$(dirname "$0")/.."
 name=votequorum-exporter
 
 sh scripts/bootstrap.sh package
-distributions=$(node --import tsx scripts/distributions.ts native/build/Release/*.node)
+# dpkg-shlibdeps expects the folder of a source package, and would warn of each function that Node.js provides.
+mkdir -p build/deb/debian
+touch build/deb/debian/control
+libraries=$(cd build/deb && dpkg-shlibdeps --warnings=0 -O ../../native/build/Release/*.node)
+libraries=${libraries#shlibs:Depends=}
+distributions=$(node --import tsx scripts/distributions.ts "$libraries" native/build/Release/*.node)
 
 # The number of commits comes first, so that each commit has a higher version than the one before.
 version=$(node -p 'require("./package.json").version')
@@ -71,12 +76,8 @@ install -D packaging/molly-guard "$tree/etc/molly-guard/run.d/40-$name"
 mkdir "$tree/DEBIAN"
 printf '%s\n' /etc/default/$name /etc/molly-guard/run.d/40-$name >"$tree/DEBIAN/conffiles"
 install packaging/deb/p* "$tree/DEBIAN/"
-# dpkg-shlibdeps expects the folder of a source package, and would warn of each function that Node.js provides.
-mkdir -p build/deb/debian
-touch build/deb/debian/control
-libraries=$(cd build/deb && dpkg-shlibdeps --warnings=0 -O "$lib"/native/build/Release/*.node)
 sed -e "s/@VERSION@/$version-$revision/" -e "s|@HOMEPAGE@|$homepage|" -e "s/@ARCHITECTURE@/$architecture/" \
-  -e "s/@SIZE@/$(du -sk "$tree" | cut -f 1)/" -e "s/@LIBRARIES@/${libraries#shlibs:Depends=}/" \
+  -e "s/@SIZE@/$(du -sk "$tree" | cut -f 1)/" -e "s/@LIBRARIES@/$libraries/" \
   packaging/deb/control >"$tree/DEBIAN/control"
 dpkg-deb --root-owner-group -Zxz --build "$tree" build/packages
 

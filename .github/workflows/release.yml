@@ -37,12 +37,11 @@ jobs:
           fetch-depth: 0
           persist-credentials: false
 
-      # Only a build on Debian 12 is for all distributions.
+      # These are the commands of docs/install.md.
       - name: Build the packages
         run: |
-          docker run --rm --volume "$PWD:/src" --workdir /src node:22-bookworm sh -ec '
-            git config --global --add safe.directory /src
-            npm run package'
+          docker build --platform linux/${{ matrix.arch }} --target build --tag votequorum-build .
+          docker run --rm votequorum-build tar -c build/packages | tar -xv
       - uses: actions/upload-artifact@v4
         with:
           name: packages-${{ matrix.arch }}
@@ -70,7 +69,6 @@ jobs:
     environment: github-pages
     env:
       GH_TOKEN: ${{ github.token }}
-      IMAGE: ghcr.io/${{ github.repository }}
     steps:
       - uses: actions/checkout@v4
       - uses: actions/download-artifact@v4
@@ -98,6 +96,8 @@ jobs:
 
       - name: Publish the image
         run: |
+          # The name of an image must be in lower case, unlike that of a repository.
+          IMAGE=ghcr.io/${GITHUB_REPOSITORY,,}
           echo "$GH_TOKEN" | docker login ghcr.io --username "$GITHUB_ACTOR" --password-stdin
           for arch in amd64 arm64; do
             docker load --input "build/image-$arch/image.tar"

@@ -29,11 +29,22 @@ describe("on Debian 12", { skip: !isDebian12 && "needs Debian 12" }, () => {
       input: `#include <condition_variable>
         void Wait(std::condition_variable& changed, std::unique_lock<std::mutex>& lock) { changed.wait(lock); }`,
     });
-    const { status, stderr } = spawnSync(process.execPath, ["--import=tsx", "scripts/distributions.ts", addon], {
+    const { status, stderr } = spawnSync(process.execPath, ["--import=tsx", "scripts/distributions.ts", "", addon], {
       encoding: "utf8",
     });
     assert.match(stderr, /would not install on RHEL 9\./);
     assert.match(stderr, /GLIBCXX_3\.4\.30 for std::condition_variable::wait/);
     assert.equal(status, 1);
   });
+});
+
+test("the build names no distribution whose corosync is older than the .deb requires", async () => {
+  const served = async (version: string) => {
+    const depends = `libc6 (>= 2.34), libcmap4 (>= 1.99.9), libvotequorum8 (>= ${version})`;
+    return (await run(`node --import=tsx scripts/distributions.ts '${depends}'`)).replace(/ For .*/, "");
+  };
+  assert.match(await served("3.1.7"), /Debian 12, Proxmox VE 8, .*Ubuntu 24\.04, .*Debian 13/);
+  const withNewer = await served("3.1.9");
+  assert.match(withNewer, /RHEL 9, .*Debian 13/);
+  assert.doesNotMatch(withNewer, /Debian 12|Proxmox VE 8|Ubuntu/);
 });
