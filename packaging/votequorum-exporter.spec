@@ -28,6 +28,9 @@ It runs as its own user and only reads.
 %install
 cp -a %{tree}/. %{buildroot}/
 install -D -m 644 %{packaging}/%{name}.default %{buildroot}/etc/sysconfig/%{name}
+# The manual names the file of the .deb. As a second file, it would be overridden by the one in /etc/sysconfig.
+mkdir %{buildroot}/etc/default
+ln -s ../sysconfig/%{name} %{buildroot}/etc/default/%{name}
 
 %post
 systemd-sysusers /usr/lib/sysusers.d/%{name}.conf
@@ -56,6 +59,7 @@ if [ "$1" -ge 1 ]; then
 fi
 
 %files
+%config(noreplace) /etc/default/%{name}
 %config(noreplace) /etc/sysconfig/%{name}
 %dir /etc/%{name}
 %doc /usr/share/doc/%{name}

@@ -38,7 +38,7 @@ export async function runCheckAsService(
   // environment files itself.
   const hasVariables = env["USER"] === unit.user && env["ARGS"] !== undefined;
   const files = hasVariables ? [] : unit.environmentFiles.filter(existsSync);
-  const variables = Object.fromEntries(files.flatMap((path) => Object.entries(readEnvironmentFile(path))));
+  const variables = readEnvironmentFiles(files);
   const ARGS = (hasVariables ? env : variables)["ARGS"] ?? "";
   const unitEnv = { ...env, ...variables, ARGS };
   if (files.length > 0 && canRunAsUnitUser(unit)) return rerunAsUnitUser(unit, unitEnv);
@@ -46,11 +46,11 @@ export async function runCheckAsService(
   return 0;
 }
 
-function readEnvironmentFile(path: string): Readonly<Record<string, string>> {
-  const text = readText(path);
-  const [mistake] = environmentFileMistakes(path, text);
+function readEnvironmentFiles(paths: readonly string[]): Readonly<Record<string, string>> {
+  const files = paths.map((path) => ({ path, text: readText(path) }));
+  const [mistake] = environmentFileMistakes(files);
   if (mistake !== undefined) throw new UsageError(mistake);
-  return parseEnvironmentFile(text);
+  return Object.fromEntries(files.flatMap(({ text }) => Object.entries(parseEnvironmentFile(text))));
 }
 
 function readText(path: string): string {

@@ -30,11 +30,8 @@ export async function checkServiceFiles(
   unit = nodeUnit,
   report?: ConfigReport,
 ): Promise<readonly CheckResult[]> {
-  const [ofDisk, ...ofFlagFiles] = await Promise.all([
-    checkStateDiskSpace(host, unit),
-    ...unit.environmentFiles.map((path) => checkEnvironmentFile(host, path)),
-  ]);
-  const mistakes = [...ofFlagFiles.flat(), ...checkConfigReport(report)];
+  const [ofDisk, ofFlagFiles] = await Promise.all([checkStateDiskSpace(host, unit), checkEnvironmentFiles(host, unit)]);
+  const mistakes = [...ofFlagFiles, ...checkConfigReport(report)];
   const warnings = [...(report?.needsReload ? [NOT_RELOADED_WARNING] : []), ...(report?.warnings ?? [])];
   return [
     ...ofDisk,
@@ -152,7 +149,9 @@ async function checkConfiguration(
   }
 }
 
-async function checkEnvironmentFile(host: HostAccess, path: string): Promise<readonly CheckResult[]> {
-  const { text } = await host.read(path);
-  return environmentFileMistakes(path, text).map((mistake) => failed("flag-file", mistake));
+async function checkEnvironmentFiles(host: HostAccess, unit: SystemdUnit): Promise<readonly CheckResult[]> {
+  const files = await Promise.all(
+    unit.environmentFiles.map(async (path) => ({ path, text: (await host.read(path)).text })),
+  );
+  return environmentFileMistakes(files).map((mistake) => failed("flag-file", mistake));
 }

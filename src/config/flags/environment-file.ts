@@ -40,8 +40,34 @@ export function parseEnvironmentFile(text: string): Readonly<Record<string, stri
   return Object.fromEntries(parseAssignments(text).map(({ name, value }) => [name, value]));
 }
 
-/** Where systemd reads ARGS otherwise than its author meant. The messages quote no flag, because it can be a secret. */
-export function environmentFileMistakes(path: string, text: string): readonly string[] {
+export interface EnvironmentFile {
+  readonly path: string;
+  readonly text: string;
+}
+
+/**
+ * Where systemd reads ARGS otherwise than its author meant. The messages quote no flag, because it can be a secret.
+ * @param files in the order of the unit
+ */
+export function environmentFileMistakes(files: readonly EnvironmentFile[]): readonly string[] {
+  // The .rpm has one file under both names.
+  const distinct = files.filter(({ text }, index) => text !== files[index + 1]?.text);
+  return [...distinct.flatMap(mistakesInFile), ...overriddenFiles(distinct)];
+}
+
+function overriddenFiles(files: readonly EnvironmentFile[]): readonly string[] {
+  const argsOf = ({ text }: EnvironmentFile) => parseEnvironmentFile(text)["ARGS"];
+  const last = files.findLast((file) => argsOf(file) !== undefined);
+  if (last === undefined) return [];
+  const inForce = splitWords(argsOf(last) ?? "");
+  return files
+    .filter((file) => splitWords(argsOf(file) ?? "").some((word) => !inForce.includes(word)))
+    .map(
+      ({ path }) => `systemd ignores the flags in ${path}, because ${last.path} sets ARGS too: all flags belong there.`,
+    );
+}
+
+function mistakesInFile({ path, text }: EnvironmentFile): readonly string[] {
   const starts = text.match(/^[^#;\n]*\bARGS\s*=/gm) ?? [];
   const assignments = parseAssignments(text).filter(({ name }) => name === "ARGS");
   const mistakes: string[] = [];

@@ -31,7 +31,7 @@ test("ARGS in an environment file is split into the same arguments as systemd wo
 });
 
 test("a file is a mistake if systemd reads ARGS otherwise than a shell would, or drops flags", () => {
-  const mistakes = (file: string) => environmentFileMistakes("FILE", file).join("\n");
+  const mistakes = (file: string) => environmentFileMistakes([{ path: "FILE", text: file }]).join("\n");
   for (const file of ['ARGS="--a" # checked\n', 'ARGS="--a=1" #checked\n', "ARGS=--a # checked\n", 'ARGS="" # none\n'])
     assert.match(mistakes(file), /^FILE has a # after ARGS: systemd allows no comment/, file);
   assert.match(mistakes('export ARGS="--a"\n'), /^systemd ignores a line of FILE/);
@@ -41,7 +41,7 @@ test("a file is a mistake if systemd reads ARGS otherwise than a shell would, or
 });
 
 test("each mistake is found among correct lines, and other variables and spaces around ARGS are none", () => {
-  const count = (file: string) => environmentFileMistakes("FILE", file).length;
+  const count = (file: string) => environmentFileMistakes([{ path: "FILE", text: file }]).length;
   for (const file of ["", "  ARGS  = --a\n", "SITE=a\nARGS=--a\nRACK=b # c\n"]) assert.equal(count(file), 0, file);
   for (const file of ["ARGS=--a\nexport ARGS =--b\n", "ARGS=\nARGS=--a\nARGS=--b\n", "ARGS=\nARGS=\nARGS=--a # b\n"])
     assert.equal(count(file), 1, file);
@@ -64,4 +64,19 @@ test("--config.check assumes the user, command and environment files that the pa
     assert.ok(unit.includes(`\nUser=${user}\n`), user);
     assert.ok(unit.includes(["/votequorum-exporter", ...command, "$ARGS"].join(" ")), name);
   }
+});
+
+test("flags that a later file overrides are a mistake, and flags that stay in force are none", () => {
+  const mistakes = (first: string, second: string) =>
+    environmentFileMistakes([
+      { path: "FIRST", text: first },
+      { path: "SECOND", text: second },
+    ]);
+  const ignored = ["systemd ignores the flags in FIRST, because SECOND sets ARGS too: all flags belong there."];
+  assert.deepEqual(mistakes('ARGS="--a"\n', 'ARGS=""\n'), ignored);
+  assert.deepEqual(mistakes('ARGS="--a --b"\n', 'ARGS="--b"\n'), ignored);
+  assert.deepEqual(mistakes('ARGS="--a"\n', 'ARGS="--b --a"\n'), []);
+  assert.deepEqual(mistakes('ARGS=""\n', 'ARGS="--b"\n'), []);
+  assert.deepEqual(mistakes('ARGS="--a"\n', "SITE=north\n"), []);
+  assert.equal(mistakes("export ARGS=--a\n", "export ARGS=--a\n").length, 1, "one file under two names");
 });
