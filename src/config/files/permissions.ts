@@ -1,6 +1,7 @@
 // Says why this process may not read a file.
-import { readFile, stat } from "node:fs/promises";
+import { constants, readFile, stat } from "node:fs/promises";
 import { dirname } from "node:path";
+import { SERVICE_NAME } from "../flags/environment-file.ts";
 
 /**
  * Describes owner and mode of the file, or of the folder that blocks access to it. The path is left out, because somebody
@@ -16,9 +17,13 @@ export async function explainPermissionDenied(path: string): Promise<string> {
     const group = await userOrGroupName("/etc/group", found.gid);
     const mode = (found.mode & 0o777).toString(8).padStart(3, "0");
     const facts = `has owner ${owner}:${group} and mode ${mode}`;
-    if (place !== path) return `${denied}: a folder on its path ${facts}`;
+    const seen = `${denied}: ${place === path ? "it" : "a folder on its path"} ${facts}`;
+    // The service reads it through its group, so another group would lock the service out.
+    const groupAccess = place === path ? constants.S_IRGRP : constants.S_IXGRP;
+    if (group === SERVICE_NAME && (found.mode & groupAccess) !== 0) return `${seen}; run this as root`;
+    if (place !== path) return seen;
     const ownGroup = await userOrGroupName("/etc/group", process.getegid?.() ?? 0);
-    return `${denied}: it ${facts}; give it group ${ownGroup} and mode 640`;
+    return `${seen}; give it group ${ownGroup} and mode 640`;
   }
   return denied;
 }

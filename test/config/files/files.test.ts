@@ -163,6 +163,21 @@ test("a denied file is explained with the owner and mode of the file, or of the 
   });
 });
 
+test("somebody who forgot sudo is told to be root, and not to take a file from the service's group", async (t) => {
+  simulateHost(t, {
+    files: {
+      "/etc/passwd": "root:x:0:0:\nadmin:x:990:991:\n",
+      "/etc/group": "votequorum-exporter:x:7:\nadmin:x:991:\n",
+    },
+    owners: { "/etc/config.yml": { uid: 0, gid: 7, mode: 0o100640 }, "/etc/tls": { uid: 0, gid: 7, mode: 0o40750 } },
+  });
+  const denied = "permission denied for user admin";
+  await assertResults(reasonFor, {
+    "/etc/config.yml": `${denied}: it has owner root:votequorum-exporter and mode 640; run this as root`,
+    "/etc/tls/key": `${denied}: a folder on its path has owner root:votequorum-exporter and mode 750; run this as root`,
+  });
+});
+
 test("a file or a link into a folder that systemd hides is explained with the setting that hides it", async (t) => {
   const mounts =
     "1 2 0:3 /systemd/inaccessible/dir /home ro\n4 2 8:1 /tmp/systemd-private-ab-x.service-cd/tmp /tmp rw\n";
