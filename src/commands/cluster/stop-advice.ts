@@ -1,5 +1,7 @@
 // What `ok-to-stop` says is lacking when too few votes would remain. The return of each node or vote is simulated, and
 // is not named if the answer would still be NO.
+import { majorityOf } from "../../state/health/quorum-findings.ts";
+import { hasCode } from "../../state/health/table.ts";
 import { flagsExcludingQdevice } from "../../state/quorum/flags.ts";
 import { listNames, listText } from "../../text.ts";
 import { countRemainingVotes, hasNode, type Partition, sumVotes, type Voter } from "./stop-votes.ts";
@@ -26,6 +28,10 @@ export function adviceForTooFewVotes(partition: Partition, stopping: readonly Vo
   if (helps({ repairsDevice: true })) return `The quorum device does not vote on ${withoutDevice}.`;
   if (helps({ ...allBack, repairsDevice: true }))
     return `${needed}, and the vote of the quorum device on ${withoutDevice}.`;
+
+  const corrected = withoutRaisedVotes(partition);
+  if (corrected !== undefined && leavesEnoughVotes(corrected, leaving, { ...allBack, repairsDevice: true }))
+    return "Expected votes are too high: quorum needs more than a majority of the votes in corosync.conf.";
   if (leaving.some((node) => leavesEnoughVotes(partition, [node], {}))) return "Ask about fewer nodes at once.";
   const canHaveDevice = quorum.qdevice === null && !flagsExcludingQdevice.some((flag) => quorum.flags.includes(flag));
   return `That takes a downtime${canHaveDevice ? ", a quorum device" : ""} or more nodes: see docs/operate/maintenance.md.`;
@@ -37,6 +43,16 @@ export function adviceForTooFewVotes(partition: Partition, stopping: readonly Vo
 export function listAbsentNodes({ quorum }: Partition, nodes: readonly Voter[]): string {
   const unknown = quorum.unknownVotes ? ["the nodes that have not joined yet"] : [];
   return listText([...nodes.map(({ name }) => name), ...unknown]);
+}
+
+/** The partition as it would be with the votes of its voters, if a node reports that more are expected. */
+function withoutRaisedVotes(partition: Partition): Partition | undefined {
+  const { nodes, quorum, views } = partition;
+  const findings = views.flatMap(({ status }) => status.findings);
+  if (!findings.some((each) => hasCode(each, "expected-votes-raised") || hasCode(each, "quorum-raised")))
+    return undefined;
+  const expectedVotes = sumVotes(nodes) + (quorum.unknownVotes ?? 0) + (quorum.qdevice?.votes ?? 0);
+  return { ...partition, quorum: { ...quorum, expectedVotes, quorumVotes: majorityOf(expectedVotes) } };
 }
 
 function leavesEnoughVotes(

@@ -315,6 +315,6 @@ function detectQuorumNeedsQdevice({ quorum }: QuorumFacts): OptionalFinding {
   return { code: "qdevice-needed", message: "Without the quorum device there would be no quorum.", nextSteps: [] };
 }
 
-function majorityOf(votes: number): number {
+export function majorityOf(votes: number): number {
   return Math.floor(votes / 2) + 1;
 }

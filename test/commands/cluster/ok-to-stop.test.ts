@@ -172,6 +172,14 @@ function withNode(seen: Seen, nodeId: number, fields: Partial<StatusNode>): Seen
   return { ...seen, quorum: { ...seen.quorum, nodes } };
 }
 
+test("a NO blames expected votes that are too high, unless the right ones would not change it", () => {
+  const raised = { findings: [findingOf("expected-votes-raised")] };
+  const tooHigh = /^no: .* Expected votes are too high/;
+  assert.match(ask("1", { quorum: { expectedVotes: 5, quorumVotes: 3 }, status: raised }), tooHigh);
+  assert.match(ask("1", { quorum: { quorumVotes: 3 }, status: { findings: [findingOf("quorum-raised")] } }), tooHigh);
+  assert.match(ask("1", { size: 2, quorum: { expectedVotes: 3 }, status: raised }), /^no: .* That takes a downtime/);
+});
+
 test("a NO names only votes that would change the answer", () => {
   const fourOfFive = { size: 5, members: [1, 2, 3, 4] };
   assert.match(ask("1 2", fourOfFive, { 5: null }), /That takes the vote of #5\.$/);
