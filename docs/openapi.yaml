@@ -523,6 +523,19 @@ components:
               - notBefore
               - notAfter
           description: Those that the configuration files name
+        scrapes:
+          type: object
+          properties:
+            isScraped:
+              type: boolean
+              description: Whether there has been one since the exporter started
+            silentSeconds:
+              type: number
+              description: Since the last one, or else since the exporter started
+          required:
+            - isScraped
+            - silentSeconds
+          description: Requests for the metrics with the header X-Prometheus-Scrape-Timeout-Seconds, which Prometheus and its agents send
         watchesPeers:
           type: boolean
           description: Whether it sends a message if the exporter of the next member stops answering

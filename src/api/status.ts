@@ -212,6 +212,15 @@ export const statusSchema = v.looseObject({
       v.array(v.looseObject({ name: v.string(), notBefore: timestampSchema, notAfter: timestampSchema })),
     ),
   ),
+  scrapes: v.exactOptional(
+    described(
+      "Requests for the metrics with the header X-Prometheus-Scrape-Timeout-Seconds, which Prometheus and its agents send",
+      v.looseObject({
+        isScraped: described("Whether there has been one since the exporter started", v.boolean()),
+        silentSeconds: described("Since the last one, or else since the exporter started", v.number()),
+      }),
+    ),
+  ),
   watchesPeers: v.exactOptional(
     described("Whether it sends a message if the exporter of the next member stops answering", v.boolean()),
   ),

@@ -68,7 +68,7 @@ export async function startExporter(config: Config, deps: ExporterDeps): Promise
       log,
     },
   );
-  const { metrics, status, summary, ownFindings } = createReaders({
+  const { metrics, onScrape, status, summary, ownFindings } = createReaders({
     ...deps,
     store,
     persistence,
@@ -115,6 +115,7 @@ export async function startExporter(config: Config, deps: ExporterDeps): Promise
     ...feed,
     subscribe,
     metrics,
+    onScrape,
     isReady: () => store.state().polledAt !== undefined,
     reports: () => parts.read("messages"),
   };

@@ -23,6 +23,8 @@ import type { Web } from "./web.ts";
 export interface Readers {
   /** Renders the metrics in Prometheus' text format. */
   readonly metrics: () => Promise<string>;
+  /** Notes that Prometheus has asked for the metrics. */
+  readonly onScrape: () => void;
   readonly status: () => StatusDocument;
   readonly summary: () => string;
   /** The findings about this exporter, without those that its parts report. */
@@ -72,8 +74,11 @@ export function createReaders(sources: Sources): Readers {
     build,
   });
 
+  const startedAt = now();
+  let scrapedAt: Instant | undefined;
+
   function status(): StatusDocument {
-    return statusDocument(
+    const document = statusDocument(
       {
         version: build.version,
         hostname,
@@ -90,6 +95,8 @@ export function createReaders(sources: Sources): Readers {
       },
       now(),
     );
+    const silentSeconds = Math.round((now().monotonicMs - (scrapedAt ?? startedAt).monotonicMs) / 1e3);
+    return { ...document, scrapes: { isScraped: scrapedAt !== undefined, silentSeconds } };
   }
 
   function summary(): string {
@@ -102,6 +109,9 @@ export function createReaders(sources: Sources): Readers {
 
   return {
     metrics: metrics.render,
+    onScrape() {
+      scrapedAt = now();
+    },
     status,
     summary: () => guard.run(summary) ?? "Internal error, see the log",
     ownFindings,

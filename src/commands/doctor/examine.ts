@@ -21,6 +21,7 @@ import { checkProxmoxConf } from "./proxmox.ts";
 import { checkQnetd, isOnlyQnetdHost } from "./qnetd.ts";
 import { checkQnetdRoute } from "./qnetd-route.ts";
 import { checkChangedAddresses, checkRingAddresses } from "./ring-addresses.ts";
+import { checkScrapes } from "./scrapes.ts";
 import { checkServiceFiles, checkServiceStart } from "./service.ts";
 import { checkWatchdogs } from "./watchdogs.ts";
 
@@ -73,6 +74,7 @@ export async function runAllChecks(
     ...checkPeers(status, nodes),
     ...(host ? await checkPeersOutsideRing(host, exporter, nodes) : []),
     ...checkReceivers(status),
+    ...checkScrapes(status),
     ...checkCertificates(status),
     ...checkClusterDesign(status, await host?.clusterManager()),
   ];

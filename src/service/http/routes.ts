@@ -14,6 +14,7 @@ export interface RouteDeps extends EventFeed {
   readonly status: () => StatusDocument;
   /** Renders the metrics in Prometheus' text format. */
   readonly metrics: () => Promise<string>;
+  readonly onScrape?: () => void;
   readonly isReady: () => boolean;
   /**
    * Returns the notifications that were sent, or are about to be sent, to each receiver. Peers read them as part of the
@@ -30,6 +31,8 @@ export function addRoutes(app: Express, { web }: AppOptions, deps: RouteDeps): v
   });
   app.get(telemetryPath, async (request, response) => {
     sendMetrics(request, response, await deps.metrics());
+    // Somebody who tries the port with curl must not make the node look scraped.
+    if (request.get("X-Prometheus-Scrape-Timeout-Seconds") !== undefined) deps.onScrape?.();
   });
   app.get("/api/v1/status", (request, response) => {
     const isForPeer = queryOf(request).get("view") === "messages";
