@@ -484,6 +484,45 @@ tests:
               description: "Node without of cluster c is running, but there is no data from its exporter. A quorum loss there may go unnoticed."
               runbook_url: VotequorumExporterDown.md
 
+  - name: VotequorumTargetsNeverScraped is one ticket for each job, which names up to ten targets
+    interval: 15s
+    input_series:
+      - { series: 'up{job="votequorum",instance="a"}', values: "0x64" }
+      - { series: 'up{job="votequorum",instance="b"}', values: "0x64" }
+      - { series: 'up{job="votequorum",instance="c"}', values: "0x64" }
+      - { series: 'up{job="votequorum",instance="d"}', values: "0x64" }
+      - { series: 'up{job="votequorum",instance="e"}', values: "0x64" }
+      - { series: 'up{job="votequorum",instance="f"}', values: "0x64" }
+      - { series: 'up{job="votequorum",instance="g"}', values: "0x64" }
+      - { series: 'up{job="votequorum",instance="h"}', values: "0x64" }
+      - { series: 'up{job="votequorum",instance="i"}', values: "0x64" }
+      - { series: 'up{job="votequorum",instance="j"}', values: "0x64" }
+      - { series: 'up{job="votequorum",instance="k"}', values: "0x64" }
+      - { series: 'up{job="votequorum",instance="l"}', values: "0x64" }
+      - series: 'up{job="ha",instance="n1:10064"}'
+        values: "0x64"
+      - series: 'up{job="ha",instance="n2:10064"}'
+        values: "0x64"
+      - series: 'up{job="ha",instance="late:10064"}'
+        values: "0x20 1x44"
+      - series: 'up{job="node",instance="n1:9100"}'
+        values: "0x64"
+    alert_rule_test:
+      - { eval_time: 9m, alertname: VotequorumTargetsNeverScraped, exp_alerts: [] }
+      - eval_time: 12m
+        alertname: VotequorumTargetsNeverScraped
+        exp_alerts:
+          - exp_labels: { severity: warning, job: ha }
+            exp_annotations:
+              summary: Prometheus has never reached some exporters.
+              description: "Prometheus cannot scrape 2 of the targets of job ha, and does not know their cluster: n1:10064, n2:10064. A cluster of which no node is scraped can die without a page. Prometheus' Targets page shows the error."
+              runbook_url: VotequorumTargetsNeverScraped.md
+          - exp_labels: { severity: warning, job: votequorum }
+            exp_annotations:
+              summary: Prometheus has never reached some exporters.
+              description: "Prometheus cannot scrape 12 of the targets of job votequorum, and does not know their cluster: a, b, c, d, e, f, g, h, i, j and more. A cluster of which no node is scraped can die without a page. Prometheus' Targets page shows the error."
+              runbook_url: VotequorumTargetsNeverScraped.md
+
   - name: VotequorumClusterUnknown fires if corosync has always refused an exporter, but not just after its start
     interval: 15s
     input_series:

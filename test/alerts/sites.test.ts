@@ -62,25 +62,29 @@ test("the same alerts fire if every rule adds a label, as in Thanos Ruler", with
   );
 });
 
-test("the manual's selector reaches every use of `up`, and dead clusters still page with it", withPrometheus, () => {
-  const manual = readFileSync("docs/alerting/prometheus-setups.md", "utf8");
-  const [, script = ""] = /^sed -i '(.+)' /m.exec(manual) ?? [];
-  const files = WITH_PUSH_RULES.map((file) => {
-    const text = execFileSync("sed", [script.replace("votequorum", "v"), file], { encoding: "utf8" });
-    return written(`selected-${basename(file)}`, v.parse(v.looseObject({}), parse(text)));
-  });
-  for (const { expr } of files.flatMap(groupsIn).flatMap(({ rules }) => rules)) {
-    assert.doesNotMatch(expr, /\bup\b(?!\{job)/);
-  }
-  play(
-    [
-      { cluster: "scraped", ...SCRAPED_DEATH },
-      { cluster: "removed", ...REMOVAL },
-    ],
-    [firingAt("5m", ["CorosyncClusterDown scraped"])],
-    { files },
-  );
-});
+test(
+  "the manual's selector reaches every `up` that has none, and dead clusters still page with it",
+  withPrometheus,
+  () => {
+    const manual = readFileSync("docs/alerting/prometheus-setups.md", "utf8");
+    const [, script = ""] = /\bsed -i '(.+)' /.exec(manual) ?? [];
+    const files = WITH_PUSH_RULES.map((file) => {
+      const text = execFileSync("sed", [script.replace("votequorum", "v"), file], { encoding: "utf8" });
+      return written(`selected-${basename(file)}`, v.parse(v.looseObject({}), parse(text)));
+    });
+    for (const { expr } of files.flatMap(groupsIn).flatMap(({ rules }) => rules)) {
+      assert.doesNotMatch(expr, /\bup\b(?!\{(?:job|instance)=)/);
+    }
+    play(
+      [
+        { cluster: "scraped", ...SCRAPED_DEATH },
+        { cluster: "removed", ...REMOVAL },
+      ],
+      [firingAt("5m", ["CorosyncClusterDown scraped"])],
+      { files },
+    );
+  },
+);
 
 test("the manual's route sends a team the alerts of its clusters, and no others", withPrometheus, () => {
   const routeSchema = v.looseObject({ routes: v.tupleWithRest([v.looseObject({})], v.unknown()) });
