@@ -4,7 +4,7 @@ import { type Dashboard, row } from "./dashboard.ts";
 import { colours, NO_DATA } from "./fields.ts";
 import { networkSections } from "./network.ts";
 import { chart, stat, timeline } from "./panels.ts";
-import { current, lastLosses, THIS_CLUSTER, toleratedFailures } from "./queries.ts";
+import { current, knownClusters, lastLosses, THIS_CLUSTER, toleratedFailures } from "./queries.ts";
 import { setupSections } from "./setup.ts";
 import {
   clusterState,
@@ -102,6 +102,9 @@ const LAST_SEEN = `(
   or ${MEMBER}
 )`;
 
+const KNOWN = knownClusters(THIS_CLUSTER);
+const EXPORTERS = current("votequorum_up", THIS_CLUSTER);
+
 const LACKS_DEVICE = `corosync_qdevice_configured{${THIS_CLUSTER}} == 1 and votequorum_qdevice_cast_vote{${THIS_CLUSTER}} == 0`;
 
 const missingNodes = table({
@@ -121,7 +124,9 @@ const missingNodes = table({
   moreRows: [
     textRow("peer_name", "Quorum device", `group(${inMainPartition(LACKS_DEVICE)})`),
     textRow("peer_name", "None", `max(${inMainPartition(`votequorum_missing_voters{${THIS_CLUSTER}}`)}) == 0`),
-    textRow("peer_name", "No node responds", `absent${QUORATE}`),
+    textRow("peer_name", "No corosync responds", `absent${QUORATE} and on () ${EXPORTERS}`),
+    textRow("peer_name", "No node responds", `absent${QUORATE} and on () (${KNOWN} unless on () ${EXPORTERS})`),
+    textRow("peer_name", "Unknown: no data", `absent${QUORATE} unless on () (${KNOWN} or ${EXPORTERS})`),
   ],
   sortBy: "Node",
 });
@@ -159,7 +164,7 @@ const nodes = timeline({
   others: { legend: "Other nodes", worst: "max" },
   whyEmpty: {
     legend: "All nodes",
-    expr: `${NODE.unreachable} * absent(
+    expr: `${NODE.noData} * absent(
   present_over_time(${RECORDED_NODE_STATE}${IN_RANGE})
   or present_over_time(votequorum_quorate{${THIS_CLUSTER}}${IN_RANGE})
 )`,

@@ -26,6 +26,7 @@ export const colours = {
   unreachable: "#B8609A",
   unresponsive: "#5E3C99",
   unknown: "#8E8E8E",
+  noData: "#6B6B6B",
   /** For what is neither good nor bad in itself. */
   neutral: "#56B4E9",
   text: "text",

@@ -38,13 +38,14 @@ export function fleetDashboard(): Dashboard {
   };
 }
 
-/** Members whose exporter is not responding, and all nodes of a cluster in which none does. */
+/** Members whose exporter is not responding, and the targets that do not respond in a cluster without known members. */
 const UNMONITORED_NODES = `
 label_replace(
   max by (cluster_name, peer_name) (${current("votequorum_node_state", `${ALL_CLUSTERS}, state="member"`)}) == 1,
   "node_name", "$1", "peer_name", "(.+)"
 ) unless on (cluster_name, node_name) ${current("votequorum_up", ALL_CLUSTERS)} == 1
-or ${knownTargets(ALL_CLUSTERS)} unless on (cluster_name) ${current("votequorum_up", ALL_CLUSTERS)} == 1`;
+or ${knownTargets(ALL_CLUSTERS)} unless on (cluster_name) ${current("votequorum_up", ALL_CLUSTERS)} == 1
+  unless on (cluster_name, job, instance) ${current("votequorum_up", ALL_CLUSTERS)}`;
 
 /** Without any cluster, 0 would pass for good news. */
 const ZERO_IF_SCRAPED = `count(${knownClusters(ALL_CLUSTERS)}) * 0`;
@@ -52,7 +53,7 @@ const ZERO_IF_SCRAPED = `count(${knownClusters(ALL_CLUSTERS)}) * 0`;
 const urgent = stat({
   title: "Clusters that need attention now",
   description:
-    "Clusters that are unresponsive, split or blocked, have forced quorum or nodes without quorum, or are at risk of losing it.",
+    "Clusters that are down, unresponsive, split or blocked, have forced quorum or nodes without quorum, or are at risk of losing it.",
   expr: `sum(${clusterState(ALL_CLUSTERS)} >= bool ${CLUSTER.atRisk})`,
   noValue: "Unknown",
   thresholds: zeroIsGood,
@@ -88,7 +89,7 @@ sum(
 const notMonitored = stat({
   title: "Nodes not monitored",
   description:
-    "Members whose exporter is not responding, and all nodes of a cluster that does not respond. A quorum loss there may go unnoticed.",
+    "Members whose exporter is not responding, and the unreachable nodes of a cluster that reports no members. A quorum loss there may go unnoticed.",
   expr: `count(${UNMONITORED_NODES}) or ${ZERO_IF_SCRAPED}`,
   noValue: "Unknown",
   thresholds: zeroIsGood,

@@ -76,7 +76,7 @@ const DEVICE_CONFIGURED = `corosync_qdevice_configured{${THIS_CLUSTER}}`;
 
 const quorumDevice = timeline({
   title: "Vote of the quorum device",
-  description: `Whether each node has the quorum device's vote, at the worst time in each step. No vote: the device votes for another partition, or cannot reach its server. Unregistered: corosync-qdevice is not running. The ${MAX_DEVICE_ROWS} nodes with the most faults have a row of their own.`,
+  description: `Whether each node has the quorum device's vote, at the worst time in each step. No vote: the device votes for another partition, or cannot reach its server. Stopped: corosync-qdevice is not running, or has not registered. The ${MAX_DEVICE_ROWS} nodes with the most faults have a row of their own.`,
   expr: `min by (node_name) (
   ${lowestInStep("votequorum_qdevice_registered")}
   + ${lowestInStep("votequorum_qdevice_alive")}
@@ -88,7 +88,7 @@ const quorumDevice = timeline({
     { value: DEVICE.voting, text: "voting", colour: colours.good },
     { value: DEVICE.noVote, text: "no vote", colour: colours.warning },
     { value: DEVICE.unresponsive, text: "unresponsive", colour: colours.unresponsive },
-    { value: DEVICE.unregistered, text: "unregistered", colour: colours.bad },
+    { value: DEVICE.unregistered, text: "stopped", colour: colours.bad },
     { value: DEVICE.none, text: "none configured", colour: colours.neutral },
     { value: DEVICE.unknown, text: "unknown: no response", colour: colours.unknown },
   ],
@@ -122,7 +122,7 @@ const REAL_LEAVES = `round(clamp_min(
 const failures = table({
   title: "What happened to each node",
   description:
-    "Counted in the selected time range. Left: how often the node left, as seen by the others. It can be too low if a network failure cost every node its quorum. Token lost, no consensus: a node or the network failed, or the network is slow. Not scheduled: corosync got no CPU time for most of a token timeout, because the host was overloaded, swapping or migrated.",
+    "Counted in the selected time range, while corosync ran and the node was scraped. Left: how often the node left, as seen by the others. It can be too low if a network failure cost every node its quorum. Token lost, no consensus: a node or the network failed, or the network is slow. Not scheduled: corosync got no CPU time for most of a token timeout, because the host was overloaded, swapping or migrated.",
   by: "node_name",
   columns: [
     { heading: "Node", label: "node_name" },

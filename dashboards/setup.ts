@@ -56,10 +56,12 @@ const configuration = table({
   sortBy: "Differs by",
 });
 
+const unobserved = counted("Not monitored", "votequorum_unobserved_seconds_total");
+
 const exporters = table({
   title: "Exporter of each node",
   description:
-    "Not monitored: how long corosync was not responding or the exporter was not running. Missed alerts: quorum losses that ended before any Alertmanager accepted the alert.",
+    "Down: corosync is stopped, hangs or refuses the exporter. Not monitored: how long corosync was not responding or the exporter was not running. Missed alerts: quorum losses that ended before any Alertmanager accepted the alert.",
   by: "node_name",
   columns: [
     { heading: "Node", label: "node_name" },
@@ -71,10 +73,15 @@ or -${KNOWN_NODES}`,
       states: [
         { value: -1, text: "unreachable exporter", colour: colours.unreachable },
         { value: 1, text: "responding", colour: colours.transparent },
-        { value: 0, text: "unresponsive", colour: colours.unresponsive },
+        { value: 0, text: "down", colour: colours.unresponsive },
       ],
     },
-    { ...counted("Not monitored", "votequorum_unobserved_seconds_total"), unit: "s" },
+    // An exporter adds the time of its absence when it is back. Until then, its row would say "0 s".
+    {
+      ...unobserved,
+      expr: `${unobserved.expr} and on (node_name) ${current("votequorum_up", THIS_CLUSTER)}`,
+      unit: "s",
+    },
     counted("Missed alerts", "votequorum_alerts_missed_total"),
     counted("Journal errors", "votequorum_journal_errors_total"),
     {

@@ -1,10 +1,13 @@
 // The states of clusters and nodes. votequorum.rules.yml works them out, and a higher one is worse. Where it has recorded
 // none, the queries show what the metrics say by themselves, and never call that healthy.
 import { colours, type State } from "./fields.ts";
-import { current, knownClusters, THIS_CLUSTER } from "./queries.ts";
+import { knownClusters, THIS_CLUSTER } from "./queries.ts";
 import { highestInStep, IN_ALL_STEPS, lowestInStep, rose } from "./steps.ts";
 
-/** The values of cluster:votequorum_state:code, and `quorate` for a cluster without it. */
+/**
+ * The values of cluster:votequorum_state:code. The dashboards add two: `quorate` is for a cluster without that series, and
+ * `corosyncDown` is the case of `unresponsive` in which all exporters answer.
+ */
 export const CLUSTER = {
   quorate: 0,
   healthy: 1,
@@ -15,6 +18,7 @@ export const CLUSTER = {
   forced: 6,
   blocked: 7,
   noQuorum: 8,
+  corosyncDown: 8.5,
   unresponsive: 9,
   splitBrain: 10,
 } as const;
@@ -29,12 +33,13 @@ export const clusterStates: readonly State[] = [
   { value: CLUSTER.forced, text: "Forced quorum", colour: colours.forced },
   { value: CLUSTER.blocked, text: "Blocked services", colour: colours.blocked },
   { value: CLUSTER.noQuorum, text: "No quorum", colour: colours.bad },
+  { value: CLUSTER.corosyncDown, text: "Corosync down", colour: colours.unresponsive },
   { value: CLUSTER.unresponsive, text: "Unresponsive", colour: colours.unreachable },
   { value: CLUSTER.splitBrain, text: "Split brain", colour: colours.worst },
 ];
 
 export const clusterStatesExplained =
-  "Unresponsive: no node reports its state, or one of several clusters with this name is down. No quorum: on any node that responds. Blocked: cluster membership is stuck, even if corosync reports quorum. Forced: votes were changed by hand, so the missing nodes could form a second partition with quorum. At risk: two or more voters (nodes or the quorum device) are missing, and one more failure stops the cluster. Misconfigured: expected votes are too high, or corosync.conf allows a split brain. Quorate: corosync reports quorum, and the current votequorum.rules.yml is needed to say more.";
+  "Unresponsive: no node reports its state, or one of several clusters with this name is down. Corosync down: all exporters respond, but corosync is stopped, hangs or refuses them. No quorum: on any node that responds. Blocked: cluster membership is stuck, even if corosync reports quorum. Forced: votes were changed by hand, so the missing nodes could form a second partition with quorum. At risk: two or more voters (nodes or the quorum device) are missing, and one more failure stops the cluster. Misconfigured: expected votes are too high, or corosync.conf allows a split brain. Quorate: corosync reports quorum, and the current votequorum.rules.yml is needed to say more.";
 
 const FORCED = 'code="expected-votes-lowered"';
 
@@ -47,9 +52,11 @@ export function recordedClusterState(clusters: string): string {
  * needs a recent sample, because without push.rules.yml it stays healthy for 5 minutes after nodes have stopped pushing.
  */
 export function clusterState(clusters: string): string {
-  const quorate = current("votequorum_quorate", clusters);
+  // Only the nodes that have a recent sample, and whose series has not ended since.
+  const quorate = `(last_over_time(votequorum_quorate{${clusters}}[2m]) and votequorum_quorate)`;
   return `max by (cluster_name) (
-  (${recordedClusterState(clusters)} and on (cluster_name) present_over_time(votequorum_quorate{${clusters}}[2m]))
+  ${CLUSTER.corosyncDown} * cluster:corosync_down:group{${clusters}}
+  or (${recordedClusterState(clusters)} and on (cluster_name) present_over_time(votequorum_quorate{${clusters}}[2m]))
   or on (cluster_name) (
     ${CLUSTER.splitBrain} * ALERTS{${clusters}, alertname="CorosyncSplitBrain", alertstate="firing"}
     or ${CLUSTER.blocked} * sgn(votequorum_sync_blocked_seconds{${clusters}} > 0)
@@ -61,8 +68,9 @@ export function clusterState(clusters: string): string {
 )`;
 }
 
-/** The values of node:votequorum_state:code, and `quorate` for a node without it. */
+/** The values of node:votequorum_state:code, `quorate` for a node without it, and `noData` for an empty time range. */
 export const NODE = {
+  noData: -1,
   quorate: 0,
   quorum: 1,
   unmonitored: 2,
@@ -75,22 +83,23 @@ export const NODE = {
   splitBrain: 9,
 } as const;
 
-/** Grafana cuts a label that is longer than its bar, so the first word has to be true alone. */
+/** Grafana cuts a label that is longer than its bar, so the first letters have to tell the states apart. */
 export const nodeStates: readonly State[] = [
-  { value: NODE.quorate, text: "quorate (no detail)", colour: colours.neutral },
+  { value: NODE.noData, text: "unknown: no data", colour: colours.noData },
+  { value: NODE.quorate, text: "had quorum (no detail)", colour: colours.neutral },
   { value: NODE.quorum, text: "quorum", colour: colours.good },
-  { value: NODE.unmonitored, text: "unmonitored", colour: colours.unknown },
+  { value: NODE.unmonitored, text: "exporter missing", colour: colours.unknown },
   { value: NODE.unreachable, text: "unreachable", colour: colours.unreachable },
   { value: NODE.forced, text: "FORCED QUORUM", colour: colours.forced },
   { value: NODE.down, text: "down", colour: colours.warning },
-  { value: NODE.unresponsive, text: "unresponsive corosync", colour: colours.unresponsive },
+  { value: NODE.unresponsive, text: "corosync down", colour: colours.unresponsive },
   { value: NODE.noQuorum, text: "NO QUORUM", colour: colours.bad },
   { value: NODE.blocked, text: "BLOCKED SERVICES", colour: colours.blocked },
   { value: NODE.splitBrain, text: "SPLIT BRAIN", colour: colours.worst },
 ];
 
 export const nodeStatesExplained =
-  "Blocked: cluster membership is stuck. Down: the others do not see it as a member. Unmonitored: it is a member, but its exporter does not respond. Unreachable: no node reports anything. Forced: votes were changed by hand. Quorate: corosync reported quorum, and the current votequorum.rules.yml was not loaded to say more.";
+  "Blocked: cluster membership is stuck. Corosync down: its exporter responds, but corosync is stopped, hangs or refuses it. Down: the others do not see it as a member. Exporter missing: it is a member, but its exporter does not respond. Unreachable: no node reports anything. Forced: votes were changed by hand. Had quorum: corosync reported quorum, and the current votequorum.rules.yml was not loaded to say more.";
 
 export const RECORDED_NODE_STATE = `node:votequorum_state:code{${THIS_CLUSTER}}`;
 

@@ -57,6 +57,9 @@ const tableOptions = { showHeader: true, cellHeight: TableCellHeight.Sm } satisf
 /** Without this, Grafana repeats the text for an empty table in each empty cell. */
 const blankIfEmpty = { noValue: "" };
 
+/** With any other unit, Grafana shows a label as a number if it can: a blank one as 0, and the node "007" as 7. */
+const asText = { unit: "string" };
+
 type CellOptions = Partial<Table.FieldConfig>;
 
 const filledCells: CellOptions = {
@@ -110,7 +113,7 @@ export function matrix(options: MatrixOptions): Panel {
     fieldConfig: {
       defaults: tableDefaults({ noValue: NO_DATA }),
       overrides: [
-        override({ id: "byName", options: firstColumn }, { displayName: heading }),
+        override({ id: "byName", options: firstColumn }, { displayName: heading, ...asText }),
         // Only for the cells: a node without a name is labelled "1", which is also a state.
         override(
           { id: "byType", options: "number" },
@@ -150,11 +153,12 @@ function tableDefaults(options: ValueOptions): FieldConfig {
 }
 
 function columnOverride(column: Column): Override {
-  const { heading, states, thresholds, width, minWidth, link } = column;
+  const { heading, label, states, thresholds, width, minWidth, link } = column;
   return override(
     { id: "byName", options: heading },
     {
       ...blankIfEmpty,
+      ...(label !== undefined && asText),
       ...(states && noFill),
       ...fieldOptions(column),
       ...(link && { links: [link] }),

@@ -79,6 +79,31 @@ test('a node named "1" is not shown as the state with that number', () => {
   }
 });
 
+// getDisplayProcessor converts a text to a number unless its unit is "string", and a space converts to 0.
+test('a blank label is not shown as 0, and the node "007" not as 7', () => {
+  for (const { title, fieldConfig, transformations } of panelsOf("table")) {
+    const valueColumns = transformations
+      .flatMap(({ id, options }) => (id === "organize" ? Object.entries(options.renameByName) : []))
+      .filter(([field]) => field.startsWith("Value"))
+      .map(([, heading]) => heading);
+    for (const { matcher, properties } of fieldConfig.overrides) {
+      const isLabel = matcher.id === "byName" && !valueColumns.includes(matcher.options);
+      const isText = properties.some(({ id, value }) => id === "unit" && value === "string");
+      assert.equal(isText, isLabel, `${title}: ${matcher.options}`);
+    }
+  }
+});
+
+// A row fills the whole panel, so a wrong data source or a time before the install would look like an outage.
+test("a timeline without any data has a state that says so", () => {
+  for (const { title } of panelsOf("state-timeline")) {
+    assert.ok(
+      statesOf(title).some(({ text }) => text.startsWith("unknown: ")),
+      title,
+    );
+  }
+});
+
 // getDisplayProcessor shows noValue in each empty cell.
 test("the text for an empty table does not appear in empty cells", () => {
   for (const { title, fieldConfig } of panelsOf("table")) {
@@ -137,11 +162,11 @@ test("each row of a timeline is as high as its label, without pages", () => {
 });
 
 // The state timeline cuts a label at the end of its bar.
-test("the states of a panel differ in their colour and in their first word", () => {
+test("the states of a panel differ in their colour and in their first three letters", () => {
   for (const title of ["Quorum", ...panelsOf("state-timeline").map((panel) => panel.title)]) {
     const states = statesOf(title);
     assert.equal(new Set(states.map(({ color }) => color)).size, states.length, title);
-    assert.equal(new Set(states.map(({ text }) => text.toLowerCase().split(/\W/)[0])).size, states.length, title);
+    assert.equal(new Set(states.map(({ text }) => text.toLowerCase().slice(0, 3))).size, states.length, title);
   }
 });
 

@@ -2,7 +2,7 @@
 import { test } from "node:test";
 import { assertRuleTests, WITH_PUSH_RULES, WITHOUT_PUSH_RULES } from "../alerts/promtool.ts";
 import { rulesFile } from "./rules.ts";
-import { cluster, fleet, interpolate, queryOf, stateOf, seriesShownIn } from "./shipped.ts";
+import { cluster, fleet, interpolate, queriesOf, queryOf, stateOf, seriesShownIn } from "./shipped.ts";
 
 /** Series with one value per minute, and what a query returns for them after 20 minutes. */
 function assertQuery(
@@ -129,7 +129,8 @@ test("the panel Missing nodes lists all nodes if each is isolated, and says so i
       { '{peer_name="n1"}': 0, '{peer_name="n2"}': 0 },
     );
   }
-  assertQuery(rowsOfMissingNodes, { [sees("n1", "n1")]: "1x5 stale" }, NO_NODE_RESPONDS);
+  const target = { 'up{instance="n1"}': "1x5 0x14", [of("n1", "votequorum_up")]: "1x5 stale" };
+  assertQuery(rowsOfMissingNodes, { ...target, [sees("n1", "n1")]: "1x5 stale" }, NO_NODE_RESPONDS);
 });
 
 test("token headroom is shown as 0 after a token loss, and while membership is stuck", () => {
@@ -269,5 +270,42 @@ test("the fleet dashboard shows a token headroom of 0 if membership was stuck ea
     queryOf(fleet, "Token headroom, lowest first"),
     { [of("n1", "votequorum_sync_blocked_seconds")]: "0 30 0x18" },
     { '{cluster_name="shop"}': 0 },
+  );
+});
+
+test("both dashboards tell a corosync that is down on all nodes from nodes that do not answer", () => {
+  const stopped = (node: string) => ({
+    [`up{instance="${node}"}`]: "1x20",
+    [of(node, "votequorum_up")]: "1x10 0x9",
+    [of(node, "votequorum_quorate")]: "1x10 stale",
+  });
+  const off = (node: string) => ({
+    ...stopped(node),
+    [`up{instance="${node}"}`]: "1x10 0x9",
+    [of(node, "votequorum_up")]: "1x10 stale",
+  });
+  for (const [input, quorum, missing, notMonitored] of [
+    [{ ...stopped("n1"), ...stopped("n2") }, "Corosync down", "No corosync responds", 0],
+    [{ ...stopped("n1"), ...off("n2") }, "Unresponsive", "No corosync responds", 1],
+    [{ ...off("n1"), ...off("n2") }, "Unresponsive", "No node responds", 2],
+  ] as const) {
+    assertQuery(queryOf(cluster, "Quorum"), input, { '{cluster_name="shop"}': stateOf("Quorum", quorum) });
+    assertQuery(rowsOfMissingNodes, input, { [`{peer_name="${missing}"}`]: 1 });
+    assertQuery(queryOf(fleet, "Nodes not monitored"), input, { "{}": notMonitored });
+    assertQuery("max(cluster:votequorum_state:code)", input, { "{}": 9 });
+  }
+});
+
+test('the row of an exporter that does not answer does not say "Not monitored: 0 s"', () => {
+  const counter = "votequorum_unobserved_seconds_total";
+  assertQuery(
+    queriesOf(cluster).find((expr) => expr.includes(counter)) ?? "",
+    {
+      [of("n1", "votequorum_up")]: "1x20",
+      [of("n1", counter)]: "0x20",
+      [of("n2", "votequorum_up")]: "1x10 stale",
+      [of("n2", counter)]: "0x10 stale",
+    },
+    { '{node_name="n1"}': 0 },
   );
 });

@@ -27,7 +27,7 @@ type Samples = Readonly<Record<string, number>>;
 type History = (node: string, minute: number) => Samples | "stale" | "_";
 
 /** For one short step, the others can already see a node that has not been scraped yet. */
-const ON_RETURN = "unmonitored";
+const ON_RETURN = "exporter missing";
 
 const LOSSES = 'votequorum_quorum_changes_total to="inquorate"';
 const TO_N3 = 'peer_name="n3",link="0"';
@@ -63,7 +63,7 @@ test("the last point, which Grafana rounds down, shows an incident that began af
   assertRuleTests([{ interval: "15s", input_series: seriesOf(history, 15), promql_expr_test }], "30s", [STATE_RULES]);
 });
 
-test("the timeline shows a node that was off as 'down', and one whose exporter was off as 'unmonitored'", () => {
+test("the timeline shows a node that was off as 'down', and one whose exporter was off as 'exporter missing'", () => {
   const without3 =
     (seen: Samples): History =>
     (node, minute) => {
@@ -71,7 +71,7 @@ test("the timeline shows a node that was off as 'down', and one whose exporter w
       return node === "n3" ? "stale" : seen;
     };
   assertFaults(QUORUM, without3({ [sees("n3")]: 0 }), { down: ["n3"] }, ON_RETURN);
-  assertFaults(QUORUM, without3({}), { unmonitored: ["n3"] });
+  assertFaults(QUORUM, without3({}), { "exporter missing": ["n3"] });
 });
 
 test("the Votes chart drops while a node is off, although that node itself never reported fewer votes", () => {
@@ -99,7 +99,7 @@ test("the timeline shows separate states for no quorum, blocked services and a c
     n3: { votequorum_up: 0, votequorum_quorate: NaN },
   };
   const history: History = (node, minute) => (minute === 32 ? (faults[node] ?? {}) : {});
-  assertFaults(QUORUM, history, { "NO QUORUM": ["n1"], "BLOCKED SERVICES": ["n2"], "unresponsive corosync": ["n3"] });
+  assertFaults(QUORUM, history, { "NO QUORUM": ["n1"], "BLOCKED SERVICES": ["n2"], "corosync down": ["n3"] });
   assertFaults(DEVICE, history, { "unknown: no response": ["n3"] });
 });
 
@@ -131,8 +131,8 @@ test("a cluster is not drawn as down before its targets were added, nor in the s
   assertFaults(DEVICE, history, {});
 });
 
-test("a member is shown as 'unmonitored' until its scrape target is added", () => {
-  assertFaults(QUORUM, (node, minute) => (node === "n3" && minute < 35 ? "_" : {}), { unmonitored: ["n3"] });
+test("a member is shown as 'exporter missing' until its scrape target is added", () => {
+  assertFaults(QUORUM, (node, minute) => (node === "n3" && minute < 35 ? "_" : {}), { "exporter missing": ["n3"] });
 });
 
 test("packet loss has a value at every point, although Grafana assumes a scrape every 15 s", () => {

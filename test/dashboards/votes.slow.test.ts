@@ -265,7 +265,7 @@ test(
     const input_series = seriesOf(32, [{ members: upTo(32) }]).filter(
       ({ series }) => !series.includes('instance="n32"'),
     );
-    assertAnswers(input_series, rowsOfMany(TIMELINE, "quorum", { n32: "unmonitored" }));
+    assertAnswers(input_series, rowsOfMany(TIMELINE, "quorum", { n32: "exporter missing" }));
     assertShown(32, [], rowsOfMany(TIMELINE, "unreachable"));
   },
 );
@@ -297,7 +297,7 @@ test("without the rules for states, quorum and votes are shown, and nothing is c
       const [expr, expected] = rows(TIMELINE, states);
       return [`last_over_time((${expr})[2m:1m])`, expected];
     };
-    const plain = "quorate (no detail)";
+    const plain = "had quorum (no detail)";
     const cases: readonly (readonly [readonly Partition[], readonly Check[]])[] = [
       [
         [{ members: [1, 2] }],
@@ -322,7 +322,8 @@ test("a panel without series has a row that says why", withPrometheus, () => {
     [],
     [
       note("Unknown: no node is scraped"),
-      rows(TIMELINE, { "All nodes": "unreachable" }),
+      rows(TIMELINE, { "All nodes": "unknown: no data" }),
+      [`group by (peer_name) (${seriesShownIn(cluster, "Missing nodes")})`, { '{peer_name="Unknown: no data"}': 1 }],
       rows(LINKS, { "All links": "unknown: no node responds" }),
       rows("Vote of the quorum device", { "All nodes": "unknown: no response" }),
     ],
