@@ -7,6 +7,7 @@ import { errorText } from "../src/text.ts";
 import { forward } from "./forward.ts";
 import { type Options, readOptions } from "./options.ts";
 import { reachOutside } from "./outside.ts";
+import { pagerScreen } from "./pager.ts";
 import { startPhone } from "./phone.ts";
 import { portOf, urlOf } from "./ports.ts";
 import { prompt, say } from "./prompt.ts";
@@ -38,6 +39,7 @@ try {
 async function startLab(options: Options): Promise<Lab> {
   const cluster = await startCluster({ ...options.cluster, clusterName: "demo", resolveNames: true });
   const monitoring = options.hasMonitoring ? await startMonitoring(cluster) : undefined;
+  monitoring?.webhook.subscribe((notification) => say(pagerScreen(notification)));
   await connectReceivers(cluster, options.config, outside);
   const flags = [await startPhone(cluster.hostAddress), ...(monitoring?.flags ?? []), ...options.flags];
   // The flags may ask for a certificate or a password that the lab does not have.

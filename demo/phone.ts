@@ -3,7 +3,7 @@ import { once } from "node:events";
 import { createServer } from "node:http";
 import { json } from "node:stream/consumers";
 import * as v from "valibot";
-import { printable } from "../src/text.ts";
+import { box } from "./box.ts";
 import { portOf } from "./ports.ts";
 import { say } from "./prompt.ts";
 
@@ -24,9 +24,7 @@ export async function startPhone(host: string): Promise<string> {
 }
 
 function screen({ title, message, priority }: v.InferOutput<typeof Message>): string {
-  const time = new Date().toTimeString().slice(0, 8);
-  const lines = [title, ...message.split("\n")].map((line) => `│ ${printable(line)}`);
-  return [`╭ Phone, ${time}, ${urgency(priority)}`, ...lines, "╰"].join("\n");
+  return box("Phone", urgency(priority), [title, message]);
 }
 
 /** The ranges of Gotify's app. */

@@ -28,6 +28,8 @@ export interface Webhook {
   readonly url: string;
   /** Oldest first. */
   readonly notifications: Notification[];
+  /** Calls the listener with each further notification. */
+  readonly subscribe: (listener: (notification: Notification) => void) => void;
 }
 
 /**
@@ -111,17 +113,20 @@ export interface Notification {
 /** @param host an address of this host, such as `hostAddress` of a cluster */
 export async function startWebhook(host: string): Promise<Webhook> {
   const notifications: Notification[] = [];
+  const listeners: ((notification: Notification) => void)[] = [];
   const server = createServer((request, response) => {
     const receivedMs = Date.now();
     void json(request).then((body) => {
-      notifications.push({ ...(body as Notification), receivedMs });
+      const notification = { ...(body as Notification), receivedMs };
+      notifications.push(notification);
+      for (const listener of listeners) listener(notification);
       response.end();
     });
   }).listen(0, host);
   await once(server, "listening");
   server.unref();
   const { port } = server.address() as AddressInfo;
-  return { url: `http://${host}:${port}/`, notifications };
+  return { url: `http://${host}:${port}/`, notifications, subscribe: (listener) => void listeners.push(listener) };
 }
 
 /** @param config text of the configuration file */
