@@ -13,7 +13,8 @@ const page = readFileSync(join(ROOT, "docs/install.md"), "utf8");
 const steps = [...page.matchAll(/^## [45]\. .*?```sh\n(.*?)```/gms)].map(([, commands]) => commands).join("");
 
 const tools = {
-  ssh: 'cd "$HOME/${1#root@}" && exec sh -c "$(printf %s "$2" | sed s,/etc/votequorum-exporter,.,)"',
+  ssh: '[ "$1" != -t ] || shift; cd "$HOME/$1" && exec sh -c "$(printf %s "$2" | sed s,/etc/votequorum-exporter,.,)"',
+  sudo: 'echo "$*" >>sudo.log; exec "$@"',
   openssl: "echo topic$$",
   "votequorum-exporter": 'echo "$1" >>commands',
 };
@@ -44,6 +45,7 @@ for (const [name, before, others] of [
         notifiers.map((each) => each.url),
         [url, ...others],
       );
+      assert.doesNotMatch(readFileSync(join(home, node, "sudo.log"), "utf8"), /ntfy/, "sudo logs its command line");
       assert.equal(statSync(path).mode & 0o777, 0o600);
       assert.equal(readFileSync(join(home, node, "commands"), "utf8"), "reload\ntest-alert\n".repeat(2));
     }

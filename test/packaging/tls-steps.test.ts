@@ -1,5 +1,6 @@
 // The steps for TLS and a password in docs/web-config.md, as they are printed, on three nodes with systemd and the
-// package. Prometheus runs as its own user. Only `ssh`, `scp` and the `systemctl` of Prometheus' host are replaced.
+// package. Prometheus runs as its own user. Only `ssh`, `scp` and the `sudo` and `systemctl` of Prometheus' host are
+// replaced.
 import assert from "node:assert/strict";
 import { readFileSync } from "node:fs";
 import { appendFile, chmod, readFile } from "node:fs/promises";
@@ -63,7 +64,7 @@ test("after the manual's steps for TLS and a password, Prometheus and the comman
     const enter = debian.enter().join(" ");
     await run(`cat build/packages/*.deb | ${enter} sh -c 'cat >/tmp/package.deb'`);
     await debian.run(`printf '${hosts}' >>/etc/hosts; apt-get install -y /tmp/package.deb`);
-    logins.push(`root@${node.name}) exec ${enter} sh -c "$*" ;;`);
+    logins.push(`${node.name}) exec ${enter} sh -c "cd; $*" ;;`);
   }
 
   const job = { job_name: "votequorum", static_configs: [{ targets: nodes.map(({ name }) => `${name}:10064`) }] };
@@ -98,8 +99,13 @@ test("after the manual's steps for TLS and a password, Prometheus and the comman
     });
   await scrapesAll("http");
 
-  logins.push('root@prometheus) exec sh -c "$*" ;;');
-  await installTool(hub, "ssh", `login=$1; shift\ncase $login in\n${logins.join("\n")}\n*) exit 255 ;;\nesac`);
+  logins.push('prometheus) exec sh -c "cd /run; $*" ;;');
+  await installTool(
+    hub,
+    "ssh",
+    `[ "$1" != -t ] || shift; login=$1; shift\ncase $login in\n${logins.join("\n")}\n*) exit 255 ;;\nesac`,
+  );
+  await installTool(hub, "sudo", 'exec "$@"');
   await installTool(hub, "scp", SCP);
   await installTool(hub, "systemctl", `[ "$*" = "reload prometheus" ]; kill -HUP ${prometheus.pid}`);
   await hub.writeFile(`${WORKSTATION}/client.yml`, clientFile.text);

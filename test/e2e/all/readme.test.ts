@@ -1,5 +1,6 @@
 // The tour in the README, typed at the prompt of the demo while watching its status page.
 import assert from "node:assert/strict";
+import { readFileSync } from "node:fs";
 import { test } from "node:test";
 import { until } from "../../../lab/until.ts";
 import { startDemo } from "../../demo/demo.ts";
@@ -20,7 +21,11 @@ test("the README's tour prints what the README shows, and the status page shows 
     // Names are read after quorum is shown.
     await until(`${url} has read its configuration`, async () => /^corosync_config_hash/m.test(await metricsOf(url)));
   }
-  assertExample("metrics", await metricsOf(first));
+  const served = await metricsOf(first);
+  for (const name of readFileSync("README.md", "utf8").match(/(?<=^\| `)votequorum_\w+/gm) ?? assert.fail()) {
+    assert.ok(served.includes(`\n${name}{`), name);
+  }
+  assert.match(await type("doctor"), /^ok +No Prometheus has scraped/m, "a look at the metrics is no scrape");
   assertExample("tour-healthy", ...(await play("tour-healthy")));
 
   await headline(first, "No quorum");
@@ -34,6 +39,14 @@ test("the README's tour prints what the README shows, and the status page shows 
   assert.match(page, /aria-label="Quorum: [^"]*No quorum 1×"/);
   assert.match(page, /node1 lost quorum for/);
   for (const url of others) assert.ok(page.includes(`href="${url}/"`), url);
+});
+
+test("with --monitoring, the tour's cut prints Alertmanager's page, and a healthy cluster prints none", async (t) => {
+  const { printed, prints, type } = await startDemo(t, ["--mode=cluster", "--monitoring"]);
+  await until("node1 is scraped", async () => (await type("doctor")).includes("Prometheus last scraped this node"));
+  assert.doesNotMatch(printed(), /╭ Alertmanager/);
+  await type("cut node1");
+  await prints(/╭ Alertmanager, .*, to pager\n│ \[FIRING\] CorosyncQuorumLost demo node1\n│ .*node1/);
 });
 
 async function metricsOf(url: string): Promise<string> {

@@ -1,23 +1,21 @@
 import assert from "node:assert/strict";
 import { execFileSync } from "node:child_process";
-import { readdirSync, readFileSync } from "node:fs";
+import { cpSync, readFileSync } from "node:fs";
 import { basename, join } from "node:path";
 import { test } from "node:test";
 import { folderOf, serve } from "./serve.ts";
 
 test("after the manual's command, each link to a runbook in the rules and dashboards opens on an exporter", async (t) => {
   const { port } = await serve(t);
-  const shipped = ["alerts", "dashboards"]
-    .flatMap((folder) => readdirSync(folder).map((name) => join(folder, name)))
-    .filter((path) => /\.(yml|json)$/.test(path));
-  const copies = folderOf(t, Object.fromEntries(shipped.map((path) => [basename(path), readFileSync(path, "utf8")])));
+  const checkout = folderOf(t);
+  for (const folder of ["alerts", "dashboards"]) cpSync(folder, join(checkout, folder), { recursive: true });
+  const copies = join(checkout, "build/monitoring");
   const manual = readFileSync("docs/alerting/prometheus.md", "utf8");
   const [, command = ""] = /## 5\. Point the links.*?```sh\n(.*?)```/s.exec(manual) ?? [];
-  // The command is given the copies in place of the files of a Prometheus server.
-  const forCopies = command.replaceAll(/(?<=\s)\/\S+\//g, "./");
+  const withoutScp = command.replace(/^scp .*/m, "");
   // The second run shows that the host can be changed again.
   for (const host of ["monitor1:10064", `127.0.0.1:${port}`]) {
-    execFileSync("sh", ["-c", forCopies.replace("monitor1:10064", host)], { cwd: copies });
+    execFileSync("sh", ["-ec", withoutScp.replace("monitor1:10064", host)], { cwd: checkout });
   }
 
   for (const name of ["votequorum.rules.yml", "qnetd.rules.yml", "votequorum-cluster.json", "votequorum-fleet.json"]) {
