@@ -5,10 +5,11 @@ import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { after, test } from "node:test";
 import { run } from "../../lab/process.ts";
+import { buildPackages } from "./packages.ts";
 
 const root = mkdtempSync(join(tmpdir(), "votequorum-package-"));
 after(() => rmSync(root, { recursive: true }));
-await run("sh scripts/package.sh");
+await buildPackages();
 await run(`dpkg-deb --extract build/packages/*.deb ${root}`);
 
 async function linesOf(script: string): Promise<readonly string[]> {

@@ -16,13 +16,14 @@ import { run } from "../../lab/process.ts";
 import { type MailServer, startMailServer } from "../../lab/smtp.ts";
 import { until } from "../../lab/until.ts";
 import { printsWith } from "../e2e/prints.ts";
+import { buildPackages } from "./packages.ts";
 
 const ETC = "/etc/votequorum-exporter";
 
 const root = mkdtempSync(join(tmpdir(), "votequorum-package-"));
 after(() => rmSync(root, { recursive: true }));
 const { PACKAGE, OTHER_NODE } = process.env;
-if (PACKAGE === undefined) await run("sh scripts/package.sh");
+if (PACKAGE === undefined) await buildPackages();
 await run(`dpkg-deb --extract ${PACKAGE ?? "build/packages/*.deb"} ${root}`);
 const launcher = `${root}/usr/bin/votequorum-exporter`;
 const prints = printsWith({ launcher });
