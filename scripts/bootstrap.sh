@@ -24,7 +24,7 @@ packages='g++ make python3 libvotequorum-dev libcmap-dev'
 lab='corosync corosync-qnetd corosync-qdevice iproute2 nftables'
 monitoring='prometheus prometheus-alertmanager systemd-journal-remote openssl'
 packaging='git rpm binutils dpkg-dev apt-utils createrepo-c gnupg'
-all="$packaging clang-format shellcheck chromium fonts-dejavu-core systemd-sysv wget debootstrap pacemaker pacemaker-cli-utils victoria-metrics python3-aiosmtpd apache2-utils"
+all="$packaging clang-format shellcheck chromium fonts-dejavu-core systemd-sysv curl wget debootstrap podman crun pacemaker pacemaker-cli-utils victoria-metrics python3-aiosmtpd apache2-utils"
 case "${1-}" in
   none) packages= ;;
   debian) packages=debootstrap ;;

@@ -13,6 +13,8 @@ export interface Debian {
   readonly enter: () => readonly string[];
   /** Runs a shell script as root. Resolves with its output, and rejects if a command fails. */
   run(script: string): Promise<string>;
+  /** Copies the one file of this host that matches a pattern of the shell. */
+  upload(pattern: string, path: string): Promise<void>;
 }
 
 /**
@@ -42,5 +44,8 @@ export async function bootDebian(node: ClusterNode, release: string | undefined)
   const config = await node.run("cat /etc/corosync/corosync.conf");
   await run(`cat >/etc/corosync/corosync.conf <<'END'\n${config}END
     systemctl start corosync`);
-  return { enter, run };
+  async function upload(pattern: string, path: string): Promise<void> {
+    await runShell(`cat ${pattern} | ${enter().join(" ")} sh -c 'cat >${path}'`);
+  }
+  return { enter, run, upload };
 }
