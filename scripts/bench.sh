@@ -1,5 +1,5 @@
 #!/bin/sh
-# `npm run bench`: measures on real clusters and writes docs/reference/performance.md; takes some 30 minutes and 6 GB of memory.
+# `npm run bench`: measures on real clusters and writes docs/reference/performance.md; takes some 90 minutes and 6 GB of memory.
 # With names of parts (see test/bench/main.ts) it measures and rewrites only those.
 set -eu
 cd "$(dirname "$0")/.."

@@ -1,6 +1,7 @@
-// `npm run bench`: writes docs/reference/performance.md. With names of parts, only their sections. With
-// --compare=LAUNCHER, the parts `minute`, `minute-tls`, `start`, `delays` and `page` also measure that version,
-// and the file is left as it is.
+// `npm run bench`: writes all of docs/reference/performance.md. With names of parts, it renews only their sections.
+//   --compare=LAUNCHER  the parts `minute`, `minute-large`, `start`, `delays` and `page` also measure that version
+//   --minutes=FROM-TO   another window for `minute` and `minute-large`, to try a change
+//   --output=FILE       writes the page there. Otherwise the two flags above only print, and leave the manual alone.
 import { execFileSync } from "node:child_process";
 import { readFileSync, writeFileSync } from "node:fs";
 import { cpus, loadavg, release, totalmem } from "node:os";
@@ -10,7 +11,7 @@ import { startCluster } from "../../lab/cluster.ts";
 import { measureDelays } from "./delays.ts";
 import { measureFleet } from "./fleet.ts";
 import type { Section } from "./measure.ts";
-import { measureMinute, measureSecuredMinute } from "./minute.ts";
+import { measureLargeCluster, measureSmallClusters, type Window } from "./minute.ts";
 import { measurePage } from "./page.ts";
 import { measureScrapes } from "./scrapes.ts";
 import { measureSizes } from "./sizes.ts";
@@ -18,15 +19,26 @@ import { measureStart } from "./start.ts";
 import { measureWhy } from "./why.ts";
 
 const PAGE = "docs/reference/performance.md";
+const HEAD = `# Performance
+
+\`npm run bench\` writes this page. The exporter has the settings of the packages, the other programs are Debian's, and the nodes are network namespaces of one host. Times depend on the machine.
+`;
+
+/** Earlier minutes are not typical, because V8 optimizes code that runs once a second only after many minutes. */
+const USUAL_MINUTES = "15-30";
 
 const { values: flags, positionals: names } = parseArgs({
-  options: { compare: { type: "string" } },
+  options: { compare: { type: "string" }, minutes: { type: "string" }, output: { type: "string" } },
   allowPositionals: true,
 });
 
+const isTrial = flags.compare !== undefined || flags.minutes !== undefined;
+const output = flags.output ?? (isTrial ? undefined : PAGE);
+const minuteOptions = { window: parseWindow(flags.minutes ?? USUAL_MINUTES), otherLauncher: flags.compare };
+
 const parts: Readonly<Record<string, () => Promise<Section>>> = {
-  minute: () => measureMinute(flags.compare),
-  "minute-tls": () => measureSecuredMinute(flags.compare),
+  minute: () => measureSmallClusters(minuteOptions),
+  "minute-large": () => measureLargeCluster(minuteOptions),
   start: () => measureStart(flags.compare),
   async scrapes() {
     await using cluster = await startCluster({ nodes: 3, timers: "default" });
@@ -42,39 +54,48 @@ const parts: Readonly<Record<string, () => Promise<Section>>> = {
   fleet: measureFleet,
 };
 
-const load = loadavg()[0] ?? NaN;
-const head = `# Performance
-
-The measurements are from \`npm run bench\`. Times depend on the machine.
-
-- Machine: ${cpus()[0]?.model}, ${cpus().length} processors, ${Math.round(totalmem() / 2 ** 30)} GiB, Linux ${release().replace(/-.*/, "")}; load before the run ${load.toFixed(1)}
-- This exporter: Node.js ${process.versions.node}, with the settings of the packages
-- ha_cluster_exporter ${version("prometheus-hacluster-exporter")}, corosync ${version("corosync")}, Prometheus ${version("prometheus")}, from Debian; the nodes are network namespaces
-`;
-// By title, in the order of the page.
-const sections = new Map(
-  readFileSync(PAGE, "utf8")
-    .split(/^## /m)
-    .slice(1)
-    .map((text) => [text.slice(0, text.indexOf("\n")), `\n## ${text}`]),
-);
-for (const name of names.length > 0 ? names : Object.keys(parts)) {
+// Checked first, so that a mistyped name does not show only after an hour.
+const chosen = (names.length > 0 ? names : Object.keys(parts)).map((name) => {
   const part = parts[name];
-  if (part === undefined) {
-    throw new Error(`There is no part ${name}: ${Object.keys(parts).join()}`);
-  }
+  if (part === undefined) throw new Error(`There is no part ${name}: expected ${Object.keys(parts).join(", ")}`);
+  return part;
+});
+const circumstances = describeCircumstances();
+// A whole run keeps nothing of the old page.
+const sections = names.length > 0 ? readSections() : new Map<string, string>();
+for (const part of chosen) {
   const section = await part();
-  process.stdout.write(show(section));
-  if (flags.compare !== undefined) continue;
+  // Each section has its own, because it may be renewed without the others.
+  const text = `${show(section)}\n${circumstances}\n`;
+  process.stdout.write(text);
+  sections.set(section.title, text);
   // After each part, so that a failure of a later one does not lose it.
-  sections.set(section.title, show(section));
-  const page = [head, ...sections.values()].join("");
-  writeFileSync(PAGE, await format(page, { parser: "markdown" }));
+  if (output !== undefined)
+    writeFileSync(output, await format([HEAD, ...sections.values()].join(""), { parser: "markdown" }));
 }
 process.exit();
 
+function parseWindow(text: string): Window {
+  const [, from = NaN, to = NaN] = /^(\d+)-(\d+)$/.exec(text)?.map(Number) ?? [];
+  if (from >= 1 && to > from) return { from, to };
+  throw new Error(`--minutes=${text}: expected two rising numbers from 1 on, like ${USUAL_MINUTES}`);
+}
+
+/** By title, in the order of the page. */
+function readSections(): Map<string, string> {
+  const texts = readFileSync(PAGE, "utf8").split(/^## /m).slice(1);
+  return new Map(texts.map((text) => [text.slice(0, text.indexOf("\n")), `\n## ${text}`]));
+}
+
+function describeCircumstances(): string {
+  const own = JSON.parse(readFileSync("package.json", "utf8")) as { readonly version: string };
+  const programs = `Node.js ${process.versions.node}, corosync ${version("corosync")}, ha_cluster_exporter ${version("prometheus-hacluster-exporter")} and Prometheus ${version("prometheus")}`;
+  const machine = `${cpus()[0]?.model}, ${cpus().length} processors, ${Math.round(totalmem() / 2 ** 30)} GiB, Linux ${release().replace(/-.*/, "")}`;
+  return `Version ${own.version} with ${programs}. Machine: ${machine}; load before the run ${loadavg()[0]?.toFixed(1)}.`;
+}
+
 function version(debianPackage: string): string {
-  const args = ["-Wf", "${Version}", debianPackage];
+  const args = ["-Wf", "${source:Upstream-Version}", debianPackage];
   return execFileSync("dpkg-query", args, { encoding: "utf8" });
 }
 

@@ -28,7 +28,26 @@ interface Contender {
   readonly start: (node: ClusterNode, access: ExporterOptions, flags: readonly string[]) => Promise<Target>;
 }
 
+/** What is measured, in minutes since the start of the exporters. */
+export interface Window {
+  readonly from: number;
+  readonly to: number;
+}
+
+export interface MinuteOptions {
+  readonly window: Window;
+  /** The start.sh of another version, to be measured as well. */
+  readonly otherLauncher: string | undefined;
+}
+
+/** A part of each scrape interval. Exporters take turns, so that no two are scraped at once. */
+interface Slot {
+  readonly offsetMs: number;
+  readonly lengthMs: number;
+}
+
 interface Setup {
+  readonly name: string;
   readonly nodes: number;
   /** Whether all exporters have TLS and a password. */
   readonly isSecured?: boolean;
@@ -49,15 +68,13 @@ interface Costs {
 }
 
 const SCRAPE_INTERVAL_MS = 15_000;
-const SCRAPES = 6;
-const WARM_UP_SCRAPES = 30;
-/** Four complete reads of the links of a large cluster. */
-const WARM_UP_MS = 80_000;
-const UNWATCHED_MS = 30_000;
+/** corosync is measured without its exporter for this share of the window. */
+const UNWATCHED_SHARE = 0.2;
+const TIMER_SLACK_MS = 100;
 const MINUTE_MS = 60_000;
 
 const HEAD = [
-  "nodes",
+  "setup",
   "",
   "total, ms",
   "relative",
@@ -70,27 +87,44 @@ const HEAD = [
   "resident MiB",
 ];
 
-/** @param otherLauncher the start.sh of another version, to be measured as well */
-export async function measureMinute(otherLauncher?: string): Promise<Section> {
-  const contenders = contendersWith(otherLauncher);
-  const small = await Promise.all([
-    measureCluster({ nodes: 3 }, contenders),
-    measureCluster({ nodes: 3, hasReceivers: true }, contenders),
-  ]);
-  const large = await measureCluster({ nodes: 32 }, contenders);
+/** These clusters leave the host almost idle, so they run side by side. */
+export async function measureSmallClusters(options: MinuteOptions): Promise<Section> {
+  const { from, to } = options.window;
+  const setups = [
+    { name: "plain", nodes: 3 },
+    { name: "receivers", nodes: 3, hasReceivers: true },
+    { name: "TLS", nodes: 3, isSecured: true },
+  ];
   return {
     title: "A minute",
-    text: "CPU time in a quiet minute, with default timeouts and a scrape every 15 s. 600 ms are 1% of a core. 3 nodes have one link, 32 have two. The receivers are ntfy and a heartbeat over HTTPS, and an Alertmanager. Each exporter runs on a node of its own, and is measured with all its threads and child processes for 90 s after a warm-up. corosync's time is what its main thread uses more than without the exporter, or 0 if that is lost in the noise. Requests count on lasting connections only. Private memory belongs to the process alone. Resident memory, which `top` shows, also counts the code of Node.js, which all Node.js processes of a host share.",
-    table: [HEAD, ...small.flat(), ...large],
+    text: `CPU time in a quiet minute, as the mean of minutes ${from} to ${to} after the start, with 3 nodes, one link, default timeouts and a scrape every 15 s. 600 ms are 1% of a core. The receivers are ntfy and a heartbeat over HTTPS, and an Alertmanager. With TLS, all exporters also have a password. The three clusters run side by side, and no two exporters are scraped at once.
+
+Each exporter runs on a node of its own, and is measured with all its threads and child processes. corosync's time is what its main thread uses more than after the exporter has ended, or 0 if that is lost in the noise. Requests count on lasting connections only. Private memory belongs to the process alone. Resident memory, which \`top\` shows, also counts the code of Node.js, which all Node.js processes of a host share.`,
+    table: await measureSideBySide(setups, options),
   };
 }
 
-export async function measureSecuredMinute(otherLauncher?: string): Promise<Section> {
+/** It runs alone, because 32 daemons of corosync would disturb the measurement of other clusters. */
+export async function measureLargeCluster(options: MinuteOptions): Promise<Section> {
+  const { from, to } = options.window;
   return {
-    title: "A minute with TLS",
-    text: "That minute with TLS and a password for all exporters.",
-    table: [HEAD, ...(await measureCluster({ nodes: 3, isSecured: true }, contendersWith(otherLauncher)))],
+    title: "A minute with 32 nodes",
+    text: `The mean of minutes ${from} to ${to} in a cluster with two links, which runs alone. The columns are those of the table above.`,
+    table: await measureSideBySide([{ name: "plain", nodes: 32 }], options),
   };
+}
+
+async function measureSideBySide(setups: readonly Setup[], options: MinuteOptions): Promise<readonly Row[]> {
+  const whole = { offsetMs: 0, lengthMs: SCRAPE_INTERVAL_MS };
+  const rows = await Promise.all(
+    setups.map((setup, index) => measureCluster(setup, options, partOf(whole, index, setups.length))),
+  );
+  return [HEAD, ...rows.flat()];
+}
+
+function partOf(slot: Slot, index: number, parts: number): Slot {
+  const lengthMs = slot.lengthMs / parts;
+  return { offsetMs: slot.offsetMs + index * lengthMs, lengthMs };
 }
 
 function contendersWith(launcher: string | undefined): readonly Contender[] {
@@ -116,9 +150,11 @@ function exporter(name: string, options: LaunchOptions, ownFlags: readonly strin
 
 /** Totals are relative to the first contender. */
 async function measureCluster(
-  { nodes, isSecured = false, hasReceivers = false }: Setup,
-  contenders: readonly Contender[],
+  { name: setupName, nodes, isSecured = false, hasReceivers = false }: Setup,
+  { window, otherLauncher }: MinuteOptions,
+  slot: Slot,
 ): Promise<readonly Row[]> {
+  const contenders = contendersWith(otherLauncher);
   await using cluster = await startCluster({ nodes, twoRings: nodes > 3, timers: "default" });
   using receivers = hasReceivers ? await startUsualReceivers(cluster) : undefined;
   const access = { ...(isSecured && (await secure(cluster))), env: receivers?.env ?? {} };
@@ -127,15 +163,15 @@ async function measureCluster(
     contenders.map(async ({ name, start }, index) => {
       // Node 1 last, because it is the one that holds the token of an idle ring.
       const node = cluster.node(nodes - index);
-      const offsetMs = (index * SCRAPE_INTERVAL_MS) / contenders.length;
-      const costs = await measureNode(node, await start(node, access, flags), access, offsetMs);
+      const target = await start(node, access, flags);
+      const costs = await measureNode(node, target, access, window, partOf(slot, index, contenders.length));
       const totalMs = costs.ownMs + costs.childrenMs + costs.corosyncMs;
       return { name, totalMs, ...costs };
     }),
   );
   if (receivers?.heartbeats() === 0) throw new Error("No heartbeat has arrived, so the receivers were not in use");
   return measured.map((each) => [
-    hasReceivers ? `${nodes}, receivers` : nodes,
+    setupName,
     each.name,
     each.totalMs,
     each.totalMs / (measured[0]?.totalMs ?? NaN),
@@ -149,26 +185,25 @@ async function measureCluster(
   ]);
 }
 
-/**
- * Ends the target.
- * @param offsetMs keeps its scrapes apart from those of the others
- */
+/** Ends the target. */
 async function measureNode(
   node: ClusterNode,
   { service, url }: Target,
   access: ExporterOptions,
-  offsetMs: number,
+  { from, to }: Window,
+  slot: Slot,
 ): Promise<Costs> {
-  // Meanwhile V8 compiles the code, and the alerts come to rest. Counting requests costs corosync CPU time too.
-  await scrapeLikePrometheus(url, access, WARM_UP_SCRAPES, 500);
-  const requests = await requestsPerSecond(node, service, WARM_UP_MS);
-  await sleep(offsetMs);
+  // Requests are counted before the window, because counting them costs corosync CPU time too.
+  const [requests] = await Promise.all([
+    requestsPerSecond(node, service, from * MINUTE_MS - SCRAPE_INTERVAL_MS),
+    scrapeLikePrometheus(url, access, from, slot),
+  ]);
 
   const own = perMinute(() => processMs(service));
   const wakeUps = perMinute(() => countWakeUps(service));
   const children = perMinute(() => childrenMs(service));
   const watched = perMinute(() => mainThreadMs(node.corosync));
-  const times = await scrapeLikePrometheus(url, access, SCRAPES, SCRAPE_INTERVAL_MS);
+  const times = await scrapeLikePrometheus(url, access, to - from, slot);
   const watchedMs = watched();
   const costs = {
     ownMs: own(),
@@ -182,7 +217,7 @@ async function measureNode(
   await service.stop();
 
   const unwatched = perMinute(() => mainThreadMs(node.corosync));
-  await sleep(UNWATCHED_MS);
+  await sleep(UNWATCHED_SHARE * (to - from) * MINUTE_MS);
   // corosync's own time varies by more than a few requests cost, and no exporter saves it any.
   return { ...costs, corosyncMs: Math.max(0, watchedMs - unwatched()) };
 }
@@ -198,22 +233,23 @@ function perMinute(counter: () => number): () => number {
 async function scrapeLikePrometheus(
   url: string,
   { tls, login }: ExporterOptions,
-  count: number,
-  intervalMs: number,
+  minutes: number,
+  { offsetMs }: Slot,
 ): Promise<readonly number[]> {
   const protocol = tls ? https : http;
   const agent = new protocol.Agent({ ...tls, keepAlive: true });
   const auth = login && `${login.username}:${login.password}`;
   const times: number[] = [];
-  while (times.length < count) {
-    const interval = sleep(intervalMs);
+  while (times.length < (minutes * MINUTE_MS) / SCRAPE_INTERVAL_MS) {
+    // A timer can end a little early, which must not give the same slot a second scrape.
+    await sleep(TIMER_SLACK_MS);
+    await sleep(SCRAPE_INTERVAL_MS - ((Date.now() - offsetMs) % SCRAPE_INTERVAL_MS));
     const startMs = performance.now();
     const request = protocol.get(`${url}/metrics`, { agent, auth, headers: { "Accept-Encoding": "gzip" } });
     const [response] = (await once(request, "response")) as [IncomingMessage];
     if (response.statusCode !== 200) throw new Error(`${url} answered ${String(response.statusCode)}`);
     await buffer(response);
     times.push(performance.now() - startMs);
-    await interval;
   }
   agent.destroy();
   return times;
