@@ -134,7 +134,7 @@ test(
     assert.deepEqual(answers.get("cluster: Votes"), ["2", "2", "3"]);
     assert.deepEqual(answers.get("cluster: Quorum on each node"), [
       `node1 ${stateOf("Quorum on each node", "NO QUORUM")}`,
-      `node2 ${stateOf("Quorum on each node", "quorate (no detail)")}`,
+      `node2 ${stateOf("Quorum on each node", "had quorum (no detail)")}`,
     ]);
     // Sent by node1 itself, not by a rule.
     const [alert = "", ...others] = answers.get("cluster: Firing alerts") ?? [];
