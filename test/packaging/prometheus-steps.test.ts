@@ -9,6 +9,7 @@ import { startWebhook } from "../../lab/monitoring.ts";
 import { run } from "../../lab/process.ts";
 import { until } from "../../lab/until.ts";
 import { bootDebian, type Debian } from "./debian.ts";
+import { buildPackages } from "./packages.ts";
 
 const PROMETHEUS_CONFIG = "/etc/prometheus/prometheus.yml";
 const ALERTMANAGER_CONFIG = "/etc/prometheus/alertmanager.yml";
@@ -39,7 +40,7 @@ function write(host: Debian, path: string, text: string): Promise<string> {
 }
 
 test("the manual's steps lead to a page through an existing Alertmanager, and each check fails while its link is broken", async (t) => {
-  await run("sh scripts/package.sh");
+  await buildPackages();
   await using cluster = await startCluster({ nodes: 3, start: false, timers: "default" });
   const hosts = cluster.nodes.map(({ address, name }) => `${address} ${name}\n`).join("");
   const nodes: Debian[] = [];

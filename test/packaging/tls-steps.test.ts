@@ -13,6 +13,7 @@ import { run } from "../../lab/process.ts";
 import { createService } from "../../lab/service.ts";
 import { until } from "../../lab/until.ts";
 import { bootDebian } from "./debian.ts";
+import { buildPackages } from "./packages.ts";
 
 const PROMETHEUS_CONFIG = "/etc/prometheus/prometheus.yml";
 const WORKSTATION = "/run/workstation";
@@ -53,7 +54,7 @@ test("after the manual's steps for TLS and a password, Prometheus and the comman
   const steps = blocksOf(/^## Set up TLS.*?(?=^## )/ms.exec(manual)?.[0] ?? assert.fail());
   const clientFile = blocksOf(manual).find(({ text }) => text.includes("/client.yml\n")) ?? assert.fail();
 
-  await run("sh scripts/package.sh");
+  await buildPackages();
   await using cluster = await startCluster({ nodes: 3, start: false });
   const { hub, hubAddress, nodes } = cluster;
   const hosts = nodes.map(({ address, name }) => `${address} ${name}\n`).join("");
