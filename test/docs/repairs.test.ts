@@ -2,22 +2,8 @@
 // exporter sees neither fencing nor the services, so only the manual gives one, behind its check.
 import assert from "node:assert/strict";
 import { test } from "node:test";
+import { isRepair } from "./repair-pattern.ts";
 import { textsInSource } from "./source-texts.ts";
-
-const CLAUSE_START = String.raw`(?:^|[.,:;]\s+|\b(?:and|or|then|first|must|should|(?:has|have) to) )(?<!\bnot \w+ or |\bcan then )`;
-const PART_OF_CLUSTER = String.raw`(?:it|them|X|corosync|Pacemaker|SBD|(?:\w+'?s? ){0,3}(?:nodes?|cluster|services|partitions?|side))\b`;
-
-const repairPatterns = [
-  String.raw`${CLAUSE_START}(?:(?:re)?start|stop|kill|reboot|reset|power|shut down|fence|reconnect|bring back|move) ${PART_OF_CLUSTER}`,
-  String.raw`${CLAUSE_START}(?:keep|put) [^.]*\b(?:off|back)\b`,
-  String.raw`${CLAUSE_START}(?:force quorum|add (?:nodes|a quorum device)|plan a downtime)`,
-  String.raw`${CLAUSE_START}(?:set|remove|lower|raise|correct|copy|use|make)\b[^.]*(?:corosync\.conf|the same file|auto_tie_breaker|crypto_|token_coefficient|config_version|SBD_|stonith)`,
-  String.raw`systemctl (?:(?:re)?start|stop|kill|reload|enable)\b(?![^"]*(?:votequorum-exporter|X))`,
-  String.raw`\b(?:pcs|crm) (?:cluster|node|quorum|stonith (?:confirm|fence)|resource)|corosync-cfgtool -[RrHk]|\brm /`,
-  String.raw`\brun "(?:pvecm|corosync-quorumtool -[ev])`,
-].map((pattern) => new RegExp(pattern, "i"));
-
-const isRepair = (text: string): boolean => repairPatterns.some((pattern) => pattern.test(text));
 
 test("a repair is told from a description, a warning, a way to look, and advice about the exporter", () => {
   const repairs = [
@@ -29,6 +15,13 @@ test("a repair is told from a description, a warning, a way to look, and advice 
     "While all nodes are members, remove X from corosync.conf on all nodes.",
     "A reload cannot change an address. Put the old address back first.",
     "Use the same corosync.conf on all nodes.",
+    "You need to restart corosync.",
+    "Pick a side, and stop it.",
+    "It must be fenced.",
+    "Run pvecm expected 1.",
+    "{{ end }} Switch off the other node.",
+    "Make sure that it is off.",
+    "Then repair the network.",
     "First bring back X.",
     "Keep the missing nodes off until their network works.",
     "Add a quorum device, or set auto_tie_breaker.",
@@ -37,6 +30,7 @@ test("a repair is told from a description, a warning, a way to look, and advice 
   assert.deepEqual(repairs.filter(isRepair), repairs);
   const others = [
     "Do not start or reconnect the missing nodes before you have looked.",
+    "It has lost power, and may be reset.",
     "The next node failure can stop the cluster.",
     'Expected votes are X, as after "corosync-quorumtool -e" or "pvecm expected".',
     'Check "systemctl status corosync-qdevice".',
