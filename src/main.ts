@@ -4,7 +4,7 @@
 import { existsSync, readFileSync } from "node:fs";
 import { fileURLToPath } from "node:url";
 import type { Command, CommandDeps } from "./runtime/command.ts";
-import { createOutput } from "./commands/output.ts";
+import { createOutput, standardTerminal } from "./commands/output.ts";
 import { readCommandLine, withoutSecrets } from "./config/flags/command-line.ts";
 import { explainCommentInArgs, nodeUnit, qnetdUnit } from "./config/flags/environment-file.ts";
 import { type CommandName, commandNames } from "./config/flags/flag-table.ts";
@@ -48,6 +48,7 @@ const deps: CommandDeps = {
   addonDirectory: fileURLToPath(new URL("native/build/Release", packageRoot)),
   build: { version, revision },
   print: stdout.print,
+  terminal: standardTerminal,
 };
 
 await flushAndExit(await run(process.argv.slice(2)).catch(reportError));

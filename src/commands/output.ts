@@ -1,6 +1,8 @@
 // Writes to standard output or standard error, and can wait until that is done. Node.js queues what a pipe does not
 // accept at once, and would drop it when the process exits.
 import type { Writable } from "node:stream";
+import { isatty } from "node:tty";
+import type { Terminal } from "../runtime/command.ts";
 import { errorCodeOf } from "../text.ts";
 
 export interface Output {
@@ -41,4 +43,10 @@ export function createOutput(open: () => Writable): Output {
       return errorCodeOf(failure) === "EPIPE" ? undefined : failure;
     },
   };
+}
+
+export function standardTerminal(): Terminal | undefined {
+  if (!isatty(1)) return undefined;
+  // A serial console reports a size of 0.
+  return { columns: process.stdout.columns || 80, rows: process.stdout.rows || 24, hasKeyboard: isatty(0) };
 }

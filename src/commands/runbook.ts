@@ -6,6 +6,7 @@ import { flagTable } from "../config/flags/flag-table.ts";
 import { UsageError } from "../config/usage-error.ts";
 import type { Command } from "../runtime/command.ts";
 import type { ManualPage } from "./help/manual.ts";
+import { showMarkdown } from "./help/pager.ts";
 import { PROGRAM } from "./help/topics.ts";
 
 /**
@@ -18,11 +19,12 @@ const LINK_HINT = `To follow a link such as [text](NAME), run "${PROGRAM} runboo
 
 export const command: Command<"runbook"> = {
   flags: flagTable.runbook,
-  run({ words }, { print }) {
+  async run({ words }, deps) {
+    const { print } = deps;
     const pages = JSON.parse(readFileSync(MANUAL_URL, "utf8")) as readonly ManualPage[];
     if (words.length === 0) {
       nameLines(pages).forEach(print);
-      return Promise.resolve(0);
+      return 0;
     }
     const name = words.join(" ");
     const [path = "", ...anchors] = name.split("#");
@@ -35,8 +37,8 @@ export const command: Command<"runbook"> = {
       const unknown = page === undefined ? "runbook" : "section";
       throw new UsageError(`Unknown ${unknown} "${withoutSecrets(name)}": expected a name from the list above`);
     }
-    print(markdown.includes("](") ? `${markdown}\n\n${LINK_HINT}` : markdown);
-    return Promise.resolve(0);
+    await showMarkdown(markdown.includes("](") ? `${markdown}\n\n${LINK_HINT}` : markdown, deps);
+    return 0;
   },
 };
 

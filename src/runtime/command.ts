@@ -21,4 +21,13 @@ export interface CommandDeps {
   readonly addonDirectory: string;
   readonly build: { readonly version: string; readonly revision: string };
   readonly print: (line: string) => void;
+  /** The terminal that shows what is printed. Returns undefined for a pipe or a file. */
+  readonly terminal?: () => Terminal | undefined;
+}
+
+export interface Terminal {
+  readonly columns: number;
+  readonly rows: number;
+  /** Whether standard input is a terminal too, so that somebody can press a key. */
+  readonly hasKeyboard: boolean;
 }

@@ -1,4 +1,5 @@
-// The manual in a terminal: the form in which scripts/docs.ts stores it, and the lines that lead to it.
+// The types of dist/manual.json, which scripts/docs.ts writes at build time and `runbook` prints from. Also the "What to
+// do" lines with which the other commands send their reader to `runbook`.
 import type { ManualLink } from "../../api/runbooks.ts";
 import { PROGRAM } from "./topics.ts";
 
