@@ -65,12 +65,38 @@ async function testConfiguration(host: HostAccess): Promise<readonly CheckResult
     case "not-run":
       return [warning("corosync-conf", `Cannot test corosync.conf: ${result.error}.`)];
     case "failed": {
-      // Extract the first error from corosync's output, and skip the warnings before it.
-      const [, reason = result.error.replace(/\s+/g, " ")] = /error +\[MAIN *\] (.*)/.exec(result.error) ?? [];
-      const refusal = failed("corosync-conf", `corosync refuses its configuration: ${reason}`);
+      const refusal = failed("corosync-conf", `corosync refuses its configuration: ${firstErrorIn(result.error)}`);
       return (await host.clusterManager()) === "proxmox" ? [refusal, readOnlyProxmoxConfFailure] : [refusal];
     }
   }
+}
+
+/**
+ * Checks that a running corosync could start again with its file. `corosync -t` exits before it takes the lock file or
+ * opens the ring, in corosync 2 too, so the running one does not notice it.
+ */
+export async function checkCorosyncRestart(
+  host: HostAccess,
+  { clusterName }: StatusDocument,
+): Promise<readonly CheckResult[]> {
+  const file = await host.read(COROSYNC_CONF);
+  const nameInFile = parseCorosyncConf(file.text).clusterName ?? clusterName;
+  // In a container, a file with another cluster name may not belong to the monitored corosync.
+  if (file.state !== "read" || nameInFile !== clusterName) return [];
+  const result = await host.run("corosync", ["-t"]);
+  // Only root can open the key and the log file, so that error says nothing about the configuration.
+  if (result.state !== "failed" || result.error.includes("Permission denied")) return [];
+  return [
+    failed(
+      "corosync-conf-edited",
+      `corosync runs, but could not start again, because it refuses ${COROSYNC_CONF}: ${firstErrorIn(result.error)}`,
+    ),
+  ];
+}
+
+/** Extracts the first error from corosync's output, and skips the warnings before it. */
+function firstErrorIn(output: string): string {
+  return /error +\[MAIN *\] (.*)/.exec(output)?.[1] ?? output.replace(/\s+/g, " ");
 }
 
 /**

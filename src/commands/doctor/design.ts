@@ -19,6 +19,7 @@ export function checkClusterDesign(
     checkDefaultClusterName(clusterName),
     checkSingleLink(config),
     checkEvenSplit(quorum, manager),
+    checkLoneStart(quorum),
     checkAuthentication(config, quorum),
   ].filter((check) => check !== undefined);
 }
@@ -58,11 +59,22 @@ function checkEvenSplit(
   const hasTieBreaker = qdevice !== null || flags.includes("two_node") || flags.includes("auto_tie_breaker");
   if (hasTieBreaker || votes % 2 === 1 || quorumVotes <= votes / 2) return undefined;
   const canHaveDevice = !flagsExcludingQdevice.some((flag) => flags.includes(flag));
-  const device = manager === "proxmox" ? 'A quorum device ("pvecm qdevice setup")' : "A quorum device";
-  const tieBreaker = canHaveDevice ? `${device} or auto_tie_breaker` : "auto_tie_breaker";
+  const tieBreaker = canHaveDevice ? "A quorum device or auto_tie_breaker" : "auto_tie_breaker";
+  const caveat =
+    canHaveDevice && manager === "pacemaker"
+      ? " Read that first: under SBD without a disk, a new device can get all nodes reset."
+      : "";
   return warning(
     "even-split",
-    `If the ${votes} votes split evenly, neither side has quorum. ${tieBreaker} would break the tie: see ${SETUP_PAGE}.`,
+    `If the ${votes} votes split evenly, neither side has quorum. ${tieBreaker} would break the tie: see ${SETUP_PAGE}.${caveat}`,
+  );
+}
+
+function checkLoneStart({ flags }: StatusQuorum): CheckResult | undefined {
+  if (!flags.includes("two_node") || flags.includes("wait_for_all")) return undefined;
+  return warning(
+    "no-wait-for-all",
+    "two_node is set and wait_for_all is off, so a node has quorum when it starts alone. If it cannot reach its peer then, it can fence that peer, or both can run the services.",
   );
 }
 

@@ -11,7 +11,7 @@ import { nodeUnit } from "../../config/flags/environment-file.ts";
 import { fetchConfigReport } from "../service-config.ts";
 import { checkBonds } from "./bonds.ts";
 import { type CheckResult, failed, failedCodes, passed } from "./check.ts";
-import { checkCorosyncStart, checkNodeList, checkSharedMemory } from "./corosync.ts";
+import { checkCorosyncRestart, checkCorosyncStart, checkNodeList, checkSharedMemory } from "./corosync.ts";
 import { checkClusterDesign } from "./design.ts";
 import { checkCertificates, checkExporter, checkQuorum, checkReceivers } from "./exporter.ts";
 import type { HostAccess } from "./host.ts";
@@ -97,6 +97,7 @@ async function checkHost(
     checkSharedMemory(host),
     ...(status?.up
       ? [
+          checkCorosyncRestart(host, status),
           checkNodeList(host, status),
           checkChangedAddresses(host, status),
           checkWatchdogs(host, status),

@@ -6,7 +6,12 @@ import { type ConfigReport, invalidConfigProblem } from "../../../src/api/config
 import type { ReceiverStatus } from "../../../src/api/status.ts";
 import { checkBonds } from "../../../src/commands/doctor/bonds.ts";
 import type { CheckResult } from "../../../src/commands/doctor/check.ts";
-import { checkConfigVersion, checkCorosyncStart, checkNodeList } from "../../../src/commands/doctor/corosync.ts";
+import {
+  checkConfigVersion,
+  checkCorosyncRestart,
+  checkCorosyncStart,
+  checkNodeList,
+} from "../../../src/commands/doctor/corosync.ts";
 import { checkClusterDesign } from "../../../src/commands/doctor/design.ts";
 import { checkExporter, checkQuorum, checkReceivers } from "../../../src/commands/doctor/exporter.ts";
 import { type HostAccess, createHostAccess } from "../../../src/commands/doctor/host.ts";
@@ -302,6 +307,27 @@ exit 8`;
   assert.match(refused, /^failed: .* configuration: parse error in config: No node list$/m);
   assert.match(refused, /\/var\/log\/corosync\/own\.log/);
   assert.match(await checked(files, {}), /^warning: Cannot test .* not installed/);
+});
+
+test("doctor says if a running corosync could not start again, but not if the file cannot be tested", async (t) => {
+  const checked = async (tools: Texts, files = confWith()) =>
+    textOf(await checkCorosyncRestart(withTools(t, hostWith(files), tools), seenBy(1)));
+  const failing = (error: string) => ({ corosync: `echo '${error}' >&2; exit 8` });
+  assert.match(await checked(failing("parser error")), /^failed: .* could not start again.*: parser error$/);
+  assert.equal(await checked({ corosync: "true" }), "");
+  assert.equal(await checked({}), "");
+  assert.equal(await checked(failing("Could not open /etc/corosync/authkey: Permission denied")), "");
+  assert.equal(await checked(failing("parser error"), { [COROSYNC_CONF]: "cluster_name: other" }), "");
+});
+
+test("doctor warns of two_node without wait_for_all, and of SBD where it recommends a quorum device", () => {
+  const withFlags = (...flags: readonly ("two_node" | "wait_for_all")[]) =>
+    textOf(checkClusterDesign(withQuorum(seenBy(1), { flags: [...flags] })));
+  assert.match(withFlags("two_node"), /^warning: .*wait_for_all is off/m);
+  assert.doesNotMatch(withFlags("two_node", "wait_for_all") + withFlags(), /wait_for_all/);
+  const even = withQuorum(seenBy(1), { nodes: seenBy(1).quorum?.nodes.slice(0, 4) ?? [] });
+  assert.match(textOf(checkClusterDesign(even, "pacemaker")), /A quorum device.* SBD/);
+  assert.doesNotMatch(textOf(checkClusterDesign(even, "proxmox")), /SBD/);
 });
 
 test("doctor warns if qnetd runs on this node or in one of its guests, but not behind an ordinary port, and says if it cannot tell", async (t) => {

@@ -3,6 +3,8 @@ import assert from "node:assert/strict";
 import { test } from "node:test";
 import { startCluster } from "../../../lab/cluster.ts";
 import { startExporter } from "../../../lab/exporter.ts";
+import { runCommand } from "../../../lab/launcher.ts";
+import { asUser } from "../../../lab/machine.ts";
 import { says } from "../../commands/doctor/says.ts";
 
 test("doctor notices the outdated ping timeout after a reload, and following its advice ends the warning", async () => {
@@ -33,4 +35,18 @@ test("auto_tie_breaker takes effect only after a restart, as the manual says", a
   for (const { corosync } of cluster.nodes) await corosync.stop();
   for (const { corosync } of cluster.nodes) await corosync.start();
   await says(node, "doctor", /^(?!.*split evenly).*corosync answers: quorate, 2 of 2/);
+});
+
+test("doctor finds a file with which the running corosync could not start again, and leaves that corosync alone", async () => {
+  await using cluster = await startCluster({ nodes: 1 });
+  const node = cluster.node(1);
+  await startExporter(node);
+  const identity = () =>
+    node.run("cat /run/corosync.pid; ls -i /dev/shm/*blackbox*; corosync-quorumtool -s | grep Ring");
+  const before = await identity();
+  await says(node, "doctor", /^(?!.*FAIL).*corosync answers: quorate/);
+  assert.doesNotMatch((await runCommand(node, ["doctor"], { wrapper: asUser(65_534) })).stdout, /start again/);
+  await node.run("echo 'totem {' >>/etc/corosync/corosync.conf");
+  await says(node, "doctor", /FAIL corosync runs, but could not start again.* \S+#change-corosyncconf 1$/);
+  assert.equal(await identity(), before);
 });
