@@ -52,7 +52,7 @@ export const upkeepAdviceRows: readonly Row[] = [
     appliesTo: ({ qdevice }) => qdevice !== undefined,
     async play(stage) {
       const { listed, mode, change } = stage;
-      assert.match(sectionOf("runbooks/CorosyncQdeviceNotVoting.md", "If some nodes lack the vote"), /all nodes are/);
+      assert.match(sectionOf(SETUP, "Add or remove a quorum device"), /all nodes are/);
       await keepingQuorum(listed(), async () => {
         await stage.stopQdevices(listed());
         await change({ qdevice: false });

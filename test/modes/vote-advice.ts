@@ -9,6 +9,7 @@ import { type Stage, untilComplete, untilCorosync, untilMembers } from "./stage.
 import { commandIn, runbookAfter, sectionOf } from "./texts.ts";
 
 const CLUSTER_DOWN = "runbooks/CorosyncClusterDown.md";
+const WITHOUT_DEAD_NODE = "Go on without a dead node";
 const QUORUM_FORCED = "runbooks/CorosyncQuorumForced.md";
 const PAIR_WITH_FFSPLIT = sectionOf(QUORUM_FORCED, "Two nodes with ffsplit and raised votes");
 
@@ -20,7 +21,8 @@ export const voteAdviceRows: readonly Row[] = [
     async play(stage) {
       const { first } = stage;
       await leaveWithoutQuorum(stage);
-      const announced = await forceQuorum(stage);
+      await forceQuorum(stage);
+      const announced = sectionOf(CLUSTER_DOWN, "Force quorum");
       const forced = await observe(stage);
       assert.deepEqual([forced.corosync.quorate, forced.codes], [true, [FORCED]], votesText(forced));
       assert.match(await runbookAfter(first, "status", /quorum is forced/), /^# CorosyncQuorumForced\n/);
@@ -59,7 +61,8 @@ export const voteAdviceRows: readonly Row[] = [
       await start(majority, majority.length);
       assert.equal(await haveQuorum([first]), false);
       const section = await runbookAfter(first, "status", /wait_for_all: quorum returns/);
-      await first.run(commandIn(section, "corosync-cmapctl"));
+      assert.match(section, /^## A majority is connected/);
+      await first.run(commandIn(sectionOf(CLUSTER_DOWN, WITHOUT_DEAD_NODE), "corosync-cmapctl"));
       assert.equal(await haveQuorum(majority), true);
       await keepingQuorum(majority, () => start(listed().slice(-1), listed().length));
       return assertNormal(stage);
@@ -123,7 +126,7 @@ export const voteAdviceRows: readonly Row[] = [
     name: "remove-dead-node",
     async play(stage) {
       const { mode, listed, first } = stage;
-      const section = sectionOf("runbooks/CorosyncNodeLost.md", "If the node does not come back");
+      const section = sectionOf("operate/cluster-setup.md", "Add or remove a node");
       await listed().at(-1)?.powerOff();
       await untilMembers(first, mode.nodes - 1);
       await observe(stage);
@@ -168,10 +171,11 @@ async function leaveWithoutQuorum({ first, listed, cluster, stop, start }: Stage
   }
 }
 
-/** Follows the item of the runbook that names the mode, or else the first. Resolves with that item. */
-async function forceQuorum({ mode, first, status }: Stage): Promise<string> {
-  const items = sectionOf(CLUSTER_DOWN, "Force quorum").match(/^- .*/gm) ?? [];
-  const item = items.find((each) => wordsFor(mode).some((word) => each.includes(word))) ?? items[0] ?? assert.fail();
+/** Follows the item of the runbook that names the mode, or else the last. */
+async function forceQuorum({ mode, first, status }: Stage): Promise<void> {
+  const items = sectionOf(CLUSTER_DOWN, WITHOUT_DEAD_NODE).match(/^ +- .*/gm) ?? [];
+  const item =
+    items.find((each) => wordsFor(mode).some((word) => each.includes(word))) ?? items.at(-1) ?? assert.fail();
   const quorum = await until("status shows no quorum", async () => {
     const { quorum } = await status(first);
     return quorum?.quorate === false && !quorum.syncInProgress && quorum;
@@ -179,7 +183,6 @@ async function forceQuorum({ mode, first, status }: Stage): Promise<string> {
   const { totalVotes, quorumVotes } = quorum;
   const VOTES = item.includes("lacking") ? 1 + (quorumVotes - totalVotes) : totalVotes;
   await first.run(commandIn(item, "corosync-quorumtool", { VOTES, NODEID: 1 }));
-  return item;
 }
 
 /** Brings qnetd and the other nodes back, and reloads when the runbook says so. */
