@@ -2,16 +2,19 @@
 // repair is safe. Repairs stand in the manual, behind their checks, and all commands and the status page lead there by
 // this file.
 import type { DownCode } from "../state/health/down-reason.ts";
-import { healthTable, needsAttention } from "../state/health/table.ts";
+import { type FindingEffect, findingDefinitionOf, healthTable, needsAttention } from "../state/health/table.ts";
+import { hasFinding } from "./health.ts";
 import type { StatusDocument } from "./status.ts";
 
 /** A page of the manual or one of its sections, as the runbooks link to each other: "CorosyncNodeLost.md#start-a-node". */
 export type ManualLink = `${string}.md` | `${string}.md#${string}`;
 
 export const NO_EXPORTER_RUNBOOK: ManualLink = "VotequorumExporterDown.md";
+export const START_NODE_RUNBOOK: ManualLink = "CorosyncNodeLost.md#start-a-node";
 
 /** The code of a finding, of a failed check, or of what a comparison of the nodes has shown. */
 type LinksByCode = Readonly<Record<string, ManualLink>>;
+type CodeWithLink = readonly [code: string, link: ManualLink];
 
 /**
  * What keeps a node out of its cluster, and has a repair of its own. These come before the outage that they cause, whose
@@ -29,22 +32,40 @@ const linksByCause: LinksByCode = {
   "ring-address-loopback": "CorosyncNodeLost.md#if-the-node-does-not-join",
   "ring-address-unresolved": "CorosyncNodeLost.md#if-the-node-does-not-join",
   "ring-address-differs": "CorosyncNodeLost.md#if-the-node-does-not-join",
-  "waiting-for-all": "CorosyncClusterDown.md#a-majority-is-connected-but-there-is-no-quorum",
+  "majority-waits": "CorosyncClusterDown.md#a-majority-is-connected-but-there-is-no-quorum",
 };
 
-const linksByFinding: LinksByCode = Object.fromEntries(
-  Object.entries(healthTable).flatMap(([code, { runbook }]) => (runbook === null ? [] : [[code, `${runbook}.md`]])),
-);
+/** These runbooks say when a missing node may be started, so they come before the steps that start it. */
+const linksBeforeStart: LinksByCode = {
+  "expected-votes-lowered": "CorosyncQuorumForced.md",
+  "quorum-at-risk": "CorosyncQuorumAtRisk.md",
+};
+
+/**
+ * No cause comes before these. Its repair could reconnect two sides that both have quorum, or take longer than the
+ * watchdogs of a blocked cluster wait.
+ */
+const linksBeforeCauses: readonly ManualLink[] = [
+  "CorosyncSplitBrain.md",
+  "CorosyncPeerVanished.md",
+  "CorosyncMembershipStuck.md",
+];
+
+/** What a comparison of the nodes says about those that are not members. */
+const linksByAbsence: LinksByCode = {
+  "peer-vanished": "CorosyncPeerVanished.md",
+  "nodes-missing": "CorosyncNodeLost.md",
+};
 
 const linksByDownReason: Readonly<Record<DownCode, ManualLink>> = {
   frozen: "CorosyncMembershipStuck.md",
   connecting: "CorosyncMembershipStuck.md",
-  crashed: "CorosyncNodeLost.md#start-a-node",
-  exited: "CorosyncNodeLost.md#start-a-node",
-  stopped: "CorosyncNodeLost.md#start-a-node",
-  "not-started": "CorosyncNodeLost.md#start-a-node",
-  "not-running": "CorosyncNodeLost.md#start-a-node",
-  unreachable: "CorosyncNodeLost.md#start-a-node",
+  crashed: START_NODE_RUNBOOK,
+  exited: START_NODE_RUNBOOK,
+  stopped: START_NODE_RUNBOOK,
+  "not-started": START_NODE_RUNBOOK,
+  "not-running": START_NODE_RUNBOOK,
+  unreachable: START_NODE_RUNBOOK,
   refused: NO_EXPORTER_RUNBOOK,
   "not-visible": NO_EXPORTER_RUNBOOK,
   error: NO_EXPORTER_RUNBOOK,
@@ -53,12 +74,15 @@ const linksByDownReason: Readonly<Record<DownCode, ManualLink>> = {
 
 /** What only a comparison of the nodes or a check of the host shows, and has not cost quorum yet. */
 const linksByCheck: LinksByCode = {
-  "nodes-missing": "CorosyncNodeLost.md",
+  "corosync-conf-edited": "CorosyncConfigMismatch.md#change-corosyncconf",
   "node-list": "CorosyncConfigMismatch.md",
   "node-lists-differ": "CorosyncConfigMismatch.md",
   "config-versions-differ": "CorosyncConfigMismatch.md",
   "expected-votes-differ": "CorosyncConfigMismatch.md",
   "qdevices-differ": "CorosyncConfigMismatch.md",
+};
+
+const linksByExporterCheck: LinksByCode = {
   "cluster-name": "VotequorumClusterUnknown.md",
   "flag-file": "VotequorumConfigInvalid.md",
   config: "VotequorumConfigInvalid.md",
@@ -67,14 +91,21 @@ const linksByCheck: LinksByCode = {
   "no-answer": NO_EXPORTER_RUNBOOK,
 };
 
-/** The worst first. A split brain precedes all causes, because their repairs would reconnect its sides. */
-const rankedLinks: readonly (readonly [code: string, link: ManualLink])[] = [
-  { "split-brain": "CorosyncSplitBrain.md" } satisfies LinksByCode,
-  linksByCause,
-  linksByFinding,
-  linksByDownReason,
-  linksByCheck,
-].flatMap((links) => Object.entries<ManualLink>(links));
+/**
+ * The worst first, as for the verdict of `status`: an outage, a node without corosync, and then the other findings in the
+ * order of their table. All that concerns only an exporter comes after all that concerns the cluster.
+ */
+const rankedLinks: readonly CodeWithLink[] = [
+  ...linksOfFindings("conflict", "outage"),
+  ...Object.entries(linksByAbsence),
+  ...Object.entries(linksByDownReason).filter(([, link]) => isAboutCluster(link)),
+  ...linksOfFindings("fault", "risk", "degraded"),
+  ...Object.entries(linksByCheck),
+  ...Object.entries(linksByDownReason).filter(([, link]) => !isAboutCluster(link)),
+  ...linksOfFindings("unmonitored"),
+  ...Object.entries(linksByExporterCheck),
+  ...linksOfFindings("none"),
+];
 
 /**
  * The runbook for the worst of all that was found, or undefined if nothing needs one.
@@ -86,10 +117,40 @@ export function runbookFor(
   otherCodes: readonly string[] = [],
 ): ManualLink | undefined {
   const found = new Set([...statuses.flatMap(codesOf), ...otherCodes]);
-  return rankedLinks.find(([code]) => found.has(code))?.[1];
+  if (isMajorityWaiting(statuses)) found.add("majority-waits");
+  const firstFound = (links: readonly CodeWithLink[]) => links.find(([code]) => found.has(code))?.[1];
+  const worst = firstFound(rankedLinks);
+  if (worst !== undefined && linksBeforeCauses.includes(worst)) return worst;
+  const leadsToStart = worst?.startsWith("CorosyncNodeLost.md") === true;
+  return firstFound(Object.entries({ ...linksByCause, ...(leadsToStart && linksBeforeStart) })) ?? worst;
 }
 
 function codesOf({ quorum, downReason = "error", findings }: StatusDocument): readonly string[] {
   const relevant = findings.filter((finding) => needsAttention(finding) || Object.hasOwn(linksByCause, finding.code));
-  return [...(quorum === null ? [downReason] : []), ...relevant.map(({ code }) => code)];
+  const codes = relevant.map((finding) => {
+    const { effect, runbook } = findingDefinitionOf(finding);
+    // An outage that only a newer exporter knows gets the most general runbook, which begins with a look at all nodes.
+    return effect === "outage" && runbook === null ? "no-quorum" : finding.code;
+  });
+  return [...(quorum === null ? [downReason] : []), ...codes];
+}
+
+/** Every node without quorum reports wait_for_all. That is the cause only if it has the votes, and no other node works. */
+function isMajorityWaiting(statuses: readonly StatusDocument[]): boolean {
+  const hasVotes = ({ quorum }: StatusDocument) => quorum !== null && quorum.totalVotes >= quorum.quorumVotes;
+  return (
+    !statuses.some(({ quorum }) => quorum?.quorate) &&
+    statuses.some((status) => hasVotes(status) && hasFinding(status, "waiting-for-all"))
+  );
+}
+
+function linksOfFindings(...effects: readonly FindingEffect[]): readonly CodeWithLink[] {
+  return Object.entries(healthTable).flatMap(([code, { effect, runbook }]) =>
+    runbook !== null && effects.includes(effect) ? [[code, `${runbook}.md`] as const] : [],
+  );
+}
+
+/** The alerts about a cluster are named after corosync, and those about an exporter after votequorum. */
+function isAboutCluster(link: ManualLink): boolean {
+  return link.startsWith("Corosync");
 }

@@ -27,6 +27,7 @@ type ClusterProblemCode =
   | "partitioned"
   | "membership-changing"
   | "nodes-missing"
+  | "peer-vanished"
   | "no-answer";
 
 export interface ClusterState {
@@ -154,7 +155,7 @@ function reportMissingNodes(
     quorate.quorum.flags.includes("two_node") &&
     away.some(({ nodeId, status }) => status === null && !stoppedIds.includes(nodeId));
   return {
-    code: "nodes-missing",
+    code: mayRunApart ? "peer-vanished" : "nodes-missing",
     severity: "warning",
     text: [
       quorate.status.summary,

@@ -87,7 +87,8 @@ test("a node that the newer node list of the others lacks is called removed, and
         : withConfig(withLastCutOff(id), { version: versionOfFifth }),
     ).conclusions.flatMap(({ code }) => (/removed|suspected/.test(code) ? [code] : []));
   assert.deepEqual(codes(8, 7), ["node-removed"]);
-  // A node that is being added also has a longer list, but not an older one.
+  // If pve5 has the higher config_version, it is being added, and the others have yet to load the file that lists it.
+  // Without versions, that cannot be told from a removal.
   assert.deepEqual(codes(7, 8), ["network-suspected"]);
   assert.deepEqual(codes(null, null), ["network-suspected"]);
 });
@@ -383,7 +384,7 @@ test("with two_node, a missing node that does not answer may still have quorum, 
       const nodes = (status.quorum?.nodes ?? []).map((node) => ({ ...node, stopped: isStopped && node.nodeId === 5 }));
       return withQuorum(status, { flags, nodes });
     });
-    return conclusions.find(({ code }) => code === "nodes-missing")?.advice ?? "";
+    return conclusions.find(({ code }) => code === "peer-vanished")?.advice ?? "";
   }
   assert.match(adviceOf(["two_node"], false), /pve5 has quorum too if it is only cut off.* cannot see fencing/);
   assert.equal(adviceOf(["two_node"], true), "");

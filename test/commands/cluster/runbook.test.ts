@@ -8,8 +8,8 @@ import { upgradeStatus } from "../../../src/api/upgrade-status.ts";
 import { compareViews } from "../../../src/commands/cluster/compare-views.ts";
 import { clusterRunbook } from "../../../src/commands/cluster/runbook.ts";
 import type { DownCode } from "../../../src/state/health/down-reason.ts";
-import type { FindingCode } from "../../../src/state/health/table.ts";
-import { noCorosync, quorate } from "../../api/statuses.ts";
+import { type FindingCode, healthTable } from "../../../src/state/health/table.ts";
+import { noCorosync, partition, quorate } from "../../api/statuses.ts";
 import { clusterOf, findingOf, seenBy, withQuorum } from "../doctor/views.ts";
 
 const withFindings = (status: StatusDocument, ...codes: readonly FindingCode[]): StatusDocument => ({
@@ -41,8 +41,76 @@ test("the worst finding decides, unless a cause of it has a repair of its own", 
   const runbook = (...codes: readonly FindingCode[]) => runbookFor([withFindings(quorate, ...codes)]);
   assert.equal(runbook("link-down", "node-missing", "no-quorum"), "CorosyncQuorumLost.md");
   assert.equal(runbook("no-margin", "link-down"), "CorosyncLinkDown.md");
-  assert.match(runbook("no-quorum", "waiting-for-all") ?? "", /^CorosyncClusterDown\.md#a-majority-is-connected/);
   assert.equal(runbook("no-quorum", "bound-to-loopback"), "CorosyncNodeLost.md#if-the-node-does-not-join");
+});
+
+test("no lesser finding displaces an outage, on the same node or on another", () => {
+  const codes = Object.keys(healthTable) as readonly FindingCode[];
+  const isOutage = (code: FindingCode) => ["conflict", "outage"].includes(healthTable[code].effect);
+  const outages = [
+    ...codes.filter(isOutage).map((code) => withFindings(partition, code)),
+    { ...partition, findings: [{ ...findingOf("no-quorum", "critical"), code: "of-a-newer-version" }] },
+    ...(
+      ["frozen", "connecting", "crashed", "exited", "stopped", "not-started", "not-running", "unreachable"] as const
+    ).map(down),
+  ];
+  // These keep the node out, or forbid its start, so their runbook is the way out of that outage.
+  const causes = ["bound-to-loopback", "node-unlisted"];
+  const waysOut: Readonly<Record<string, readonly string[]>> = {
+    "CorosyncQuorumLost.md": causes,
+    "CorosyncNodeLost.md#start-a-node": [...causes, "expected-votes-lowered", "quorum-at-risk"],
+  };
+  for (const outage of outages) {
+    const alone = runbookFor([outage]) ?? assert.fail();
+    assert.match(alone, /^Corosync/);
+    for (const code of codes.filter((each) => !isOutage(each) && !waysOut[alone]?.includes(each))) {
+      assert.equal(runbookFor([{ ...outage, findings: [findingOf(code), ...outage.findings] }]), alone, code);
+      assert.equal(runbookFor([withFindings(quorate, code), outage]), alone, code);
+    }
+    for (const check of ["corosync-conf-edited", "node-list", "config", "disk", "journal", "no-answer", "refused"]) {
+      assert.equal(runbookFor([outage], [check]), alone, check);
+    }
+  }
+});
+
+test("a cluster without any corosync is led to its start, also while a receiver fails", () => {
+  const dead = withFindings(down("stopped"), "receiver-failing");
+  assert.equal(
+    clusterRunbook(
+      clusterOf(() => dead),
+      dead,
+    ),
+    "CorosyncClusterDown.md#start-the-cluster",
+  );
+  assert.equal(
+    clusterRunbook(
+      clusterOf((id) => (id < 5 ? seenBy(id, [1, 2, 3, 4]) : dead)),
+      dead,
+    ),
+    "CorosyncNodeLost.md",
+  );
+});
+
+test("wait_for_all chooses the runbook only if it is all that keeps the cluster from quorum", () => {
+  const waiting = (members: readonly number[]) =>
+    withFindings(withQuorum(seenBy(5, members), { quorate: false }), "no-quorum", "waiting-for-all");
+  assert.match(runbookFor([waiting([3, 4, 5])]) ?? "", /^CorosyncClusterDown\.md#a-majority-is-connected/);
+  assert.equal(runbookFor([waiting([5])], ["waiting-for-all"]), "CorosyncQuorumLost.md");
+  assert.equal(runbookFor([waiting([3, 4, 5]), quorate]), "CorosyncQuorumLost.md");
+});
+
+test("with two_node, a missing node that cannot be asked leads to the check of the fencing", () => {
+  const first = withQuorum(seenBy(1, [1]), { quorate: true, flags: ["two_node"] });
+  const runbookWith = (status: StatusDocument | null) =>
+    clusterRunbook(
+      [
+        { nodeId: 1, name: "pve1", status: first },
+        { nodeId: 2, name: "pve2", status },
+      ],
+      first,
+    );
+  assert.equal(runbookWith(null), "CorosyncPeerVanished.md");
+  assert.notEqual(runbookWith(down("stopped")), "CorosyncPeerVanished.md");
 });
 
 test("a split brain precedes every cause, whose repair would reconnect its sides", () => {
