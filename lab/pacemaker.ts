@@ -8,6 +8,10 @@ import { until } from "./until.ts";
 const FENCE_AGENT = fileURLToPath(new URL("fence_lab", import.meta.url));
 const CIB_FILE = "/var/lib/pacemaker/cib/cib.xml";
 const FENCE_REQUESTS = "/var/lib/pacemaker/fence";
+const RESOURCE_STATE = "/run/web.state";
+const RESOURCE = `<primitive id="web" class="ocf" provider="pacemaker" type="Dummy">
+  <instance_attributes id="web-options"><nvpair id="web-state" name="state" value="${RESOURCE_STATE}"/></instance_attributes>
+</primitive>`;
 
 // Pacemaker looks for fence agents in /usr/sbin. When it panics, it must not be able to reboot this host: hence the
 // covered sysrq-trigger here, and no CAP_SYS_BOOT below.
@@ -37,10 +41,19 @@ const ENVIRONMENT = [
   "PCMK_logfile=none",
 ];
 
+export interface PacemakerOptions {
+  /** Adds a resource, which waits for the fencing of nodes that have not been seen since the start, as by default. */
+  readonly hasResource?: boolean;
+}
+
 /** Call it before corosync starts. A fenced node stays off until its `boot()`. */
-export async function installPacemaker(cluster: Cluster, node: ClusterNode): Promise<void> {
+export async function installPacemaker(
+  cluster: Cluster,
+  node: ClusterNode,
+  options: PacemakerOptions = {},
+): Promise<void> {
   await node.run(SET_UP);
-  await node.writeFile(CIB_FILE, initialCib(cluster));
+  await node.writeFile(CIB_FILE, initialCib(cluster, options));
   await node.run(`chown hacluster:haclient ${CIB_FILE}`);
   async function fence(name: string): Promise<void> {
     const request = node.path(`${FENCE_REQUESTS}/${name}`);
@@ -54,14 +67,14 @@ export async function installPacemaker(cluster: Cluster, node: ClusterNode): Pro
 }
 
 /** By default, the first election would take 20 s, and a node that starts late would be fenced. */
-function initialCib({ nodes }: Cluster): string {
+function initialCib({ nodes }: Cluster, { hasResource = false }: PacemakerOptions): string {
   const names = nodes.map(({ name }) => name).join(" ");
   return `<cib validate-with="pacemaker-3.0" admin_epoch="0" epoch="1" num_updates="0">
     <configuration>
       <crm_config>
         <cluster_property_set id="cib-bootstrap-options">
           <nvpair id="deadtime" name="dc-deadtime" value="3s"/>
-          <nvpair id="startup" name="startup-fencing" value="false"/>
+          <nvpair id="startup" name="startup-fencing" value="${String(hasResource)}"/>
         </cluster_property_set>
       </crm_config>
       <nodes/>
@@ -71,6 +84,7 @@ function initialCib({ nodes }: Cluster): string {
             <nvpair id="fence-hosts" name="pcmk_host_list" value="${names}"/>
           </instance_attributes>
         </primitive>
+        ${hasResource ? RESOURCE : ""}
       </resources>
       <constraints/>
     </configuration>
@@ -79,19 +93,39 @@ function initialCib({ nodes }: Cluster): string {
 }
 
 export async function startPacemaker(node: ClusterNode): Promise<void> {
-  for (const { name, user, socket } of DAEMONS) {
-    const rights = [
-      `--reuid=${user}`,
-      "--regid=haclient",
-      "--clear-groups",
-      "--bounding-set=-sys_boot",
-      "--inh-caps=-all",
-    ];
-    node.spawn(["setpriv", ...rights, "--pdeathsig=KILL", "env", ...ENVIRONMENT, `pacemaker-${name}`], {
-      stdio: "ignore",
-    });
-    await until(`pacemaker-${name} on ${node.name} listens`, () => node.run(`grep -a '@${socket}' /proc/net/unix`));
-  }
+  for (const { name, user, socket } of DAEMONS) await startDaemon(node, `pacemaker-${name}`, user, socket);
+}
+
+/** crm_mon also needs pacemakerd, which adopts the daemons that already run. */
+export async function startPacemakerWithLauncher(node: ClusterNode): Promise<void> {
+  await startPacemaker(node);
+  await startDaemon(node, "pacemakerd", "root", "pacemakerd");
+}
+
+async function startDaemon(node: ClusterNode, program: string, user: string, socket: string): Promise<void> {
+  const rights = [
+    `--reuid=${user}`,
+    "--regid=haclient",
+    "--clear-groups",
+    "--bounding-set=-sys_boot",
+    "--inh-caps=-all",
+  ];
+  node.spawn(["setpriv", ...rights, "--pdeathsig=KILL", "env", ...ENVIRONMENT, program], { stdio: "ignore" });
+  await until(`${program} on ${node.name} listens`, () => node.run(`grep -a '@${socket}' /proc/net/unix`));
+}
+
+export async function isPacemakerRunning(node: ClusterNode): Promise<boolean> {
+  return (await node.run("cat /proc/net/unix")).includes("@crmd");
+}
+
+/** From now on, the fence agent of this node fails, as if the power switch did not answer. */
+export async function breakFencing(node: ClusterNode): Promise<void> {
+  await node.run(`mount --bind -o ro ${FENCE_REQUESTS} ${FENCE_REQUESTS}`);
+}
+
+/** Asks the resource itself, because Pacemaker does not know what runs in another partition. */
+export async function runsResource(node: ClusterNode): Promise<boolean> {
+  return existsSync(node.path(RESOURCE_STATE)) && (await isPacemakerRunning(node));
 }
 
 /** Resolves with the DC, when all nodes have joined and Pacemaker is idle. */

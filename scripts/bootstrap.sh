@@ -1,6 +1,6 @@
 #!/bin/sh
 # Installs what is missing and builds: bootstrap.sh [--try] STAGE
-# The stages are none, run, lab, monitoring and test-all (each with those before it), bench, package and debian.
+# The stages are none, run, lab, monitoring and test-all (each with those before it), modes, bench, package and debian.
 # With --try it goes on without system packages and native addons that it cannot get.
 set -eu
 cd "$(dirname "$0")/.."
@@ -23,18 +23,20 @@ fi
 packages='g++ make python3 libvotequorum-dev libcmap-dev'
 lab='corosync corosync-qnetd corosync-qdevice iproute2 nftables'
 monitoring='prometheus prometheus-alertmanager systemd-journal-remote openssl'
+pacemaker='pacemaker pacemaker-cli-utils iputils-ping'
 packaging='git rpm binutils dpkg-dev apt-utils createrepo-c gnupg'
-all="$packaging clang-format shellcheck chromium fonts-dejavu-core systemd-sysv curl wget debootstrap podman crun pacemaker pacemaker-cli-utils victoria-metrics python3-aiosmtpd apache2-utils"
+all="$packaging clang-format shellcheck chromium fonts-dejavu-core systemd-sysv curl wget debootstrap podman crun $pacemaker victoria-metrics python3-aiosmtpd apache2-utils"
 case "${1-}" in
   none) packages= ;;
   debian) packages=debootstrap ;;
   run) ;;
   lab) packages="$packages $lab" ;;
+  modes) packages="$packages $lab $pacemaker" ;;
   monitoring) packages="$packages $lab $monitoring" ;;
   bench) packages="$packages $lab $monitoring curl prometheus-hacluster-exporter" ;;
   package) packages="$packages $packaging" ;;
   test-all) packages="$packages $lab $monitoring $all" ;;
-  *) fail "bootstrap.sh '${1-}': expected none, run, lab, monitoring, test-all, bench, package or debian" ;;
+  *) fail "bootstrap.sh '${1-}': expected none, run, lab, monitoring, test-all, modes, bench, package or debian" ;;
 esac
 
 node -e 'const [a, b] = process.versions.node.split(".").map(Number); process.exit(a > 20 || (a === 20 && b >= 19) ? 0 : 1)' ||

@@ -1,6 +1,7 @@
 // Every row in every mode to which it applies.
 import { actionRows } from "./actions.ts";
 import { modes } from "./modes.ts";
+import { recoveryRows } from "./recovery.ts";
 import { startStage } from "./stage.ts";
 import { upkeepAdviceRows } from "./upkeep-advice.ts";
 import { voteAdviceRows } from "./vote-advice.ts";
@@ -12,7 +13,7 @@ export interface Cell {
   readonly play: () => Promise<string>;
 }
 
-const rows = [...actionRows, ...voteAdviceRows, ...upkeepAdviceRows];
+const rows = [...actionRows, ...voteAdviceRows, ...upkeepAdviceRows, ...recoveryRows];
 
 export const cells: readonly Cell[] = rows.flatMap(({ name, appliesTo, settings, play }) =>
   modes
