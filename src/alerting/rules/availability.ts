@@ -1,5 +1,6 @@
 // Tracks whether the cluster works on this node, and for how long it has not, whatever the cause. Alerts resolve and
 // all-clears are sent only while it works.
+import { totemTimeoutsOrDefaults } from "../../state/cmap/cluster-config.ts";
 import { isDownSinceReset } from "../../state/health/down-reason.ts";
 import { hasEarlyFailureSigns } from "../../state/health/outages.ts";
 import type { Instant } from "../../instant.ts";
@@ -20,8 +21,6 @@ import { conditionOf, isWorking } from "../../state/verdict/condition.ts";
  * power failure some boot later than others.
  */
 const LASTING_OUTAGE_MS = 120_000;
-/** corosync's default, for as long as the actual timeout has not been read. */
-const DEFAULT_TOKEN_TIMEOUT_SECONDS = 3;
 
 export interface ClusterAvailability {
   readonly isWorking: boolean;
@@ -83,7 +82,7 @@ export function updateAvailability(
     return { isWorking: false, downSince, isLasting, isLossDeclared, condition: "unclear", failures };
   }
   if (quorum !== undefined) {
-    const condition = hasEarlyFailureSigns(quorum) || hasJustConnected(quorum) ? "unclear" : "gone";
+    const condition = hasEarlyFailureSigns(quorum) || hasJustConnected(quorum, state) ? "unclear" : "gone";
     return { ...unknownAvailability, isWorking: true, condition, failures };
   }
   // A clean stop is planned work and ends the outage. Reconnecting to a corosync that keeps crashing does not.
@@ -93,6 +92,6 @@ export function updateAvailability(
 }
 
 /** A token that was lost before the exporter connected shows only when it has been watched for its timeout. */
-function hasJustConnected({ observedSeconds, token }: CurrentQuorum): boolean {
-  return observedSeconds < (token?.timeoutSeconds ?? DEFAULT_TOKEN_TIMEOUT_SECONDS);
+function hasJustConnected({ observedSeconds }: CurrentQuorum, { config }: State): boolean {
+  return observedSeconds < totemTimeoutsOrDefaults(config).tokenMs / 1e3;
 }

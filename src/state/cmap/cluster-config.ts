@@ -170,6 +170,16 @@ export function totemTimeouts(config: ClusterConfig | undefined): TotemTimeouts 
   return { tokenMs: Math.round(token * 1e3), consensusMs: Math.round(consensus * 1e3) };
 }
 
+/** The defaults of corosync.conf(5), for as long as the actual timeouts have not been read. */
+export function defaultTotemTimeouts(listedNodeCount: number): TotemTimeouts {
+  const tokenMs = 3_000 + 650 * Math.max(0, listedNodeCount - 2);
+  return { tokenMs, consensusMs: Math.round(1.2 * tokenMs) };
+}
+
+export function totemTimeoutsOrDefaults(config: ClusterConfig | undefined): TotemTimeouts {
+  return totemTimeouts(config) ?? defaultTotemTimeouts(config?.nodes.length ?? 0);
+}
+
 export function totemSettings(config: ClusterConfig | undefined): TotemSettings | undefined {
   if (config?.transport === undefined) return undefined;
   const { tokenTimeoutSeconds, consensusTimeoutSeconds, links = [] } = config;

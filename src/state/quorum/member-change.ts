@@ -2,6 +2,7 @@
 // that time corosync delivers no messages, so services hang, although it reports the old quorum state. votequorum calls
 // back late or not at all, so two more signs count as a running change: totem's gather counter rises, or a read of cmap
 // times out, because cmap is not read during a sync.
+import { totemTimeoutsOrDefaults } from "../cmap/cluster-config.ts";
 import { CMAP_INTERVAL_MS, type CmapStats } from "../cmap/cmap-stats.ts";
 import { qdeviceSyncTimeoutMs } from "../cmap/qdevice.ts";
 import type { Instant } from "../../instant.ts";
@@ -76,5 +77,5 @@ export function isMembershipChanging(state: State): boolean {
 }
 
 function consensusMs({ config }: State): number {
-  return (config?.consensusTimeoutSeconds ?? 3.6) * 1000;
+  return totemTimeoutsOrDefaults(config).consensusMs;
 }

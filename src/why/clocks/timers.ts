@@ -1,5 +1,5 @@
 // corosync's timeouts as they were at the time, and the durations that follow from them.
-import type { TotemSettings } from "../../state/cmap/cluster-config.ts";
+import { defaultTotemTimeouts, type TotemSettings } from "../../state/cmap/cluster-config.ts";
 import { qdeviceSyncTimeoutMs } from "../../state/cmap/qdevice.ts";
 import { countStartedBy } from "../periods.ts";
 import type { ClusterRecords } from "../records.ts";
@@ -99,7 +99,7 @@ function defaultTimers(entries: readonly JournalEntry[], { nodeIds, records }: C
   for (const { view } of records.values()) {
     view?.links.forEach(({ link }) => links.add(link));
   }
-  const tokenMs = 3000 + 650 * Math.max(0, nodeIds.length - 2);
-  const detectionMs = tokenMs + 1.2 * tokenMs;
+  const { tokenMs, consensusMs } = defaultTotemTimeouts(nodeIds.length);
+  const detectionMs = tokenMs + consensusMs;
   return { areKnown: false, tokenMs, detectionMs, links: [...links], isMulticast: false };
 }

@@ -296,8 +296,9 @@ test("an alert that an earlier process may have left open is not resolved until 
 test("a restarted exporter resolves nothing before it could have noticed a lost token", () => {
   const node = scriptedNode();
   node.restartExporter();
-  node.wait(2);
+  // The token timeout of this cluster is 1 s.
+  node.wait(0.5);
   assert.equal(node.phase(LOSS), "idle");
-  node.wait(1);
+  node.wait(0.5);
   assert.equal(node.phase(LOSS), "resolved");
 });
