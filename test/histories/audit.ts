@@ -120,6 +120,7 @@ function factsOf({ declared, exporter }: Witness, nodeId: number, hasCrashed: bo
     isExporterBlind: false,
     isExporterKilled: false,
     isUnplugged: false,
+    hasHangingRequests: false,
     hasReceivers: true,
     isDiskFull: false,
     isClockWrong: false,

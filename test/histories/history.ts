@@ -41,6 +41,8 @@ const hostFaults = [
   "broken file",
   "blind exporter",
 ] as const;
+/** All receivers hang for this node only, as behind a stuck proxy. It still reaches the other exporters. */
+const pathFaults = ["requests hang"] as const;
 /** A receiver that `swallows` acts on requests without answering them. One that `restarts` refuses them meanwhile. */
 export const outages = [
   "refuses",
@@ -55,7 +57,7 @@ export const outages = [
 export type Outage = (typeof outages)[number];
 
 export type FaultKind = (
-  typeof failures | typeof writtenFailures | typeof plannedWork | typeof hostFaults | typeof outages
+  typeof failures | typeof writtenFailures | typeof plannedWork | typeof hostFaults | typeof pathFaults | typeof outages
 )[number];
 
 export interface Fault {
@@ -159,7 +161,11 @@ function listOf(...faults: readonly fc.Arbitrary<Fault>[]) {
   return fc.array(fc.oneof(...faults), { minLength: 1, maxLength: 8 });
 }
 
-const others = [fault(plannedWork, one), fault(hostFaults, some), fault(outages, some)];
+const deliveryFault = fc.oneof(
+  { weight: 3, arbitrary: fault(outages, some) },
+  { weight: 1, arbitrary: fault(pathFaults, one) },
+);
+const others = [fault(plannedWork, one), fault(hostFaults, some), deliveryFault];
 const failure = fault(failures, some);
 const anything = listOf(failure, failure, ...others);
 const besideNodeOff = fc

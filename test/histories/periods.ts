@@ -24,7 +24,8 @@ export function momentAt({ moments }: Recording, ms: number): Moment {
 }
 
 export function canTell({ failing }: Moment, node: NodeFacts, { name }: Told): boolean {
-  return node.exporter !== undefined && node.hasReceivers && !node.isUnplugged && !failing.includes(name);
+  const hasPath = !node.isUnplugged && !node.hasHangingRequests;
+  return node.exporter !== undefined && node.hasReceivers && hasPath && !failing.includes(name);
 }
 
 /** The moments that held at any time in between. */
@@ -72,8 +73,8 @@ export function isHealthy({ nodes, failing, hasFailure }: Moment): boolean {
     !hasFailure &&
     failing.length === 0 &&
     nodes.every(
-      ({ corosync, exporter, hasReceivers, isClockWrong }) =>
-        corosync === "works" && hasReceivers && exporter !== undefined && !isClockWrong,
+      ({ corosync, exporter, hasReceivers, hasHangingRequests, isClockWrong }) =>
+        corosync === "works" && hasReceivers && !hasHangingRequests && exporter !== undefined && !isClockWrong,
     )
   );
 }

@@ -23,6 +23,8 @@ export interface NodeFacts {
   readonly isExporterKilled: boolean;
   /** Whether it reaches no receiver. */
   readonly isUnplugged: boolean;
+  /** Whether its requests to receivers neither arrive nor get an answer. */
+  readonly hasHangingRequests: boolean;
   /** False while its configuration file is broken. */
   readonly hasReceivers: boolean;
   readonly isDiskFull: boolean;
@@ -133,6 +135,7 @@ function linesOf({ nodes, failing }: Moment): readonly string[] {
       `node${index + 1}: ${node.corosync} [${node.members.join(" ")}]`,
       node.exporter === undefined && (node.isExporterBlind ? "blind exporter" : "no exporter"),
       node.isUnplugged && "unplugged",
+      node.hasHangingRequests && "requests hang",
       node.isDiskFull && "disk full",
       node.isClockWrong && "clock wrong",
     ]

@@ -108,7 +108,8 @@ export function createWorld(layout: Layout, clock: Clock, setup: Setup): World {
 
   function send(request: HttpRequest, nodeId: number): Promise<HttpResponse> {
     const receiver = receivers.find(({ name }) => request.url.includes(`//${name}`)) ?? assert.fail(request.url);
-    const outage = isUnplugged(nodeId) ? "refuses" : outageOf(receiver);
+    const unlessUnplugged = faultsOf(nodeId).includes("requests hang") ? "hangs" : outageOf(receiver);
+    const outage = isUnplugged(nodeId) ? "refuses" : unlessUnplugged;
     const kind = outage && holdupKinds[outage];
     if (kind !== undefined) holdups.push({ ms: clock.nowMs(), sender: nodeId, receiver: receiver.name, kind });
     return exchange(request, nodeId, receiver, outage);
@@ -125,6 +126,7 @@ export function createWorld(layout: Layout, clock: Clock, setup: Setup): World {
       isExporterBlind: isRefusedByCorosync && pid !== undefined,
       isExporterKilled: kinds.includes("kill exporter"),
       isUnplugged: kinds.includes("unplug"),
+      hasHangingRequests: kinds.includes("requests hang"),
       hasReceivers: !kinds.includes("broken file"),
       isDiskFull,
       isClockWrong: clockOffsetMs !== 0,

@@ -8,8 +8,9 @@ import {
 } from "../../api/messages.ts";
 import type { NotifierConfig } from "../../config/receivers/notify-config.ts";
 import { addRestoredPeriods, noPeriodsApart, shiftPeriods, updatePeriodsApart } from "../messages/apart.ts";
-import { type DueMessage, dueMessage, isMessageStillAccurate } from "../messages/due.ts";
+import { type DueMessage, dueMessage, isMessageStillAccurate, mayHaveMessage } from "../messages/due.ts";
 import {
+  countUnconfirmed,
   mergeRestoredLog,
   emptyMessageLog,
   exportMessageLog,
@@ -28,7 +29,8 @@ import { type DueRequest, startDispatcher } from "./dispatcher.ts";
 import { extendFailureStreak, type FailureStreak, hasReceiverRecovered } from "./failure-streak.ts";
 import { createNotifyTransport, type SendOptions, type SendOutcome } from "./notify-transport.ts";
 import type { ConfiguredReceiver, ReceiverDeps, Recorder } from "./receiver.ts";
-import { type PeerReportsFetcher, createSendLock, staggeredSendDelayMs } from "./send-lock.ts";
+import { type PeerReportsFetcher, createSendLock, lastSendDelayMs, staggeredSendDelayMs } from "./send-lock.ts";
+import { type FailedAttempt, turnStartMs } from "./turns.ts";
 
 /** A peer's answer is used for this long. If it has held back a message, that message is then tried again. */
 const PEER_ANSWER_TTL_MS = 10_000;
@@ -82,6 +84,7 @@ export function startNotifyReceiver(config: NotifierConfig, deps: NotifyDeps): N
   /** The latest answer of each peer, by node ID. */
   const answers = new Map<number, PeerAnswer>();
   const deferrals = new Map<MessageTopic, DeferredMail>();
+  const failedAttempts = new Map<MessageTopic, FailedAttempt>();
   let log = emptyMessageLog;
   let onsets = noFailureStartTimes;
   let apart = noPeriodsApart;
@@ -97,12 +100,16 @@ export function startNotifyReceiver(config: NotifierConfig, deps: NotifyDeps): N
     nowMs,
   );
 
+  function recentAnswers(): readonly PeerAnswer[] {
+    return [...answers.values()].filter(({ askedAtMs }) => nowMs() - askedAtMs < PEER_ANSWER_TTL_MS);
+  }
+
   function messageOf(topic: MessageTopic): DueMessage | undefined {
     // A shutdown leaves no time to agree with the peers on who sends. Messages that are not urgent are left to them, or
     // to the next process.
     if (view === undefined || (isClosed && topic !== "outage")) return undefined;
-    const recent = [...answers.values()].filter(({ askedAtMs }) => nowMs() - askedAtMs < PEER_ANSWER_TTL_MS);
-    return dueMessage(topic, {
+    const recent = recentAnswers();
+    const message = dueMessage(topic, {
       view,
       warnings,
       log,
@@ -111,6 +118,10 @@ export function startNotifyReceiver(config: NotifierConfig, deps: NotifyDeps): N
       sending: [...sendLock.sending(), ...recent.flatMap(({ sending }) => sending)],
       nowMs: nowMs(),
     });
+    if (message === undefined || isClosed) return message;
+    const unconfirmedCount = countUnconfirmed(log, message.entries);
+    const failed = failedAttempts.get(topic);
+    return { ...message, notBeforeMs: turnStartMs(message, { topic, view, unconfirmedCount, failed }) };
   }
 
   function dueNow(topic: MessageTopic): DueMessage | undefined {
@@ -125,7 +136,8 @@ export function startNotifyReceiver(config: NotifierConfig, deps: NotifyDeps): N
       const deferral = deferrals.get(topic);
       const items: DueTopicRequest[] = [];
       if (message !== undefined) {
-        const groupWaitMs = staggeredSendDelayMs(topic, view);
+        const goesLast = [...failedAttempts.values()].some(({ hasStandIn }) => hasStandIn);
+        const groupWaitMs = goesLast ? lastSendDelayMs(topic, view) : staggeredSendDelayMs(topic, view);
         const { notBeforeMs, priority, version } = message;
         items.push({ key: topic, topic, view, groupWaitMs, notBeforeMs, version, isQuiet: priority === "quiet" });
       }
@@ -153,7 +165,8 @@ export function startNotifyReceiver(config: NotifierConfig, deps: NotifyDeps): N
     const theirs = importMessageLog(report ?? emptyMessageLog, askedAtMs);
     const sending = report?.sending ?? [];
     const periodsApart = shiftPeriods(report?.periodsApart ?? [], askedAtMs);
-    answers.set(nodeId, { askedAtMs, problems: theirs.problems, periodsApart, sending });
+    if (report === undefined) answers.delete(nodeId);
+    else answers.set(nodeId, { askedAtMs, problems: theirs.problems, periodsApart, sending });
     log = mergeMessageLog(log, theirs, nowMs());
     if (streak !== undefined && hasReceiverRecovered(streak, theirs.sent)) {
       streak = undefined;
@@ -170,6 +183,7 @@ export function startNotifyReceiver(config: NotifierConfig, deps: NotifyDeps): N
     const message = dueNow(topic);
     if (message === undefined) return { kind: "accepted" };
     const startedMs = nowMs();
+    const hasStandIn = recentAnswers().some(({ problems }) => mayHaveMessage(topic, problems));
     const outcome = await post(message, { onSent });
     streak = outcome.kind === "accepted" ? undefined : extendFailureStreak(streak, outcome, startedMs);
     if (outcome.kind === "accepted" || outcome.kind === "unconfirmed") {
@@ -187,6 +201,9 @@ export function startNotifyReceiver(config: NotifierConfig, deps: NotifyDeps): N
       case "rejected":
         break;
     }
+    const unconfirmedCount = countUnconfirmed(log, message.entries);
+    if (outcome.kind === "accepted") failedAttempts.clear();
+    else failedAttempts.set(topic, { atMs: nowMs(), version: message.version, unconfirmedCount, hasStandIn });
     return outcome;
   }
 

@@ -16,6 +16,8 @@ interface SendLockTiming {
   readonly answerMs: number;
   /** The timeout for asking again. It is short, because the other node may have given up, and nobody has paged yet. */
   readonly followUpAnswerMs: number;
+  /** The timeout for asking a node whose answer to the last question is still missing. */
+  readonly overdueAnswerMs: number;
   /** How long to wait for another node that is sending, before sending anyway. */
   readonly giveWayMs: number;
 }
@@ -23,7 +25,7 @@ interface SendLockTiming {
 /**
  * A node without quorum may be fenced in seconds, and the other side of a partition may never answer. So it sends after
  * 1.4 s even if all other exporters are slow or dead, which leaves time to reach the receiver within 2 s. The first 100 ms
- * are for reading the new votes.
+ * are for reading the new votes. If it gives way to a node that then goes down, it still sends within 2 s.
  */
 const urgentMessageWaitTimes: SendLockTiming = {
   groupWaitMs: 100,
@@ -31,6 +33,7 @@ const urgentMessageWaitTimes: SendLockTiming = {
   maxSteps: 3,
   answerMs: 1_000,
   followUpAnswerMs: 400,
+  overdueAnswerMs: 100,
   giveWayMs: 30_000,
 };
 
@@ -44,11 +47,12 @@ const otherMessageWaitTimes: SendLockTiming = {
   maxSteps: Infinity,
   answerMs: 3_000,
   followUpAnswerMs: 3_000,
+  overdueAnswerMs: 3_000,
   giveWayMs: 900_000,
 };
 
 const ASK_HIGHER_ID_AGAIN_MS = 200;
-const ASK_LOWER_ID_AGAIN_MS = 1_000;
+const ASK_LOWER_ID_AGAIN_MS = 900;
 /** This node releases the lock unless it reaches the receiver within this time, because other nodes may be able to. */
 const SEND_CLAIM_TIMEOUT_MS = 5_000;
 
@@ -84,6 +88,17 @@ export function staggeredSendDelayMs(topic: MessageTopic, { self, nodes }: Clust
   return groupWaitMs + stepMs * Math.min(ahead.length, maxSteps);
 }
 
+/** The delay that puts this node behind all others, whatever their IDs. */
+export function lastSendDelayMs(topic: MessageTopic, { nodes }: ClusterView): number {
+  const { groupWaitMs, stepMs, maxSteps } = timingForTopic(topic);
+  return groupWaitMs + stepMs * Math.min(nodes.length, maxSteps + 1);
+}
+
+/** Within this time after the lock is released, every node that has waited for it has tried to take it. */
+export function handoverMs(topic: MessageTopic, view: ClusterView): number {
+  return ASK_LOWER_ID_AGAIN_MS + lastSendDelayMs(topic, view);
+}
+
 export function createSendLock({ ask, isDue, nowMs }: SendLockDeps): SendLock {
   /** The topics that this node intends to send, each with the time until which peers are shown that. */
   const claims = new Map<MessageTopic, number>();
@@ -91,9 +106,16 @@ export function createSendLock({ ask, isDue, nowMs }: SendLockDeps): SendLock {
   async function waitForTurn(topic: MessageTopic, view: ClusterView): Promise<void> {
     const { self, nodes } = view;
     const peers = nodes.filter(({ nodeId }) => nodeId !== self.nodeId);
-    const { answerMs, followUpAnswerMs, giveWayMs } = timingForTopic(topic);
+    const { answerMs, followUpAnswerMs, overdueAnswerMs, giveWayMs } = timingForTopic(topic);
     const deadlineMs = nowMs() + giveWayMs;
     const isAhead = ({ nodeId }: ClusterViewNode) => nodeId < self.nodeId;
+    const awaitedIds = new Set<number>();
+
+    function askWithin(nodeId: number, timeoutMs: number): Promise<readonly string[] | undefined> {
+      const waitMs = awaitedIds.has(nodeId) ? overdueAnswerMs : timeoutMs;
+      awaitedIds.add(nodeId);
+      return Promise.race([ask(nodeId).finally(() => awaitedIds.delete(nodeId)), sleep(waitMs)]);
+    }
 
     /**
      * Resolves with the peers that are sending. It does so at once for one with a lower ID, because that waits until this
@@ -102,7 +124,7 @@ export function createSendLock({ ask, isDue, nowMs }: SendLockDeps): SendLock {
     function findRivals(asked: readonly ClusterViewNode[], timeoutMs: number): Promise<readonly ClusterViewNode[]> {
       return new Promise((resolve, reject) => {
         const answers = asked.map(async (peer) => {
-          const answer = await Promise.race([ask(peer.nodeId), sleep(timeoutMs)]);
+          const answer = await askWithin(peer.nodeId, timeoutMs);
           if (answer?.includes(topic) !== true) return [];
           if (isAhead(peer)) resolve([peer]);
           return [peer];

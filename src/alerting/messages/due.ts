@@ -77,6 +77,13 @@ export function dueMessage(topic: MessageTopic, input: MessageInput): DueMessage
   }
 }
 
+/** Whether a node with these problems can have a message of this topic to send. */
+export function mayHaveMessage(topic: MessageTopic, problems: readonly TrackedProblem[]): boolean {
+  if (topic === "warning") return true;
+  if (topic !== "outage") return problems.length > 0;
+  return problems.some(({ kind, phase }) => phase === "firing" && topicByProblemKind[kind] === topic);
+}
+
 /** Whether a message that was written earlier could still be sent. */
 export function isMessageStillAccurate({ entries }: DueMessage, log: MessageLog): boolean {
   return entries.some(({ topic }) => isOutageOrFaultTopic(topic))

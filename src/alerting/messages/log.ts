@@ -71,6 +71,11 @@ export function recordUnconfirmed(log: MessageLog, entries: readonly SentMessage
   }, log);
 }
 
+/** How many attempts at a message with these entries have got no answer. */
+export function countUnconfirmed({ unconfirmed }: MessageLog, entries: readonly SentMessage[]): number {
+  return Math.max(0, ...entries.map(({ subject, topic }) => findLogEntry(unconfirmed, subject, topic)?.attempts ?? 0));
+}
+
 export function findLogEntry<Entry extends LogEntry>(
   entries: readonly Entry[],
   subject: string,

@@ -166,6 +166,10 @@ const examples: Readonly<Record<string, Example>> = {
     route: "management network",
     says: /node3 has lost quorum/,
   },
+  "a page is in time if the node to which it gave way is shut down at once, and all other exporters are off": {
+    history: historyOf(5, ["reset", [2, 3, 4], 29, 324], ["reboot", [1], 36, 38]),
+    says: /node5 have lost quorum/,
+  },
   "with two_node, no all-clear is sent until the split has ended": {
     history: { ...historyOf(2, ["reset", [1, 2], 60, 90], ["cut", [1], 130, 600]), mode: "two_node" },
     says: /both nodes are back/,

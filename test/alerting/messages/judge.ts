@@ -1,7 +1,7 @@
 // Reads the messages as a person would, and applies the rules that hold in every history.
-import { isMistakenForReset, isPageRepeatedSlowly } from "../../histories/exceptions.ts";
+import { isMistakenForReset, isPageRepeatedSlowly, isWaitingForReceiver } from "../../histories/exceptions.ts";
 import { judge, TOLD_WITHIN_MS } from "../../histories/judge.ts";
-import { during, factsOf, nodeIdsOf, periods } from "../../histories/periods.ts";
+import { canTell, during, factsOf, lossesOf, nodeIdsOf, periods } from "../../histories/periods.ts";
 import type { Moment, Recording, Told, Word } from "../../histories/recording.ts";
 import { absenceOf, lossOf, missingMessages, QDEVICE, SPLIT_BRAIN } from "./owed.ts";
 import { isAllClear, nodesIn, QUIET, SPLIT_BRAIN_TITLE, URGENT } from "./reading.ts";
@@ -42,7 +42,25 @@ export function judgeMessages(played: Played): readonly string[] {
     ...falseStatements(played),
     ...missingMessages(played, phone),
     ...repeatedNews(played),
+    ...nodeIds.flatMap((nodeId) => missedTurns(played, phone, nodeId)),
   ];
+}
+
+/** Another node has made two attempts in vain at the page about this one, which could have sent it all the time. */
+function missedTurns({ recording }: Played, phone: Told, nodeId: number): readonly string[] {
+  const isPage = ({ id, isOpen }: Word) => id === lossOf(nodeId) && isOpen;
+  return lossesOf(recording, nodeId).flatMap(({ lostMs }) => {
+    const [first, second] = phone.lost.filter((word) => isPage(word) && word.ms >= lostMs);
+    if (second === undefined || second.sender !== first?.sender) return [];
+    const couldSend = during(recording, lostMs, second.ms).every((moment) => {
+      const node = factsOf(moment, nodeId);
+      return node.corosync === "no quorum" && canTell(moment, node, phone);
+    });
+    const isTold = phone.words.findLast(({ id, ms }) => id === second.id && ms <= second.ms)?.isOpen === true;
+    return couldSend && !isTold && !isWaitingForReceiver(recording, phone, nodeId, lostMs)
+      ? `in doubt, send: node${second.sender} has gone before node${nodeId} again at ${second.ms / 1_000} s`
+      : [];
+  });
 }
 
 /** A message that says nothing new, although its sender knows or can find out that the first was delivered. */
@@ -147,14 +165,8 @@ function untold(recording: Recording, phone: Told, nodeId: number): readonly str
   const worksAt = (ms: number) =>
     during(recording, ms, ms).some(({ nodes }) => nodes.some(({ corosync }) => corosync === "works"));
   const owed = periods(recording, (moment) => {
-    const { corosync, exporter, hasReceivers, isUnplugged } = factsOf(moment, nodeId);
-    return (
-      !["works", "stopped"].includes(corosync) &&
-      exporter !== undefined &&
-      hasReceivers &&
-      !isUnplugged &&
-      moment.failing.length === 0
-    );
+    const node = factsOf(moment, nodeId);
+    return !["works", "stopped"].includes(node.corosync) && canTell(moment, node, phone);
   });
   return owed
     .flatMap(({ fromMs, untilMs }) =>

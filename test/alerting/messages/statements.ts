@@ -274,7 +274,14 @@ const sentences: readonly Statement[] = [
   {
     form: String.raw`On node(\d+): The last attempt to reach \S+ \(notify\) failed: .*`,
     isTrue: (scene, id) =>
-      lately(scene, (moment) => moment.failing.length > 0 || factsOf(moment, Number(id)).isUnplugged, Infinity),
+      lately(
+        scene,
+        (moment) => {
+          const { isUnplugged, hasHangingRequests } = factsOf(moment, Number(id));
+          return moment.failing.length > 0 || isUnplugged || hasHangingRequests;
+        },
+        Infinity,
+      ),
   },
 ];
 

@@ -1,0 +1,42 @@
+// A node whose last attempt failed lets the others go first, because the fault may lie on its own path to the receiver.
+// The lock alone would give each attempt to the lowest ID, and all nodes share the attempts that get no answer. A node
+// only waits for a moment here, so it goes on trying if no other takes over.
+import type { MessageTopic } from "../../api/messages.ts";
+import type { DueMessage } from "../messages/due.ts";
+import type { ClusterView } from "../messages/view.ts";
+import { handoverMs } from "./send-lock.ts";
+
+/** Versions up to 0.9.0 do not wait after their own failure, so a node without one has to start ahead of them. */
+const HEAD_START_MS = 500;
+
+/** This node's last attempt at a message of one topic, if it has delivered nothing since. */
+export interface FailedAttempt {
+  /** When it ended, on the monotonic clock. */
+  readonly atMs: number;
+  readonly version: DueMessage["version"];
+  /** How many attempts of all nodes had got no answer by then. */
+  readonly unconfirmedCount: number;
+  /** Whether the answers of the peers showed one that could send instead. */
+  readonly hasStandIn: boolean;
+}
+
+interface Turn {
+  readonly topic: MessageTopic;
+  readonly view: ClusterView;
+  /** How many attempts of all nodes at this message have got no answer. */
+  readonly unconfirmedCount: number;
+  readonly failed: FailedAttempt | undefined;
+}
+
+/** The earliest time at which this node may try to send the message. */
+export function turnStartMs({ notBeforeMs, version }: DueMessage, turn: Turn): number {
+  const { topic, view, unconfirmedCount, failed } = turn;
+  const isRepetition = unconfirmedCount > 0;
+  if (failed === undefined) return isRepetition ? notBeforeMs - HEAD_START_MS : notBeforeMs;
+  if (!failed.hasStandIn) return notBeforeMs;
+  const waitMs = handoverMs(topic, view);
+  if (!isRepetition) return version === failed.version ? Math.max(notBeforeMs, failed.atMs + waitMs) : notBeforeMs;
+  // The wait shrinks with each attempt of another node. So if all have failed, they take turns.
+  const attemptsSince = Math.max(0, unconfirmedCount - failed.unconfirmedCount);
+  return Math.max(notBeforeMs, failed.atMs) + waitMs / (1 + attemptsSince);
+}

@@ -1,0 +1,50 @@
+// A node whose last attempt failed lets the others go first.
+import assert from "node:assert/strict";
+import { test } from "node:test";
+import { historyOf, type Row } from "../../histories/rows.ts";
+import { judgeMessages } from "./judge.ts";
+import { isAllClear, URGENT } from "./reading.ts";
+import { playMessages, type Received } from "./simulation.ts";
+
+const isUrgent = ({ priority }: Received) => priority === URGENT;
+const deadSwitch: Row = ["cut", [1, 2, 3], 10, 110];
+
+/** The senders of the attempts that were lost, and of those that arrived, until the last fault ends. */
+async function sendersOf(isMeant: (message: Received) => boolean, nodes: number, ...rows: readonly Row[]) {
+  const played = await playMessages(historyOf(nodes, ...rows), "management network");
+  assert.deepEqual(judgeMessages(played), []);
+  const endMs = Math.max(...rows.map(([, , , until]) => until * 1_000));
+  const senders = (all: readonly Received[]) =>
+    all.filter((each) => isMeant(each) && each.ms < endMs).map(({ sender }) => sender);
+  return { lost: senders(played.lost), arrived: senders(played.messages) };
+}
+
+test("after an urgent message has got no answer, another node sends it", async () => {
+  const senders = await sendersOf(isUrgent, 3, ["requests hang", [1], 5, 500], deadSwitch);
+  assert.deepEqual(senders, { lost: [1], arrived: [2] });
+});
+
+test("after an all-clear has got no answer, another node sends it", async () => {
+  const senders = await sendersOf(isAllClear, 3, deadSwitch, ["requests hang", [1], 100, 500]);
+  assert.deepEqual(senders, { lost: [1], arrived: [2] });
+});
+
+test("a node whose last attempt failed goes last with the next message too", async () => {
+  const senders = await sendersOf(isAllClear, 3, ["requests hang", [1], 5, 500], deadSwitch);
+  assert.deepEqual(senders, { lost: [], arrived: [2] });
+});
+
+test("two nodes whose requests hang leave the third attempt to the third node", async () => {
+  const senders = await sendersOf(isUrgent, 3, ["requests hang", [1, 2], 5, 500], deadSwitch);
+  assert.deepEqual(senders, { lost: [1, 2], arrived: [3] });
+});
+
+test("nodes that have all failed take turns, and share six attempts", async () => {
+  const { lost } = await sendersOf(isAllClear, 3, deadSwitch, ["hangs", [1], 100, 10_000]);
+  assert.deepEqual(lost, [1, 2, 3, 1, 2, 3]);
+});
+
+test("a node that is alone goes on trying", async () => {
+  const senders = await sendersOf(isUrgent, 3, ["requests hang", [1], 5, 100], ["reset", [2, 3], 10, 300]);
+  assert.deepEqual(senders, { lost: [1, 1, 1], arrived: [1] });
+});
