@@ -43,6 +43,10 @@ const examples: Readonly<Record<string, History>> = {
     ["cut", [3], 10, 80],
     ["restarts", RECEIVERS, 20, 85],
   ),
+  "a page about stuck membership is still retried if a node joins before the members have settled": {
+    ...historyOf(2, ["hang in sync", [1], 197, 320], ["unplug", [1], 214, 332]),
+    mode: "qdevice ffsplit",
+  },
   "a rejected page is sent again": historyOf(3, ["answers 404", RECEIVERS, 5, 30], ["cut", [3], 10, 300]),
   "a page that was rejected during a stuck sync is sent at once when corosync declares the loss": historyOf(
     2,

@@ -2,6 +2,7 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import {
+  dropAfterHangMs,
   hasExpired,
   isDownAfterMistakenReset,
   isFiredByClock,
@@ -12,6 +13,7 @@ import {
   isMistakenForShutdown,
   isPageRepeatedSlowly,
   isReturnUnseen,
+  isStillSettling,
   isTakingOver,
   isWaitingForReceiver,
 } from "./exceptions.ts";
@@ -176,6 +178,7 @@ test("the judge lets two absences count as one only if the exporter was down whe
     ["stop exporter", [1], 290, 350],
     ["reboot", [3], 330, 700],
     ["reboot", [3], 800, 900],
+    ["reboot", [3], 1_400, 1_500],
   );
   const absence = (sender: number, seconds: number) => ({
     ...pageOf(sender, seconds),
@@ -185,4 +188,26 @@ test("the judge lets two absences count as one only if the exporter was down whe
   assert.ok(isReturnUnseen(recording, absence(1, 620)));
   assert.ok(!isReturnUnseen(recording, absence(2, 620)));
   assert.ok(!isReturnUnseen(recording, absence(1, 850)));
+  const lateAllClear = { isOpen: false, text: "node3 was away and is back" };
+  assert.ok(isReturnUnseen(recording, { ...absence(1, 750), ...lateAllClear }));
+  assert.ok(!isReturnUnseen(recording, { ...absence(2, 750), ...lateAllClear }));
+  assert.ok(!isReturnUnseen(recording, { ...absence(1, 1_630), ...lateAllClear }));
+});
+
+test("the judge lets membership count as stuck for longer only if the members change before they have settled", async () => {
+  const { recording } = await record(3, ["hang in sync", [1], 10, 100], ["stop corosync", [3], 110, 200]);
+  assert.ok(isStillSettling(recording, 1, 125_000));
+  assert.ok(!isStillSettling(recording, 1, 135_000));
+  assert.ok(!isStillSettling(recording, 1, 205_000));
+});
+
+test("the judge lets an absence begin late only if another corosync hung before the node was dropped", async () => {
+  const { recording } = await record(
+    3,
+    ["freeze corosync", [1], 60, 64],
+    ["reset", [3], 61, 130],
+    ["freeze corosync", [3], 300, 400],
+  );
+  assert.equal(dropAfterHangMs(recording, 2, 3, 61_000), 70_600);
+  assert.equal(dropAfterHangMs(recording, 2, 3, 300_000), 300_000);
 });

@@ -18,6 +18,8 @@ const REQUEST_TIMEOUT_MS = 10_000;
 /** A node renews its alerts in Alertmanager this often, each time for four hours. */
 const RENEW_MS = 60_000;
 const UNRENEWED_MS = 4 * 3_600_000 - 2 * RENEW_MS;
+/** Membership counts as stuck until the members have stayed together for a while. */
+export const SETTLES_MS = 20_000;
 
 /** Alertmanager resolves an alert that has not been renewed for four hours, because its sender cannot or has forgotten it. */
 export function hasExpired(recording: Recording, receiver: Told, { id, sender, ms }: Word): boolean {
@@ -135,12 +137,12 @@ export function isMistakenForReset(recording: Recording, nodeId: number, ms: num
   return wentDownUnseen(recording, nodeId, ms, "shut down");
 }
 
-/** If corosync is not started on such a host, it pages as it would after a real reset. */
+/** Until its exporter has seen corosync run, such a host pages as it would after a real reset. */
 export function isDownAfterMistakenReset(recording: Recording, { id, sender, ms }: Word): boolean {
   if (id !== `node${sender} CorosyncQuorumLost` || !isMistakenForReset(recording, sender, ms)) return false;
   const facts = during(recording, 0, ms).map((moment) => factsOf(moment, sender));
   const sinceShutdown = facts.slice(facts.findLastIndex(({ model }) => model?.host === "shut down"));
-  return sinceShutdown.every(({ corosync }) => corosync === "stopped");
+  return sinceShutdown.every(({ corosync, exporter }) => corosync === "stopped" || exporter === undefined);
 }
 
 /** A host that is reset after its exporter was stopped seems to have been shut down. */
@@ -168,9 +170,44 @@ function wentDownUnseen(recording: Recording, nodeId: number, ms: number, how: "
 }
 
 /** A node that returns and leaves again while the sender's exporter is down seems to have been away all the time. */
-export function isReturnUnseen(recording: Recording, { id, sender, peers, ms }: Word): boolean {
-  const lastTogether = during(recording, 0, ms)
-    .map((moment) => factsOf(moment, sender))
-    .findLast(({ members }) => peers.every((peer) => members.includes(peer)));
-  return id.includes("CorosyncNodeLost") && lastTogether !== undefined && lastTogether.exporter === undefined;
+export function isReturnUnseen(recording: Recording, { id, isOpen, sender, peers, ms, text }: Word): boolean {
+  if (!id.includes("CorosyncNodeLost")) return false;
+  const areTogether = (moment: Moment) => peers.every((peer) => factsOf(moment, sender).members.includes(peer));
+  const wasUnseenBefore = (untilMs: number) => {
+    const lastTogether = during(recording, 0, untilMs).findLast(areTogether);
+    return lastTogether !== undefined && factsOf(lastTogether, sender).exporter === undefined;
+  };
+  if (isOpen) return wasUnseenBefore(ms);
+  // An all-clear can take the place of the ticket, and further absences in that incident put it off.
+  const absences = during(recording, incidentStartMs(recording, ms), ms).filter((moment) => !areTogether(moment));
+  return text.includes(" away and ") && absences.some((moment) => wasUnseenBefore(moment.ms));
+}
+
+/**
+ * Stuck membership can consist of changes with pauses between them. So a node that joins or leaves before the members
+ * have settled looks like more of the same, and the wait begins anew.
+ */
+export function isStillSettling(recording: Recording, nodeId: number, ms: number): boolean {
+  const recent = during(recording, ms - SETTLES_MS, ms);
+  const facts = recent.map((moment) => factsOf(moment, nodeId));
+  if (facts.some(({ corosync }) => corosync === "stuck")) return true;
+  const change = recent[facts.findIndex(({ members }) => !isDeepStrictEqual(members, facts[0]?.members))];
+  return change !== undefined && isStillSettling(recording, nodeId, change.ms - 1);
+}
+
+/**
+ * A node sees an absence only from when corosync drops the other node, which a hang of any corosync can put off.
+ * @param fromMs when the node failed
+ * @returns when the witness dropped it, if a hang fell in between, and otherwise `fromMs`
+ */
+export function dropAfterHangMs(recording: Recording, witness: number, nodeId: number, fromMs: number): number {
+  const drop = during(recording, fromMs, Infinity).find((moment) => {
+    const { corosync, members } = factsOf(moment, witness);
+    return corosync !== "crashed" && !members.includes(nodeId);
+  });
+  if (drop === undefined) return fromMs;
+  const hasHung = during(recording, fromMs, drop.ms).some(({ nodes }) =>
+    nodes.some(({ corosync }, index) => corosync === "crashed" && index + 1 !== nodeId),
+  );
+  return hasHung ? Math.max(fromMs, drop.ms) : fromMs;
 }

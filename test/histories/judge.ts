@@ -10,8 +10,10 @@ import {
   isPageRepeatedSlowly,
   isRepeatedSlowly,
   isReturnUnseen,
+  isStillSettling,
   isTakingOver,
   isWaitingForReceiver,
+  SETTLES_MS,
 } from "./exceptions.ts";
 import {
   canTell,
@@ -48,8 +50,6 @@ const LAG_MS = { webhook: 4_000, phone: 4_000, alertmanager: 10_000 };
 const URGENT_WITHIN_MS = { webhook: 2_000, phone: 2_000, alertmanager: 7_000 };
 /** Nodes that notice the same outage after its first message share a second one. */
 const SAME_OUTAGE_WITHIN_MS = 13_000;
-/** Membership counts as stuck until the members have stayed together for a while. */
-const SETTLES_MS = 20_000;
 /** A first attempt and five repetitions. */
 const MAX_COPIES = 6;
 /** A page that the receiver does not confirm goes on at this pace. */
@@ -222,7 +222,7 @@ function noise(recording: Recording, receiver: Told): readonly string[] {
         !wordsOfMessage(word).some(isOwedEnd) &&
         !isDownAfterMistakenReset(recording, word) &&
         !(word.id.endsWith("CorosyncNodeReset") && isMistakenForReset(recording, word.sender, word.ms)) &&
-        !isReturnUnseen(recording, word),
+        !wordsOfMessage(word).some((each) => isReturnUnseen(recording, each)),
     )
     .map(({ id, ms }) => `${id} ${at(ms)}`);
 }
@@ -279,7 +279,9 @@ function falsePages(recording: Recording, receiver: Told): readonly string[] {
         );
       // An open CorosyncQuorumLost stands for stuck membership too.
       const isStuck = id.endsWith("Stuck") || text.includes("membership is stuck") || wasStuck;
-      const lagMs = (isFirstHand ? 1 : LAG_MS[kind]) + (isStuck ? SETTLES_MS : 0);
+      const ageMs = isFirstHand ? 1 : LAG_MS[kind];
+      if (isStuck && isStillSettling(recording, nodeId, ms - ageMs)) return false;
+      const lagMs = ageMs + (isStuck ? SETTLES_MS : 0);
       return during(recording, ms - lagMs, ms).every((moment) => factsOf(moment, nodeId).corosync === "works");
     })
     .map(({ id, ms, text }) => `${id} ${at(ms)}: ${text}`);

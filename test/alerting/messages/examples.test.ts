@@ -170,6 +170,45 @@ const examples: Readonly<Record<string, Example>> = {
     history: historyOf(5, ["reset", [2, 3, 4], 29, 324], ["reboot", [1], 36, 38]),
     says: /node5 have lost quorum/,
   },
+  "a shutdown that is mistaken for a reset pages if corosync has run since only while the exporter was down": {
+    history: historyOf(3, ["kill exporter", [3], 10, 172], ["reboot", [3], 94, 125], ["stop corosync", [3], 170, 387]),
+    route: "nowhere",
+    says: /node3 was reset, and corosync is not running there/,
+  },
+  "after a shutdown that is mistaken for a reset, each stopped node that was called missing gets its all-clear": {
+    history: historyOf(
+      5,
+      ["kill exporter", [2], 49, 136],
+      ["reboot", [2], 55, 62],
+      ["reboot", [5], 64, 331],
+      ["reboot", [4], 208, 720],
+    ),
+    says: /Still missing: node4, node5\.[^]*Still missing: node4\.\nprod: all 5 nodes are back/,
+  },
+  "two planned absences with an unseen return between them can end with a late all-clear": {
+    history: {
+      ...historyOf(2, ["reboot", [1], 50, 57], ["kill exporter", [1, 2], 56, 606], ["stop corosync", [1], 92, 679]),
+      mode: "two_node",
+    },
+    route: "nowhere",
+    says: /^prod: node1 was away and is back/,
+  },
+  "an absence counts from when corosync drops the node, even if a hang has put that off": {
+    history: historyOf(3, ["freeze corosync", [1], 60, 64], ["reset", [3], 61, 130]),
+    route: "nowhere",
+    says: /node3 was away for 60 s/,
+  },
+  "a node that loses its votes while it is stuck in its first sync does not say that corosync reports quorum": {
+    history: historyOf(
+      3,
+      ["reboot", [1], 60, 150],
+      ["hang in sync", [1], 70, 400],
+      ["stop exporter", [1], 140, 155],
+      ["cut", [1], 157, 400],
+    ),
+    route: "nowhere",
+    says: /Cluster services on node1 are blocked, and/,
+  },
   "with two_node, no all-clear is sent until the split has ended": {
     history: { ...historyOf(2, ["reset", [1, 2], 60, 90], ["cut", [1], 130, 600]), mode: "two_node" },
     says: /both nodes are back/,

@@ -1,5 +1,5 @@
 // How often and for how long something has really failed, to compare with the figures in a message.
-import { isMistakenForReset } from "../../histories/exceptions.ts";
+import { dropAfterHangMs, isMistakenForReset, SETTLES_MS } from "../../histories/exceptions.ts";
 import { factsOf, modelOf, nodeIdsOf, type Period, periods } from "../../histories/periods.ts";
 import type { Moment, Recording } from "../../histories/recording.ts";
 import type { Span, Subject } from "./reading.ts";
@@ -9,8 +9,6 @@ export type Failure = "away" | "no quorum" | "no working corosync" | "stuck" | "
 /** An outage can be dated from the loss of the token, or from corosync's decision. */
 const DECISION_MS = 8_000;
 
-/** Membership counts as stuck until the members have stayed together for a while. */
-export const SETTLES_MS = 20_000;
 /** The simulation leaves out most polls, and only a poll shows that the members have settled. */
 export const POLL_MS = 20_000;
 
@@ -36,6 +34,11 @@ export function hasOccurred(recording: Recording, claim: Claim, window: Period):
     const isAmbiguous = (moment: Moment) => isQuorumUndecided(moment, nodeId);
     const gapsMs = failure === "stuck" ? [0, ...shortPausesMs(when(fails))] : [0];
     if (gapsMs.some((gapMs) => addUpTo(when(fails, gapMs), count, span))) return true;
+    const sinceDrop = ({ fromMs, untilMs }: Period): Period => {
+      const dropMs = dropAfterHangMs(recording, witness, nodeId, fromMs);
+      return { fromMs: dropMs < untilMs ? dropMs : fromMs, untilMs };
+    };
+    if (failure === "away" && addUpTo(when(fails).map(sinceDrop), count, span)) return true;
     // Where it is open whether a node was stuck or without quorum, there are only upper limits.
     const ambiguous = when(isAmbiguous);
     const possible = when((moment) => fails(moment) || isAmbiguous(moment), SETTLES_MS);

@@ -22,12 +22,17 @@ export function judgeMessages(played: Played): readonly string[] {
   // Whether it names the right nodes is a matter of statements.ts.
   const isFalseReset = (title: string, ms: number) =>
     title.includes(" reset and ") && nodeIds.some((nodeId) => isMistakenForReset(recording, nodeId, ms));
-  // If such a message has called a stopped node missing, its reader has to be told that the node is back.
-  const endsFalseReset = ({ isOpen, ms }: Word) => {
-    const previous = messages.findLast((message) => message.ms < ms);
-    return !isOpen && previous?.body.includes("Still missing") === true && isFalseReset(previous.title, previous.ms);
+  // If such a message has called a stopped node missing, its reader has to be told that the node is back. That
+  // all-clear can miss a further node.
+  const followsFalseReset = ({ ms, sender }: Pick<Received, "ms" | "sender">): boolean => {
+    const earlier = messages.filter((message) => message.ms < ms && message.priority !== QUIET);
+    return [...new Set([earlier.at(-1), earlier.findLast((message) => message.sender === sender)])].some(
+      (previous) =>
+        previous?.body.includes("Still missing") === true &&
+        (isFalseReset(previous.title, previous.ms) || followsFalseReset(previous)),
+    );
   };
-  const isExcused = (word: Word) => isFalseReset(word.text, word.ms) || endsFalseReset(word);
+  const isExcused = (word: Word) => isFalseReset(word.text, word.ms) || (!word.isOpen && followsFalseReset(word));
   const words = messages
     .flatMap((message) => wordsOf(message, nodeIds))
     .filter((word, index, all) => !isExcused(word) || all.slice(0, index).some(({ isOpen }) => isOpen));

@@ -2,10 +2,10 @@
 // new words need a check.
 import assert from "node:assert/strict";
 import { isDeepStrictEqual } from "node:util";
-import { isMistakenForReset, isMistakenForShutdown } from "../../histories/exceptions.ts";
+import { isMistakenForReset, isMistakenForShutdown, isStillSettling, SETTLES_MS } from "../../histories/exceptions.ts";
 import { during, factsOf, isHealthy, modelOf, momentAt, nodeIdsOf, periods } from "../../histories/periods.ts";
 import type { ModelFacts, Moment, Recording } from "../../histories/recording.ts";
-import { areSplit, type Failure, hasOccurred, POLL_MS, SETTLES_MS } from "./failures.ts";
+import { areSplit, type Failure, hasOccurred, POLL_MS } from "./failures.ts";
 import {
   countIn,
   durationsIn,
@@ -162,6 +162,10 @@ const sentences: readonly Statement[] = [
   {
     form: String.raw`Cluster services on node(\d+) are blocked although corosync reports quorum, and nodes may be reset`,
     isTrue: (scene, id) => Number(id) === scene.message.sender && mayHaveQuorum(own(scene)),
+  },
+  {
+    form: String.raw`Cluster services on node(\d+) are blocked, and nodes may be reset`,
+    isTrue: (scene, id) => Number(id) === scene.message.sender && isStuck(scene),
   },
   {
     form: "(?:It|They) left without a clean stop",
@@ -447,7 +451,7 @@ function lacksCorosync(scene: Scene, nodeId: number): boolean {
 function isStuck(scene: Scene): boolean {
   const conditionOf = (moment: Moment) => factsOf(moment, scene.message.sender).corosync;
   return (
-    lately(scene, (moment) => conditionOf(moment) === "stuck", SETTLES_MS) ||
+    isStillSettling(scene.recording, scene.message.sender, scene.message.ms) ||
     !lately(scene, (moment) => conditionOf(moment) !== "token lost", SETTLES_MS)
   );
 }
