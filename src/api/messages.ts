@@ -60,6 +60,17 @@ const problemSchema = v.object({
   ),
   wasReset: v.boolean(),
   wasAnnounced: v.boolean(),
+  earlier: v.optional(
+    described(
+      "The part of the problem that was once over. Another node may have sent the all-clear for that part.",
+      v.object({
+        lastSeenMs: relativeTimeMsSchema,
+        count: countSchema,
+        lastedMs: v.nullable(v.pipe(v.number(), v.minValue(0))),
+        wasResetSince: v.boolean(),
+      }),
+    ),
+  ),
   stopped: v.optional(
     described(
       "The subjects of the nodes that were stopped cleanly while this one had no quorum.",

@@ -12,7 +12,14 @@ import { findPastSplitBrain } from "./apart.ts";
 import type { MessagePriority } from "./message.ts";
 import { FLAP_WINDOW_MS, isFlapping } from "../rules/flapping.ts";
 import { nextResendTimeMs } from "../rules/repeats.ts";
-import { findLogEntry, isAboutUnsafeQuorum, isOutageOrFaultTopic, wasAllClearSent, hasFiringProblem } from "./log.ts";
+import {
+  findLogEntry,
+  isAboutUnsafeQuorum,
+  isOutageOrFaultTopic,
+  wasAllClearSent,
+  hasFiringProblem,
+  withoutClearedFailures,
+} from "./log.ts";
 import { allClearText, flappingText, problemText, type MessageText, warningText } from "./text.ts";
 import { type Absence, absences, isHealthy, isTwoNode, type ClusterView } from "./view.ts";
 import { WARN_AFTER_MS, type Warning } from "./warnings.ts";
@@ -183,7 +190,9 @@ function allClearMessage(input: MessageInput): DueMessage | undefined {
   // With two_node, send no all-clear while the other node is missing. Both sides of a split have quorum, so each would
   // clear the other's message about it.
   if (isTwoNode(view) && view.absent.length > 0) return undefined;
-  const ofPeers = peerProblems.filter((problem) => !wasAllClearSent(problem, log));
+  const ofPeers = peerProblems
+    .filter((problem) => !wasAllClearSent(problem, log))
+    .map((problem) => withoutClearedFailures(problem, log));
   const known = [...log.problems, ...ofPeers];
   // Delay the all-clear while a node is recovering, or that node would suppress its next failure as a duplicate.
   if (known.some(({ phase }) => phase === "recovering")) return undefined;

@@ -98,6 +98,23 @@ export function wasAllClearSent(problem: TrackedProblem, { sent }: MessageLog): 
   return problem.phase !== "firing" && allClear !== undefined && allClear.atMs > problem.lastSeenMs;
 }
 
+/**
+ * Leaves out the failures that an all-clear has told. A node learns of another's all-clear only when its own turn comes,
+ * and the subject can fail again before that.
+ */
+export function withoutClearedFailures(problem: TrackedProblem, { sent }: MessageLog): TrackedProblem {
+  if (problem.earlier === undefined) return problem;
+  const { earlier, ...whole } = problem;
+  const clearedMs = findLogEntry(sent, problem.subject, "all-clear")?.atMs ?? -Infinity;
+  if (clearedMs <= earlier.lastSeenMs || whole.count <= earlier.count) return problem;
+  return {
+    ...whole,
+    count: whole.count - earlier.count,
+    lastedMs: whole.lastedMs === null ? null : Math.max(0, whole.lastedMs - (earlier.lastedMs ?? 0)),
+    wasReset: earlier.wasResetSince,
+  };
+}
+
 /** The log for peers and the journal, with times relative to now. */
 export function exportMessageLog(log: MessageLog, nowMs: number): ExportedMessageLog {
   const { problems, ...entries } = shiftLogTimes(pruneExpiredEntries(log, nowMs), -nowMs);
@@ -159,6 +176,7 @@ function shiftLogTimes(log: MessageLog, byMs: number): MessageLog {
       phaseSinceMs: problem.phaseSinceMs + byMs,
       lastSeenMs: problem.lastSeenMs + byMs,
       beganMs: problem.beganMs === null ? null : problem.beganMs + byMs,
+      ...(problem.earlier && { earlier: { ...problem.earlier, lastSeenMs: problem.earlier.lastSeenMs + byMs } }),
     })),
     sent: log.sent.map((each) => ({ ...each, atMs: each.atMs + byMs })),
     unconfirmed: log.unconfirmed.map((each) => ({ ...each, atMs: each.atMs + byMs })),
@@ -182,6 +200,7 @@ function pruneExpiredEntries(log: MessageLog, nowMs: number): MessageLog {
     );
   const problems = log.problems
     .filter((problem) => !wasAllClearSent(problem, log))
+    .map((problem) => withoutClearedFailures(problem, log))
     .map((problem) => (isAnnounced(problem) ? { ...problem, wasAnnounced: true } : problem));
   return {
     problems: problems.slice(-MAX_MESSAGE_LOG_ENTRIES),

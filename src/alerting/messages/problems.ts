@@ -79,8 +79,10 @@ function applySymptom(
   const noticedMs = known.count === 0 ? (firingSinceMs ?? nowMs) : nowMs;
   const beganMs = typeof onset === "number" ? onset : noticedMs;
   const kinds = [known.overallKind, known.kind, kind];
+  const next = withPhase(known, isPast ? "unclear" : "firing", nowMs);
   return {
-    ...withPhase(known, isPast ? "unclear" : "firing", nowMs),
+    ...next,
+    ...(next.earlier && kind === "reset" && { earlier: { ...next.earlier, wasResetSince: true } }),
     name,
     kind: isPast ? known.kind : kind,
     overallKind: problemKinds.find((each) => kinds.includes(each)),
@@ -131,5 +133,8 @@ function phaseWithoutSymptom(problem: TrackedProblem, view: ClusterView, nowMs: 
 }
 
 function withPhase(problem: TrackedProblem, phase: TrackedProblem["phase"], nowMs: number): TrackedProblem {
-  return problem.phase === phase ? problem : { ...problem, phase, phaseSinceMs: nowMs };
+  if (problem.phase === phase) return problem;
+  const { lastSeenMs, count, lastedMs } = problem;
+  const earlier = { lastSeenMs, count, lastedMs, wasResetSince: false };
+  return { ...problem, phase, phaseSinceMs: nowMs, ...(problem.phase === "over" && { earlier }) };
 }

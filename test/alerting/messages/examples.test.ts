@@ -2,7 +2,7 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import type { History } from "../../histories/history.ts";
-import { historyOf } from "../../histories/rows.ts";
+import { historyOf, type Row } from "../../histories/rows.ts";
 import { judgeMessages } from "./judge.ts";
 import { isAllClear } from "./reading.ts";
 import { playMessages, type Route } from "./simulation.ts";
@@ -313,3 +313,17 @@ test("an all-clear that gets no answer is sent six times in all, however many no
   assert.deepEqual(judgeMessages(played), []);
   assert.equal(played.messages.filter(isAllClear).length, 6);
 });
+
+for (const failure of ["reset", "cut"] as const) {
+  test(`a ${failure} just after an all-clear counts once, although not all nodes had learned of that all-clear`, async () => {
+    const allClearsOf = async (...rows: readonly Row[]) => {
+      const played = await playMessages(historyOf(5, ["cut", [5], 10, 60], ...rows), "ring", [20, 39, 122, 130, 170]);
+      assert.deepEqual(judgeMessages(played), []);
+      return played.messages.filter(isAllClear);
+    };
+    const [first = assert.fail()] = await allClearsOf();
+    const seconds = Math.ceil(first.ms / 1_000);
+    const [, second = assert.fail()] = await allClearsOf([failure, [5], seconds, seconds + 60]);
+    assert.match(second.body, /^node5 was away for 5\d s/);
+  });
+}
