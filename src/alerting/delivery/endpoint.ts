@@ -77,6 +77,8 @@ export function createReceiverEndpoint<To extends ReceiverTarget>(
   const receiverLog = createReceiverLog(log, kind);
   let config = firstConfig;
   let target: To = config;
+  /** Each status needs this digest, which is too costly to compute at every poll. */
+  let urlId = receiverIdOfUrl(target.url);
   let send = createClient(target, network);
   /** When `Retry-After` ends, on the monotonic clock. */
   let notBeforeMs = 0;
@@ -96,14 +98,12 @@ export function createReceiverEndpoint<To extends ReceiverTarget>(
   function use(next: To): void {
     if (!isDeepStrictEqual(next.client, target.client)) send = createClient(next, network);
     target = next;
+    urlId = receiverIdOfUrl(next.url);
   }
 
   /** Receivers that share a URL are told apart by their headers, because their order can change with any reload. */
   function id(): string {
-    const { url, client } = target;
-    return config.copy === undefined
-      ? receiverIdOfUrl(url)
-      : `${receiverIdOfUrl(url)} ${shortDigest(JSON.stringify(client.headers))}`;
+    return config.copy === undefined ? urlId : `${urlId} ${shortDigest(JSON.stringify(target.client.headers))}`;
   }
 
   async function reload(): Promise<To> {
@@ -149,9 +149,8 @@ export function createReceiverEndpoint<To extends ReceiverTarget>(
     savedId(ids) {
       // Versions before 0.5.0 numbered the receivers that share a URL, from the second on.
       const { copy = 1 } = config;
-      const first = receiverIdOfUrl(target.url);
-      if (ids.includes(id()) || !ids.includes(`${first} 2`)) return id();
-      return copy === 1 ? first : `${first} ${copy}`;
+      if (ids.includes(id()) || !ids.includes(`${urlId} 2`)) return id();
+      return copy === 1 ? urlId : `${urlId} ${copy}`;
     },
     target: () => target,
     adopt(next) {
