@@ -627,6 +627,30 @@ components:
                       type: boolean
                     wasAnnounced:
                       type: boolean
+                    earlier:
+                      type: object
+                      properties:
+                        lastSeenMs:
+                          type: number
+                          minimum: -10000000000000
+                          maximum: 0
+                          description: Relative to this answer, so that clocks need not agree.
+                        count:
+                          type: integer
+                          minimum: 0
+                        lastedMs:
+                          anyOf:
+                            - type: number
+                              minimum: 0
+                            - type: "null"
+                        wasResetSince:
+                          type: boolean
+                      required:
+                        - lastSeenMs
+                        - count
+                        - lastedMs
+                        - wasResetSince
+                      description: The part of the problem that was once over. Another node may have sent the all-clear for that part.
                     stopped:
                       type: array
                       items:
@@ -730,6 +754,30 @@ components:
                       type: boolean
                     wasAnnounced:
                       type: boolean
+                    earlier:
+                      type: object
+                      properties:
+                        lastSeenMs:
+                          type: number
+                          minimum: -10000000000000
+                          maximum: 0
+                          description: Relative to this answer, so that clocks need not agree.
+                        count:
+                          type: integer
+                          minimum: 0
+                        lastedMs:
+                          anyOf:
+                            - type: number
+                              minimum: 0
+                            - type: "null"
+                        wasResetSince:
+                          type: boolean
+                      required:
+                        - lastSeenMs
+                        - count
+                        - lastedMs
+                        - wasResetSince
+                      description: The part of the problem that was once over. Another node may have sent the all-clear for that part.
                     stopped:
                       type: array
                       items:
@@ -835,6 +883,28 @@ components:
                       minItems: 1
                       maxItems: 384
                       description: The node IDs of the partition.
+                    ringSequence:
+                      type: integer
+                      minimum: 0
+                      description: The sequence of corosync's ring ID. Missing up to 0.9.0.
+                    nextRing:
+                      type: object
+                      properties:
+                        sequence:
+                          type: integer
+                          minimum: 0
+                        members:
+                          type: array
+                          items:
+                            type: integer
+                            minimum: 0
+                          minItems: 1
+                          maxItems: 384
+                          description: The node IDs of the partition.
+                      required:
+                        - sequence
+                        - members
+                      description: The first later ring that another node has joined.
                     fromMs:
                       type: number
                       minimum: -10000000000000
@@ -1001,6 +1071,30 @@ components:
                       type: boolean
                     wasAnnounced:
                       type: boolean
+                    earlier:
+                      type: object
+                      properties:
+                        lastSeenMs:
+                          type: number
+                          minimum: -10000000000000
+                          maximum: 0
+                          description: Relative to this answer, so that clocks need not agree.
+                        count:
+                          type: integer
+                          minimum: 0
+                        lastedMs:
+                          anyOf:
+                            - type: number
+                              minimum: 0
+                            - type: "null"
+                        wasResetSince:
+                          type: boolean
+                      required:
+                        - lastSeenMs
+                        - count
+                        - lastedMs
+                        - wasResetSince
+                      description: The part of the problem that was once over. Another node may have sent the all-clear for that part.
                     stopped:
                       type: array
                       items:
@@ -1104,6 +1198,30 @@ components:
                       type: boolean
                     wasAnnounced:
                       type: boolean
+                    earlier:
+                      type: object
+                      properties:
+                        lastSeenMs:
+                          type: number
+                          minimum: -10000000000000
+                          maximum: 0
+                          description: Relative to this answer, so that clocks need not agree.
+                        count:
+                          type: integer
+                          minimum: 0
+                        lastedMs:
+                          anyOf:
+                            - type: number
+                              minimum: 0
+                            - type: "null"
+                        wasResetSince:
+                          type: boolean
+                      required:
+                        - lastSeenMs
+                        - count
+                        - lastedMs
+                        - wasResetSince
+                      description: The part of the problem that was once over. Another node may have sent the all-clear for that part.
                     stopped:
                       type: array
                       items:
@@ -1209,6 +1327,28 @@ components:
                       minItems: 1
                       maxItems: 384
                       description: The node IDs of the partition.
+                    ringSequence:
+                      type: integer
+                      minimum: 0
+                      description: The sequence of corosync's ring ID. Missing up to 0.9.0.
+                    nextRing:
+                      type: object
+                      properties:
+                        sequence:
+                          type: integer
+                          minimum: 0
+                        members:
+                          type: array
+                          items:
+                            type: integer
+                            minimum: 0
+                          minItems: 1
+                          maxItems: 384
+                          description: The node IDs of the partition.
+                      required:
+                        - sequence
+                        - members
+                      description: The first later ring that another node has joined.
                     fromMs:
                       type: number
                       minimum: -10000000000000

@@ -118,11 +118,17 @@ export const messageLogSchema = v.object({
   ),
 });
 
+const membersSchema = described(
+  "The node IDs of the partition.",
+  v.pipe(v.array(countSchema), v.minLength(1), v.maxLength(MAX_INVOLVED_NODES)),
+);
+
+const ringSchema = v.object({ sequence: countSchema, members: membersSchema });
+
 const periodApartSchema = v.object({
-  members: described(
-    "The node IDs of the partition.",
-    v.pipe(v.array(countSchema), v.minLength(1), v.maxLength(MAX_INVOLVED_NODES)),
-  ),
+  members: membersSchema,
+  ringSequence: v.exactOptional(described("The sequence of corosync's ring ID. Missing up to 0.9.0.", countSchema)),
+  nextRing: v.exactOptional(described("The first later ring that another node has joined.", ringSchema)),
   fromMs: relativeTimeMsSchema,
   untilMs: relativeTimeMsSchema,
   followsFailure: described("Whether a missing node had left without a clean stop, or quorum was forced.", v.boolean()),
@@ -147,6 +153,7 @@ const receiverReportSchema = v.object({
 export const receiverReportsSchema = v.array(receiverReportSchema);
 
 export type TrackedProblem = Parsed<typeof problemSchema>;
+export type Ring = Parsed<typeof ringSchema>;
 export type PeriodApart = Parsed<typeof periodApartSchema>;
 export type SentMessage = Parsed<typeof sentMessageSchema>;
 /** The log as peers and the journal get it. */

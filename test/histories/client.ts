@@ -39,11 +39,11 @@ export function simulateClient(layout: Layout, node: Corosync): Client {
   }
 
   function membership(at: Instant, isFirst: boolean): readonly CorosyncEvent[] {
-    const { members, isSyncing, votes } = node;
+    const { members, isSyncing, votes, ringSequence } = node;
     memberships += 1;
     const declared = { kind: "quorum", at, quorate: votes.isQuorate } as const;
     const ringNodeId = Math.min(...members);
-    const nodelist = { kind: "nodelist", at, ringNodeId, members } as const;
+    const nodelist = { kind: "nodelist", at, ringNodeId, ringSequence, members } as const;
     if (isSyncing) {
       const first = isFirst ? [{ ...declared, isProvisional: true }] : [];
       return [nodelist, ...first, poll(node, at), { kind: "cmap-timeout", at }];

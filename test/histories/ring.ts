@@ -7,6 +7,7 @@ import { countVotes, type Layout, type Votes } from "./votes.ts";
 export const TOKEN_MS = 3_000;
 export const CONSENSUS_MS = 3_600;
 const JOIN_MS = 1_000;
+const RING_SEQUENCE_STEP = 4;
 
 /** What the faults do to one corosync. */
 export interface Circumstances {
@@ -22,6 +23,8 @@ export interface Corosync {
   readonly nodeId: number;
   circumstances: Circumstances;
   starts: number;
+  /** corosync keeps it on disk. */
+  ringSequence: number;
   members: readonly number[];
   /** The nodes that it has had as members since its start. It knows no others. */
   met: ReadonlySet<number>;
@@ -47,6 +50,7 @@ export function simulateRing(layout: Layout, { nowMs }: Clock, tell: (node: Coro
     nodeId,
     circumstances: { process: "running", segment: "", hangsInSync: false, isQdeviceStopped: false, isForced: false },
     starts: 0,
+    ringSequence: 0,
     ...fresh(nodeId, all, true),
   }));
   let hasQnetd = true;
@@ -103,6 +107,7 @@ export function simulateRing(layout: Layout, { nowMs }: Clock, tell: (node: Coro
     const withQdeviceVote = partition.filter((each) => each.hasQdeviceVote).map(({ nodeId }) => nodeId);
     const isForced = partition.some((each) => each.circumstances.isForced);
     const isSyncing = qdevice === "undecided" || partition.some((each) => each.circumstances.hangsInSync);
+    const ringSequence = Math.max(...partition.map((each) => each.ringSequence)) + RING_SEQUENCE_STEP;
     for (const node of partition) {
       const votes = countVotes(layout, { members, quorateBefore, withQdeviceVote, isForced }, node.nodeId);
       const isSame =
@@ -111,7 +116,7 @@ export function simulateRing(layout: Layout, { nowMs }: Clock, tell: (node: Coro
         node.isSyncing === isSyncing &&
         node.tokenAwaySinceMs === undefined;
       if (isSame) continue;
-      Object.assign(node, { members, met: new Set([...node.met, ...members]), votes, isSyncing });
+      Object.assign(node, { members, met: new Set([...node.met, ...members]), votes, isSyncing, ringSequence });
       node.tokenAwaySinceMs = undefined;
       if (!isSyncing) node.isQuorate = votes.isQuorate;
       tell(node, "membership");
@@ -140,6 +145,7 @@ export function simulateRing(layout: Layout, { nowMs }: Clock, tell: (node: Coro
     if (circumstances.process === before) return;
     if (exists(node) && !existed) {
       node.starts += 1;
+      node.ringSequence += RING_SEQUENCE_STEP;
       Object.assign(node, fresh(node.nodeId, [node.nodeId], false));
     }
     if (before === "frozen" && isRunning(node)) loseToken(node);

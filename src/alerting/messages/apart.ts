@@ -3,14 +3,19 @@
 // or in which the exporters could not reach each other.
 //
 // The periods are saved only when the exporter is stopped, so a side that was fenced has none.
-import { MAX_PERIODS_APART, type MessageLog, type PeriodApart, type TrackedProblem } from "../../api/messages.ts";
+import {
+  MAX_PERIODS_APART,
+  type MessageLog,
+  type PeriodApart,
+  type Ring,
+  type TrackedProblem,
+} from "../../api/messages.ts";
+import { wasSplitBrain } from "../../state/verdict/past-split-brain.ts";
 import { areSidesApart, workingSideOf } from "../../state/verdict/sides.ts";
 import { missingNodeIds } from "../../state/verdict/voters.ts";
 import { findLogEntry } from "./log.ts";
 import { type ClusterView, isAbsent, PARTITIONS_SUBJECT, subjectOfNode } from "./view.ts";
 
-/** A peer's times are off by as long as its answer took, so a shorter overlap may be one side following the other. */
-const SHORTEST_OVERLAP_MS = 5_000;
 /** A node without a problem of its own keeps a period this long, for the all-clear of another node. */
 const KEEP_PERIOD_MS = 600_000;
 
@@ -25,20 +30,31 @@ export const noPeriodsApart: PeriodsApart = { periods: [], isOngoing: false };
 
 export function updatePeriodsApart(
   before: PeriodsApart,
-  { quorum, symptoms }: ClusterView,
+  { quorum, symptoms, ring, isJoining = false }: ClusterView,
   { problems }: MessageLog,
   nowMs: number,
 ): PeriodsApart {
-  const kept = before.periods.filter(({ untilMs }) => problems.length > 0 || nowMs - untilMs < KEEP_PERIOD_MS);
+  const kept = before.periods
+    .filter(({ untilMs }) => problems.length > 0 || nowMs - untilMs < KEEP_PERIOD_MS)
+    .map((period) => withNextRing(period, ring));
   const members = quorum && missingNodeIds(quorum).length > 0 ? workingSideOf(quorum) : undefined;
-  if (members === undefined) return { periods: kept, isOngoing: false };
+  if (members === undefined || ring === undefined || isJoining) return { periods: kept, isOngoing: false };
   const last = kept.at(-1);
   const followsFailure = symptoms.some(({ kind }) => kind === "vanished" || kind === "forced");
   const periods =
     before.isOngoing && last?.members.join() === members.join()
       ? [...kept.slice(0, -1), { ...last, untilMs: nowMs, followsFailure: last.followsFailure || followsFailure }]
-      : [...kept, { members, fromMs: nowMs, untilMs: nowMs, followsFailure, isRestored: false }];
+      : [
+          ...kept,
+          { members, ringSequence: ring.sequence, fromMs: nowMs, untilMs: nowMs, followsFailure, isRestored: false },
+        ];
   return { periods: periods.slice(-MAX_PERIODS_APART), isOngoing: true };
+}
+
+function withNextRing(period: PeriodApart, ring: Ring | undefined): PeriodApart {
+  const { members, ringSequence = Infinity, nextRing } = period;
+  if (nextRing !== undefined || ring === undefined || ring.sequence <= ringSequence) return period;
+  return ring.members.every((nodeId) => members.includes(nodeId)) ? period : { ...period, nextRing: ring };
 }
 
 /** Moves all times to another clock. */
@@ -82,8 +98,18 @@ export function findPastSplitBrain(
 }
 
 function showSplitBrain(a: PeriodApart, b: PeriodApart): boolean {
+  if (mayPrecede(a, b) || mayPrecede(b, a)) return false;
   // Restored times rest on the wall clock. If that is wrong after a boot, the turns of a rolling reboot seem to overlap.
   if ((a.isRestored || b.isRestored) && !(a.followsFailure && b.followsFailure)) return false;
   const overlapMs = Math.min(a.untilMs, b.untilMs) - Math.max(a.fromMs, b.fromMs);
-  return overlapMs >= SHORTEST_OVERLAP_MS && areSidesApart(a.members, b.members);
+  return wasSplitBrain(overlapMs) && areSidesApart(a.members, b.members);
+}
+
+/**
+ * Whether nodes of both sides were in one ring between the two periods. Times cannot show that, because the clock of a
+ * paused virtual machine stands still, but a node's ring sequence only grows. Without a sequence, the order is open.
+ */
+function mayPrecede({ nextRing }: PeriodApart, { members, ringSequence }: PeriodApart): boolean {
+  if (ringSequence === undefined) return true;
+  return nextRing !== undefined && nextRing.sequence <= ringSequence && !areSidesApart(nextRing.members, members);
 }

@@ -8,8 +8,9 @@ import type { NodeDepartures } from "../rules/departures.ts";
 import { FLAP_WINDOW_MS } from "../rules/flapping.ts";
 import { isHostReset, revealsClonedHost } from "../rules/rules.ts";
 import { nodeLabels } from "../rules/text.ts";
-import type { TrackedProblem, ProblemKind } from "../../api/messages.ts";
+import type { TrackedProblem, ProblemKind, Ring } from "../../api/messages.ts";
 import type { Instant } from "../../instant.ts";
+import { totemTimeoutsOrDefaults } from "../../state/cmap/cluster-config.ts";
 import { isDownSinceReset } from "../../state/health/down-reason.ts";
 import { forcedVotesText } from "../../state/health/quorum-findings.ts";
 import { sidesText } from "../../state/health/split-brain.ts";
@@ -19,6 +20,7 @@ import { hasFlag } from "../../state/quorum/flags.ts";
 import { currentForcedVotes } from "../../state/quorum/forced.ts";
 import { displayName } from "../../state/quorum/names.ts";
 import type { State } from "../../state/quorum/state.ts";
+import { joinAfterStartMs } from "../../state/verdict/past-split-brain.ts";
 import type { PartitionIds } from "../../state/verdict/sides.ts";
 import { anyMemberLacksQdeviceVote, memberIds } from "../../state/verdict/voters.ts";
 
@@ -69,6 +71,10 @@ export interface ClusterView {
   readonly stopped: readonly string[];
   /** Whether corosync has had no quorum since it started, and none of the missing nodes has joined in that time. */
   readonly isWaitingSinceStart?: boolean;
+  /** Whether corosync has started so lately that it may just not have found the missing nodes yet. */
+  readonly isJoining?: boolean;
+  /** The ring that corosync has announced last. */
+  readonly ring?: Ring | undefined;
   /** How often corosync has crashed or hung in a row. */
   readonly corosyncFailures?: number;
   /** Whether it has just turned out that the journal, and so the log of messages, is that of another node. */
@@ -139,6 +145,8 @@ export function buildClusterView(sources: ClusterViewSources): ClusterView | und
     ),
     stopped: stoppedIdsWithOwn(ownId, sources).map((id) => nodeOf(id).subject),
     isWaitingSinceStart: isWaitingSinceStart(sources),
+    isJoining: isJoining(sources),
+    ring: currentRing(state),
     isClone: sources.changes.some(revealsClonedHost),
     isDownSinceReset: isDownSinceReset(state),
     unanswered: sources.peersAfterReset.unansweredIds.map(nodeOf),
@@ -200,10 +208,23 @@ function confirmedMemberIds({ state, quorum }: ClusterViewSources): readonly num
   return quorum ? memberIds(quorum).filter((nodeId) => state.known.members?.includes(nodeId)) : [];
 }
 
-/** corosync knows the votes of each node that has joined since its start. A node that was just added has not. */
+function currentRing({ ringSequence: sequence, known: { members = [] } }: State): Ring | undefined {
+  return sequence === undefined || members.length === 0 ? undefined : { sequence, members };
+}
+
 function isWaitingSinceStart({ state, quorum }: ClusterViewSources): boolean {
+  return state.known.hadQuorum !== true && haveMissingNodesNeverJoined(quorum);
+}
+
+function isJoining({ state, quorum }: ClusterViewSources): boolean {
+  const observedMs = (quorum?.observedSeconds ?? 0) * 1e3;
+  return observedMs < joinAfterStartMs(totemTimeoutsOrDefaults(state.config)) && haveMissingNodesNeverJoined(quorum);
+}
+
+/** corosync knows the votes of each node that has joined since its start. A node that was just added has not. */
+function haveMissingNodesNeverJoined(quorum: CurrentQuorum | undefined): boolean {
   const missing = quorum?.nodes.filter(({ isMember }) => !isMember) ?? [];
-  return state.known.hadQuorum !== true && missing.length > 0 && missing.every(({ votes }) => votes === undefined);
+  return missing.length > 0 && missing.every(({ votes }) => votes === undefined);
 }
 
 /** Forced votes that a majority does not need are left to the ticket, because the other nodes cannot have quorum too. */

@@ -1,11 +1,15 @@
 // The all-clear tells of a split brain that had no message of its own, and of none where there was none.
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { findPastSplitBrain } from "../../../src/alerting/messages/apart.ts";
+import { findPastSplitBrain, noPeriodsApart, updatePeriodsApart } from "../../../src/alerting/messages/apart.ts";
 import { emptyMessageLog } from "../../../src/alerting/messages/log.ts";
+import { buildClusterView } from "../../../src/alerting/messages/view.ts";
+import { noPeersAfterReset } from "../../../src/alerting/rules/availability.ts";
+import { emptyEvaluation } from "../../../src/alerting/rules/evaluation.ts";
 import type { PeriodApart } from "../../../src/api/messages.ts";
 import type { Mode } from "../../histories/history.ts";
 import { historyOf, type Row } from "../../histories/rows.ts";
+import { at, config, healthy } from "../../state/quorum/events.ts";
 import { working } from "../delivery/views.ts";
 import { judgeMessages } from "./judge.ts";
 import { isAllClear } from "./reading.ts";
@@ -75,11 +79,70 @@ for (const [what, { nodes = 2, mode, rows, told }] of Object.entries(incidents))
 }
 
 test("periods that overlap only by the delay of an answer, or by the clock after a planned reboot, are no split brain", () => {
-  const own: PeriodApart = { members: [1], fromMs: 0, untilMs: 60_000, followsFailure: false, isRestored: false };
+  const own: PeriodApart = {
+    members: [1],
+    ringSequence: 8,
+    fromMs: 0,
+    untilMs: 60_000,
+    followsFailure: false,
+    isRestored: false,
+  };
   const isSplitWith = (peer: Partial<PeriodApart>, view = working) =>
     findPastSplitBrain([own, { ...own, members: [2], ...peer }], view, emptyMessageLog) !== undefined;
   assert.equal(isSplitWith({}), true);
   assert.equal(isSplitWith({ fromMs: 57_000, untilMs: 120_000 }), false);
   assert.equal(isSplitWith({ isRestored: true }), false);
   assert.equal(isSplitWith({}, { ...working, absent: ["node/2"] }), false, "it is not over while a side is away");
+});
+
+type Sight = readonly [seconds: number, ringSequence: number, members: readonly number[]];
+
+/** What a node with quorum remembers of these rings. Its corosync has started at 0 s, with a token timeout of 10 s. */
+function periodsOf(...sights: readonly Sight[]): readonly PeriodApart[] {
+  const whole = working.quorum ?? assert.fail();
+  const settings = { ...config([1, 2]), tokenTimeoutSeconds: 10, consensusTimeoutSeconds: 12 };
+  const met = new Set<number>();
+  let apart = noPeriodsApart;
+  for (const [seconds, ringSequence, members] of sights) {
+    for (const nodeId of members) met.add(nodeId);
+    const nodes = whole.nodes
+      .slice(0, 2)
+      .map((node) => ({
+        ...node,
+        isMember: members.includes(node.nodeId),
+        votes: met.has(node.nodeId) ? 1 : undefined,
+      }));
+    const view = buildClusterView({
+      ...emptyEvaluation,
+      changes: [],
+      state: { ...healthy, config: settings, ringSequence, known: { ...healthy.known, members } },
+      quorum: { ...whole, nodes, observedSeconds: seconds },
+      now: at(seconds * 1_000),
+      externalLabels: {},
+      splitBrainSides: undefined,
+      peersAfterReset: noPeersAfterReset,
+    });
+    apart = updatePeriodsApart(apart, view ?? assert.fail(), emptyMessageLog, seconds * 1_000);
+  }
+  return apart.periods;
+}
+
+function isSplitBesideNode1(peer: readonly PeriodApart[]): boolean {
+  const own = periodsOf([0, 4, [1, 2]], [1, 8, [1]], [60, 8, [1]], [61, 16, [1, 2]]);
+  return findPastSplitBrain([...own, ...peer], working, emptyMessageLog) !== undefined;
+}
+
+test("periods with a common ring between them are no split brain, even if a paused clock makes them overlap", () => {
+  assert.equal(isSplitBesideNode1(periodsOf([0, 4, [1, 2]], [20, 12, [2]], [50, 12, [2]])), true);
+  assert.equal(isSplitBesideNode1(periodsOf([0, 16, [1, 2]], [20, 20, [2]], [50, 20, [2]])), false);
+});
+
+test("a corosync that starts with quorum is a side only if it stays alone for longer than joining takes", () => {
+  assert.equal(isSplitBesideNode1(periodsOf([1, 9, [2]], [8, 9, [2]], [9, 16, [1, 2]])), false);
+  assert.equal(isSplitBesideNode1(periodsOf([1, 9, [2]], [10, 9, [2]], [16, 9, [2]])), true);
+});
+
+test("a period of version 0.9.0, which has no ring sequence, makes no split brain", () => {
+  const period = { members: [2], fromMs: 0, untilMs: 60_000, followsFailure: true, isRestored: false };
+  assert.equal(isSplitBesideNode1([period]), false);
 });
