@@ -256,11 +256,9 @@ function problemDetailSentences(
   switch (kind) {
     case "no-quorum":
       return quorumLossSentences(isAlone ? "It" : self.name, votes, view);
-    case "stuck": {
-      // In its first sync, corosync has declared nothing yet, and the votes that it had at first may be gone.
-      const although = quorum.isQuorumPending ? "" : " although corosync reports quorum";
-      return [`Cluster services on ${self.name} are blocked${although}, and nodes may be reset.`];
-    }
+    case "stuck":
+      // A corosync that is stuck in its first sync has never declared quorum.
+      return [`Cluster services on ${self.name} are blocked even if corosync reports quorum, and nodes may be reset.`];
     case "vanished":
     case "reset":
       return [...(wereWatched ? [`${isAlone ? "It" : "They"} left without a clean stop.`] : []), ...status];

@@ -198,7 +198,7 @@ const examples: Readonly<Record<string, Example>> = {
     route: "nowhere",
     says: /node3 was away for 60 s/,
   },
-  "a node that loses its votes while it is stuck in its first sync does not say that corosync reports quorum": {
+  "a node that is stuck in its first sync does not say that corosync reports quorum": {
     history: historyOf(
       3,
       ["reboot", [1], 60, 150],
@@ -207,7 +207,7 @@ const examples: Readonly<Record<string, Example>> = {
       ["cut", [1], 157, 400],
     ),
     route: "nowhere",
-    says: /Cluster services on node1 are blocked, and/,
+    says: /Cluster services on node1 are blocked even if corosync/,
   },
   "with two_node, no all-clear is sent until the split has ended": {
     history: { ...historyOf(2, ["reset", [1, 2], 60, 90], ["cut", [1], 130, 600]), mode: "two_node" },

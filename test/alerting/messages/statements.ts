@@ -160,11 +160,7 @@ const sentences: readonly Statement[] = [
       countPeriods(scene, (moment) => factsOf(moment, scene.message.sender).corosync === "crashed") >= Number(count),
   },
   {
-    form: String.raw`Cluster services on node(\d+) are blocked although corosync reports quorum, and nodes may be reset`,
-    isTrue: (scene, id) => Number(id) === scene.message.sender && mayHaveQuorum(own(scene)),
-  },
-  {
-    form: String.raw`Cluster services on node(\d+) are blocked, and nodes may be reset`,
+    form: String.raw`Cluster services on node(\d+) are blocked even if corosync reports quorum, and nodes may be reset`,
     isTrue: (scene, id) => Number(id) === scene.message.sender && isStuck(scene),
   },
   {
