@@ -72,7 +72,10 @@ const incidentSchema = v.object({
   isKept: described("Whether some node kept quorum", v.boolean()),
   impact: v.exactOptional(v.picklist(impactCodes)),
   blockedMs: v.exactOptional(
-    described("The longest known time without a token; null if it is still lost", v.nullable(measurementSchema)),
+    described(
+      "The longest known time in which the cluster was blocked; null if the token is still lost",
+      v.nullable(measurementSchema),
+    ),
   ),
   isOngoing: v.exactOptional(v.boolean()),
   headline: v.exactOptional(described("For people", v.string())),

@@ -2,7 +2,14 @@
 import type { StatusDocument } from "../api/status.ts";
 import { isQdeviceConfigured, qdeviceSyncTimeoutMs } from "../state/cmap/qdevice.ts";
 import { significantClockOffsetMs, medianClock } from "../why/clocks/offsets.ts";
-import { type ClusterRecords, type CurrentNodeView, isTwoNode, type NodeId, type NodeRecord } from "../why/records.ts";
+import {
+  type ClusterRecords,
+  type CurrentNodeView,
+  hasLastManStanding,
+  isTwoNode,
+  type NodeId,
+  type NodeRecord,
+} from "../why/records.ts";
 import { fetchExporterStatus, type ReachedExporter } from "./exporter.ts";
 import type { QueryFailure } from "./failure.ts";
 import { fetchPeerJournal } from "./journal-paging.ts";
@@ -76,6 +83,7 @@ export async function fetchClusterJournals(
     nodeIds: answers.map(({ nodeId }) => nodeId),
     records,
     totem: configs.find(({ totem }) => totem)?.totem ?? undefined,
+    hasLastManStanding: configs.some(({ quorum }) => hasLastManStanding(quorum)),
     isTwoNode: configs.some(({ quorum }) => isTwoNode(quorum)),
     hasQdevice: configs.some(({ quorum }) => "quorum.provider" in quorum) ? hasQdevice : undefined,
     syncTimeoutMs: qdeviceSyncTimeoutMs(withQdevice?.quorum),

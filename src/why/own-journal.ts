@@ -18,6 +18,7 @@ import { sortByStart } from "./periods.ts";
 import {
   type ClusterRecords,
   type CurrentNodeView,
+  hasLastManStanding,
   isTwoNode,
   type NodeJournal,
   type NodeNameLookup,
@@ -122,6 +123,7 @@ function localAnalysisInput(state: State, events: NodeJournal, limit: number): L
     nowMs: now.realtimeMs,
     hasQdevice: config && clusterHasQdevice(state),
     syncTimeoutMs: qdeviceSyncTimeoutMs(config?.quorum),
+    hasLastManStanding: hasLastManStanding(config?.quorum ?? {}),
     isTwoNode: isTwoNode(config?.quorum ?? {}),
   };
   const self = { nodeId: ownId, name: "This node" };

@@ -15,6 +15,7 @@ export interface ClusterRecords {
   /** The current settings, used if no journal has any. */
   readonly totem: TotemSettings | undefined;
   readonly isTwoNode: boolean;
+  readonly hasLastManStanding?: boolean;
   /** Whether a quorum device is configured now. undefined if no exporter knows the configuration. */
   readonly hasQdevice?: boolean | undefined;
   /** How long corosync waits for the quorum device. */
@@ -60,4 +61,9 @@ export type NodeNameLookup = (nodeId: NodeId) => string;
  */
 export function isTwoNode(quorum: CmapValues): boolean {
   return quorum["runtime.votequorum.two_node"] === 1;
+}
+
+/** @param quorum votequorum's keys in cmap */
+export function hasLastManStanding(quorum: CmapValues): boolean {
+  return quorum["quorum.last_man_standing"] === 1;
 }

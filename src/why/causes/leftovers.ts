@@ -78,10 +78,7 @@ function stallsWithLinkFailures(known: KnownFaults): readonly Fault[] {
   return groupUnexplainedPeriods(timeline.stalls.all, faultBehindStall, known).flatMap((stalls) => {
     const failures = linkFailuresDuring(stalls, known);
     if (failures.length === 0) return [];
-    const isCutOff = failures.some(({ nodes, startMs }) => {
-      const links = timeline.linksOf(nodes).at(startMs);
-      return "downMs" in links && links.downMs < latestEndMs(stalls) + CROSS_NODE_SKEW_MS;
-    });
+    const isCutOff = failures.some((failure) => leavesNoLink(failure, stalls, timeline));
     const extent: FaultExtent = {
       ...linkExtent(failures),
       startMs: earliestStartMs([...stalls, ...failures]),
@@ -256,9 +253,22 @@ function countStalls(stalls: Group<TokenStall>): number {
 /** The link failures that no fault explains, and that began while the token was away or were read just afterwards. */
 function linkFailuresDuring(stalls: Group<TokenStall>, known: KnownFaults): readonly LinkFailure[] {
   const fromMs = stalls[0].startMs - CROSS_NODE_SKEW_MS;
+  const untilMs = latestEndMs(stalls) + CROSS_NODE_SKEW_MS;
+  // A link that flaps is one failure, but each episode that leaves no link interrupts the ring anew.
+  const laterInterruptions = ({ link, episodes }: LinkFailure) =>
+    episodes
+      .filter((each) => each.startMs >= fromMs && each.startMs <= untilMs && leavesNoLink(each, stalls, known.timeline))
+      .map((episode): LinkFailure => ({ ...episode, link, episodes: [episode] }));
   return known.timeline.linkFailures
-    .during(fromMs, latestEndMs(stalls) + CROSS_NODE_SKEW_MS)
-    .filter((failure) => failure.startMs >= fromMs && !faultBehindLinkFailure(failure, known));
+    .during(fromMs, untilMs)
+    .flatMap((failure) => (failure.startMs >= fromMs ? failure : laterInterruptions(failure)))
+    .filter((failure) => !faultBehindLinkFailure(failure, known));
+}
+
+/** Whether the two nodes of a failed link had lost all their links by the end of the stalls. */
+function leavesNoLink({ nodes, startMs }: Period, stalls: Group<TokenStall>, { linksOf }: Timeline): boolean {
+  const links = linksOf(nodes).at(startMs);
+  return "downMs" in links && links.downMs < latestEndMs(stalls) + CROSS_NODE_SKEW_MS;
 }
 
 function linkExtent(failures: readonly LinkFailure[]): FaultExtent {

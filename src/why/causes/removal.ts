@@ -31,12 +31,14 @@ export function recordedRemovals(extent: FaultExtent, { configChanges }: Timelin
  */
 function haveExpectedVotesFallen(
   { nodes, startMs, noticedMs, separations }: FaultExtent,
-  { expectedVotes, quorumLosses, nodeIds }: Timeline,
+  { expectedVotes, quorumLosses, nodeIds, hasLastManStanding }: Timeline,
 ): boolean {
+  const isStillListed = nodes.some((node) => nodeIds.includes(node));
+  // last_man_standing lowers the expected votes whenever a node has left.
+  if (hasLastManStanding && isStillListed) return false;
   const hasDropped = (node: NodeId) => separations.some((each) => wasStartRecordedBy(each, node));
   const wasQuorate = (node: NodeId, atMs: number) => quorumLosses.of(node, atMs - QUORUM_LAG_MS, atMs).length === 0;
-  const wereStoppedForIt =
-    tokenStateBeforeDrops(separations) === "kept" && !nodes.some((node) => nodeIds.includes(node));
+  const wereStoppedForIt = tokenStateBeforeDrops(separations) === "kept" && !isStillListed;
   const delayMs = wereStoppedForIt ? ADMIN_STEP_GAP_MS : RECORDING_LAG_MS;
   return expectedVotes
     .during(startMs - RECORDING_LAG_MS, noticedMs + delayMs)

@@ -145,7 +145,10 @@ function classifyAsSeenByPeers(departure: NodeDeparture, timeline: Timeline): De
   // If the token was not recorded, a clean stop is recognized by the order: the node is dropped before its links go down.
   if (departure.token === "unknown" && states.every((state) => state === "down-later")) return "clean-stop";
   const stayedUp = states.every((state) => state === "up") && !hasLinkFailedInStall(departure, timeline);
-  return stayedUp ? "links-up" : "unreachable";
+  // The links cannot be read for as long as corosync waits for the quorum device.
+  const mayBeUnread =
+    timeline.syncTimeoutMs !== undefined && timeline.nowMs < departure.droppedMs + timeline.qdeviceWaitMs;
+  return stayedUp && !mayBeUnread ? "links-up" : "unreachable";
 }
 
 /** Whether a link to the node failed while the token was lost. In a long stall it can be up again before the drop. */

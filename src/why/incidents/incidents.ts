@@ -16,7 +16,7 @@ import type { ClusterRecords, NodeId } from "../records.ts";
 import { buildTimeline } from "../timeline/build.ts";
 import { undatedPausesIn } from "../timeline/lookups.ts";
 import type { Timeline } from "../timeline/timeline.ts";
-import { CROSS_NODE_SKEW_MS } from "../tolerances.ts";
+import { CROSS_NODE_SKEW_MS, QUORUM_LAG_MS } from "../tolerances.ts";
 import { type FaultEffects, indexEffectsByFault } from "./effects.ts";
 import { type Impact, wasQuorumKept, worstImpact } from "./impact.ts";
 
@@ -34,8 +34,10 @@ export interface Incident {
   readonly maxLostMs: number;
   /** Whether some node is known to have kept quorum. */
   readonly isKept: boolean;
-  /** The longest known time without a token. Infinity if it is still lost. */
+  /** The longest known time in which corosync delivered no messages. Infinity if the token is still lost. */
   readonly blockedMs: number;
+  /** Whether a wait for the quorum device may have added to that. No event marks the end of a sync. */
+  readonly mayBeBlockedLonger: boolean;
 }
 
 /** Faults that begin less than this apart are one incident. */
@@ -92,9 +94,27 @@ function createIncident(faults: Group<Fault>, effects: FaultEffects, timeline: T
     isKept,
     blockedMs: Math.max(
       maxOf(stalls, periodLengthMs),
-      maxOf(faults, ({ blockedMs }) => blockedMs),
+      maxOf(faults, (fault) => fault.blockedMs + expiredDeviceWaitMs(fault, timeline)),
     ),
+    mayBeBlockedLonger:
+      timeline.syncTimeoutMs !== undefined && faults.some(({ separations }) => separations.length > 0),
   };
+}
+
+/**
+ * Returns `sync_timeout` if the remaining nodes waited that long for the quorum device, and otherwise 0. It shows in the
+ * loss of the device's vote at just that time after the drop.
+ */
+function expiredDeviceWaitMs(
+  { nodes, noticedMs, blockedMs }: Fault,
+  { syncTimeoutMs, qdeviceLosses }: Timeline,
+): number {
+  if (syncTimeoutMs === undefined || blockedMs === 0) return 0;
+  const expiryMs = noticedMs + syncTimeoutMs;
+  const hasExpired = qdeviceLosses
+    .during(expiryMs - QUORUM_LAG_MS, expiryMs + QUORUM_LAG_MS)
+    .some((loss) => loss.startMs >= expiryMs - QUORUM_LAG_MS && !loss.nodes.some((node) => nodes.includes(node)));
+  return hasExpired ? syncTimeoutMs : 0;
 }
 
 /**

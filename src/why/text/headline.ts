@@ -67,9 +67,9 @@ function separationText(sides: readonly (readonly NodeId[])[], names: (nodes: re
 /**
  * Formats how long the cluster was blocked. For a repeated fault it says "at least", as only the longest stall is known.
  */
-function blockedDurationSuffix({ blockedMs, faults }: Incident): string {
+function blockedDurationSuffix({ blockedMs, mayBeBlockedLonger, faults }: Incident): string {
   const isRepeated = faults.some((fault) => fault.times > 1 || keepsRingUnstable(fault));
-  return durationSuffix(blockedMs, isRepeated ? "at least " : "");
+  return durationSuffix(blockedMs, isRepeated || mayBeBlockedLonger ? "at least " : "");
 }
 
 function durationSuffix(ms: number, qualifier = ""): string {

@@ -1,4 +1,5 @@
 // Builds the timeline: puts the journals on one clock, turns their events into periods, and indexes those.
+import { qdeviceSyncTimeoutMs } from "../../state/cmap/qdevice.ts";
 import { mergeJournals } from "../clocks/merge.ts";
 import type { JournalEntry } from "../clocks/segments.ts";
 import { qdeviceWaitMs } from "../clocks/timers.ts";
@@ -36,7 +37,7 @@ export function buildTimeline(cluster: ClusterRecords): Timeline {
   const stalls = observed.stalls.filter(
     (stall) => !isStallOfFrozenNode(stall, downtimes) && !beginsInUndatedPause({ undatedPauses }, stall),
   );
-  const linksOf = indexLinks(observed.linkLosses, observed.linksEvictedUntil, timersAt);
+  const linksOf = indexLinks(observed.linkLosses, observed.linksEvictedUntil, timersAt, qdeviceWaitMs(cluster));
   return {
     nodeIds: cluster.nodeIds,
     answering: [...cluster.records.keys()],
@@ -46,6 +47,8 @@ export function buildTimeline(cluster: ClusterRecords): Timeline {
     notStarted: [...cluster.records].flatMap(([node, { isNotStarted }]) => (isNotStarted ? node : [])),
     qdeviceWaitMs: qdeviceWaitMs(cluster),
     isTwoNode: cluster.isTwoNode,
+    hasLastManStanding: cluster.hasLastManStanding === true,
+    syncTimeoutMs: cluster.hasQdevice === true ? (cluster.syncTimeoutMs ?? qdeviceSyncTimeoutMs()) : undefined,
     hasNoQdevice: cluster.hasQdevice === false,
     nowMs: cluster.nowMs,
     timersAt,

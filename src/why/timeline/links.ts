@@ -22,7 +22,7 @@ export interface NodePairLinks {
 }
 
 export type LinkState =
-  /** The transport has no link state. */
+  /** The transport has no link state, or the links were not read at that time. */
   | { readonly kind: "unknown" }
   /** No failure is recorded, but a full journal has evicted link events of that time. */
   | { readonly kind: "evicted" }
@@ -58,11 +58,13 @@ type LossesByLink = ReadonlyMap<number, PeriodIndex<LossPeriod>>;
  * Returns a lookup for the state of the links between any two nodes.
  * @param histories the link failures, by link number
  * @param evictedUntil for each node, the time up to which its link events were evicted
+ * @param longestSyncMs for how long a sync can keep the exporter from reading the links
  */
 export function indexLinks(
   histories: ReadonlyMap<number, readonly LossHistory[]>,
   evictedUntil: ReadonlyMap<NodeId, number>,
   timersAt: TotemTimersLookup,
+  longestSyncMs: number,
 ): (pair: readonly NodeId[]) => NodePairLinks {
   const byPair = new Map<string, Map<number, PeriodIndex<LossPeriod>>>();
   for (const [link, ofLink] of histories) {
@@ -82,8 +84,12 @@ export function indexLinks(
         : state;
     return {
       at: (atMs) => unlessEvicted(linkStateAt(byLink, atMs, timersAt(atMs)), atMs),
-      beforeDrop: (dropMs, token) =>
-        unlessEvicted(linkStateBeforeDrop(byLink, dropMs, token, timersAt(dropMs)), dropMs),
+      beforeDrop(dropMs, token) {
+        const timers = timersAt(dropMs);
+        const state = unlessEvicted(linkStateBeforeDrop(byLink, dropMs, token, timers), dropMs);
+        const isUnread = state.kind === "up" && wereDownAtNextReading(byLink, dropMs, longestSyncMs, timers);
+        return isUnread ? { kind: "unknown" } : state;
+      },
     };
   };
 }
@@ -105,6 +111,22 @@ export function estimateLinkFailureTime(
       : [runningSinceMs, runningSinceMs + knetLinkStartupMs(timers)];
   if (earliestMs === -Infinity) return undefined;
   return { earliestMs, likelyMs: Math.round((earliestMs + latestMs) / 2) };
+}
+
+/** Whether no link was read as up after a drop, because the first reading came only after a long sync. */
+function wereDownAtNextReading(
+  byLink: LossesByLink,
+  dropMs: number,
+  longestSyncMs: number,
+  { links }: TotemTimers,
+): boolean {
+  const wasLastUpBeforeDrop = ({ reports: [report], startMs }: LossPeriod) => (report?.sinceMs ?? startMs) <= dropMs;
+  return links.every((link) =>
+    byLink
+      .get(link)
+      ?.during(dropMs, dropMs + longestSyncMs)
+      .some(wasLastUpBeforeDrop),
+  );
 }
 
 function linkStateAt(byLink: LossesByLink, atMs: number, timers: TotemTimers): LinkState {

@@ -26,6 +26,9 @@ export interface Timeline {
   /** How long a node can keep its old quorum state while it waits for the quorum device. */
   readonly qdeviceWaitMs: number;
   readonly isTwoNode: boolean;
+  readonly hasLastManStanding: boolean;
+  /** For how long a sync waits for the quorum device. undefined unless the cluster is known to have one now. */
+  readonly syncTimeoutMs: number | undefined;
   /** Whether the cluster is known to have no quorum device now. */
   readonly hasNoQdevice: boolean;
   readonly nowMs: number;
