@@ -4,7 +4,7 @@ import { test } from "node:test";
 import { findIncidents } from "../../src/why/incidents/incidents.ts";
 import { mainIncident } from "../../src/why/incidents/selection.ts";
 import { incidentHeadline } from "../../src/why/text/headline.ts";
-import { absence, before, clusterOf, ended, type Lines, type Nodes, shortName, totemOf } from "./journals.ts";
+import { absence, before, clusterOf, ended, type Lines, merged, type Nodes, shortName, totemOf } from "./journals.ts";
 
 function headlineOf(nodes: Nodes, notStarted: readonly number[] = []): string {
   const cluster = clusterOf(nodes, totemOf(3), true);
@@ -57,4 +57,32 @@ test("a cluster is down while no node has started corosync since a reset, howeve
     assert.match(headlineOf(nodes, [1, 2]), /^All nodes are down/);
     assert.doesNotMatch(headlineOf(nodes, [2]), /^All nodes are down/);
   }
+});
+
+test("a node that starts alone with quorum is a side of a split brain only if it does not join in time", () => {
+  const joiningAt = (seconds: number) =>
+    headlineOf({
+      n1: [...together, ...before(150, absence(107, "n2")), [seconds, "node-joined", { nodeName: "n2" }]],
+      n2: [
+        ...resetUntil(200),
+        [202, "observation-started", { since: 100, quorate: true, members: [2] }],
+        [seconds, "node-joined", { nodeName: "n1" }],
+      ],
+    });
+  assert.doesNotMatch(joiningAt(209), /Split brain/);
+  assert.match(joiningAt(230), /^Split brain/);
+});
+
+test("quorum that is forced on both sides is a split brain from 5 seconds on, as in the all-clear", () => {
+  const impactIfForcedAt = (seconds: number) => {
+    const side = (peer: string) =>
+      merged(together, absence(100, peer), [
+        [100, "quorum-lost"],
+        [seconds, "quorum-gained"],
+        [seconds, "expected-votes-changed", { from: 2, to: 1 }],
+      ]);
+    return findIncidents(clusterOf({ n1: side("n2"), n2: side("n1") }, totemOf(3)))[0]?.impact.kind;
+  };
+  assert.equal(impactIfForcedAt(150), "split-brain");
+  assert.equal(impactIfForcedAt(157), "quorum-lost");
 });

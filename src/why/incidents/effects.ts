@@ -1,6 +1,7 @@
 // What the faults did to the cluster: losses of quorum, stalls, split brains, moves of quorum and blackouts.
 import { groupBy } from "../../groups.ts";
 import { SAVE_INTERVAL_MS } from "../../state/quorum/state.ts";
+import { joinAfterStartMs, wasSplitBrain } from "../../state/verdict/past-split-brain.ts";
 import {
   faultBehindDowntime,
   faultBehindQuorumChange,
@@ -8,7 +9,17 @@ import {
   type KnownFaults,
 } from "../causes/consequences.ts";
 import type { Fault } from "../causes/fault.ts";
-import { earliestStartMs, periodLengthMs, maxOf, minOf, nodesOf, type Period, sortByStart } from "../periods.ts";
+import {
+  earliestStartMs,
+  periodLengthMs,
+  maxOf,
+  minOf,
+  nodesOf,
+  type Period,
+  type PeriodIndex,
+  sortByStart,
+  subtractPeriods,
+} from "../periods.ts";
 import type { NodeId } from "../records.ts";
 import { hadQuorum, undatedPausesIn, withoutLaterNodes } from "../timeline/lookups.ts";
 import { wasStartRecorded, wasStartRecordedBy, type LossPeriod } from "../timeline/losses.ts";
@@ -72,14 +83,52 @@ export function indexEffectsByFault(known: KnownFaults): (faults: readonly Fault
 }
 
 function findSplitBrains(timeline: Timeline): readonly SplitBrain[] {
-  // With two_node both sides keep quorum by design. Otherwise a short overlap only means that one side had not noticed
-  // the split yet.
-  const isLongEnough = ({ startMs, endMs }: Period) =>
-    timeline.isTwoNode || Math.min(endMs, timeline.nowMs) - startMs >= timeline.qdeviceWaitMs;
-  return timeline.separations.all
-    .filter((loss) => isLongEnough(loss) && loss.nodes.every((node) => wasStartRecordedBy(loss, node)))
-    .flatMap((loss) => periodsWithBothQuorate(loss, timeline))
-    .filter((split) => isLongEnough(split) && isLongerThanAnyPause(split, timeline));
+  const afterDrops = timeline.separations.all
+    .filter((loss) => loss.nodes.every((node) => wasStartRecordedBy(loss, node)))
+    .flatMap((loss) => periodsWithBothQuorate(loss, timeline));
+  const afterStarts = timeline.contactLosses.all.flatMap((loss) => periodsWithBothQuorateAfterStart(loss, timeline));
+  return [...afterDrops, ...afterStarts].filter(
+    (split) => haveBothSidesWorked(split, timeline) && isLongerThanAnyPause(split, timeline),
+  );
+}
+
+function haveBothSidesWorked({ nodes, startMs, endMs, reset }: SplitBrain, timeline: Timeline): boolean {
+  const { isTwoNode, expectedVotes, qdeviceWaitMs, nowMs } = timeline;
+  const lengthMs = Math.min(endMs, nowMs) - startMs;
+  // The journals do not show a sync, in which a side keeps its old quorum without working. So a short overlap counts only
+  // if there is a reason why both sides have quorum.
+  const isForced = () =>
+    nodes.some(
+      (node) =>
+        expectedVotes.of(node, startMs - QUORUM_LAG_MS, startMs + QUORUM_LAG_MS).length > 0 &&
+        timeline.quorumLosses.of(node, startMs, startMs).length > 0,
+    );
+  if (!isTwoNode && lengthMs < qdeviceWaitMs && !isForced()) return false;
+  // The length is open if it goes on, or if a node was reset at some time after its last record.
+  return endMs === Infinity || reset.length > 0 || wasSplitBrain(lengthMs);
+}
+
+/** A corosync that starts while it is cut off drops nobody, but can have quorum by its settings or by force. */
+function periodsWithBothQuorateAfterStart(loss: LossPeriod, timeline: Timeline): readonly SplitBrain[] {
+  const { nodes, startMs, endMs, foundBy = [] } = loss;
+  if (foundBy.length === 0 || !nodes.every((node) => timeline.recordingStarts.has(node))) return [];
+  const during = <Item extends Period>(index: PeriodIndex<Item>) =>
+    nodes.flatMap((node) => index.of(node, startMs - RECORDING_LAG_MS, endMs));
+  const downtimes = during(timeline.downtimes);
+  const startedMs = minOf(
+    downtimes.filter((each) => !isHangOrPause(each)),
+    (each) => each.endMs,
+  );
+  if (!downtimes.every(hasKnownTime)) return [];
+  const joinMs = joinAfterStartMs(timeline.timersAt(startMs));
+  const outOfService = [
+    ...[...downtimes, ...during(timeline.gaps)].map((each) => ({ ...each, endMs: each.endMs + joinMs })),
+    ...during(timeline.quorumLosses),
+    ...during(timeline.stalls).filter(({ isTokenLost }) => isTokenLost),
+  ];
+  return subtractPeriods({ nodes, startMs: Math.max(startMs, startedMs), endMs }, outOfService)
+    .filter((period) => period.startMs < timeline.nowMs)
+    .map((period) => ({ ...period, reset: [] }));
 }
 
 /**
