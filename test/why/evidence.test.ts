@@ -29,13 +29,13 @@ test("each dropout of a flapping link names its node", () => {
   const dropouts = (...peers: readonly string[]) =>
     merged(
       ...[100, 125, 150].flatMap((at): readonly Lines[] => [
-        [[at + 12, "token-late", { since: at, gapSeconds: 12, timeoutSeconds: 16, count: 1 }]],
+        [[at + 12, "token-late", { since: at, gapSeconds: 12, tokenTimeoutSeconds: 16, count: 1 }]],
         peers.map((nodeName) => [at + 3, "link-down", { nodeName, link: 0 }]),
         peers.map((nodeName) => [at + 13, "link-up", { nodeName, link: 0 }]),
       ]),
     );
   const nodes = { n1: dropouts("n3"), n2: dropouts("n3"), n3: dropouts("n1", "n2") };
-  assert.deepEqual(explain(nodes, { totem: totemOf(16) }).faults, ["interrupted: n3 3x"]);
+  assert.deepEqual(explain(nodes, { totem: totemOf(16) }).faults, Array(3).fill("interrupted: n3"));
 });
 
 test("the blocked time includes a wait for the quorum device that ran out, and is otherwise a lower bound", () => {

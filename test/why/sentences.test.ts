@@ -116,6 +116,7 @@ test("the headline describes each kind of impact, omits a duration of zero, and 
         maxLostMs: 9000,
         isKept: false,
         blockedMs: 0,
+        mayBeBlockedLonger: false,
         ...more,
       },
       shortName,

@@ -4,7 +4,18 @@ import { test } from "node:test";
 import { findIncidents } from "../../src/why/incidents/incidents.ts";
 import { mainIncident } from "../../src/why/incidents/selection.ts";
 import { incidentHeadline } from "../../src/why/text/headline.ts";
-import { absence, before, clusterOf, ended, type Lines, merged, type Nodes, shortName, totemOf } from "./journals.ts";
+import {
+  absence,
+  before,
+  clusterOf,
+  cutOff,
+  ended,
+  type Lines,
+  merged,
+  type Nodes,
+  shortName,
+  totemOf,
+} from "./journals.ts";
 
 function headlineOf(nodes: Nodes, notStarted: readonly number[] = []): string {
   const cluster = clusterOf(nodes, totemOf(3), true);
@@ -85,4 +96,17 @@ test("quorum that is forced on both sides is a split brain from 5 seconds on, as
   };
   assert.equal(impactIfForcedAt(150), "split-brain");
   assert.equal(impactIfForcedAt(157), "quorum-lost");
+});
+
+test("a node that was restarted twice is no side in between, although the end of its quorum loss is not recorded", () => {
+  const restart = (seconds: number, quorate: boolean, members: readonly number[]): Lines => [
+    [seconds, "corosync-lost", ended],
+    [seconds + 2, "corosync-back"],
+    [seconds + 2, "observation-started", { since: seconds, quorate, members }],
+  ];
+  const headline = headlineOf({
+    n1: [...together, ...before(150, absence(100, "n2")), [401, "node-joined", { nodeName: "n2" }]],
+    n2: merged(together, before(150, cutOff(100, "n1")), restart(200, false, [2]), restart(400, true, [1, 2])),
+  });
+  assert.doesNotMatch(headline, /Split brain/);
 });

@@ -11,6 +11,7 @@ import {
 import type { Fault } from "../causes/fault.ts";
 import {
   earliestStartMs,
+  latestEndMs,
   periodLengthMs,
   maxOf,
   minOf,
@@ -128,7 +129,13 @@ function periodsWithBothQuorateAfterStart(loss: LossPeriod, timeline: Timeline):
   ];
   return subtractPeriods({ nodes, startMs: Math.max(startMs, startedMs), endMs }, outOfService)
     .filter((period) => period.startMs < timeline.nowMs)
+    .filter((period) => nodes.every((node) => hasRecordedQuorum(node, period.startMs, timeline)))
     .map((period) => ({ ...period, reset: [] }));
+}
+
+/** The end of a quorum loss is only a guess across restarts, so quorum has to be on record since the last gap. */
+function hasRecordedQuorum(node: NodeId, atMs: number, { gaps, quorumSightings }: Timeline): boolean {
+  return quorumSightings.of(node, latestEndMs(gaps.of(node, 0, atMs)), atMs).length > 0;
 }
 
 /**

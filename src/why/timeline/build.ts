@@ -63,6 +63,7 @@ export function buildTimeline(cluster: ClusterRecords): Timeline {
     stalls: indexPeriods(stalls),
     degradations: indexPeriods(observed.degradations),
     quorumLosses: indexPeriods(allLosses(observed.quorumLosses)),
+    quorumSightings: indexPeriods(observed.quorumSightings),
     qdeviceLosses: indexPeriods(allLosses(observed.qdeviceLosses)),
     expectedVotes: indexPeriods(observed.expectedVotes),
     configChanges: indexPeriods(observed.configChanges),

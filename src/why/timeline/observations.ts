@@ -20,6 +20,7 @@ interface Observations {
   readonly expectedVotes: readonly ExpectedVotesChange[];
   readonly configChanges: readonly ConfigChange[];
   readonly qdeviceRemovals: readonly Period[];
+  readonly quorumSightings: readonly Period[];
   readonly splitBrainSightings: readonly Period[];
   readonly contactLosses: readonly LossHistory[];
   readonly quorumLosses: readonly LossHistory[];
@@ -64,6 +65,7 @@ interface JournalScanState {
   readonly expectedVotes: ExpectedVotesChange[];
   readonly configChanges: ConfigChange[];
   readonly qdeviceRemovals: Period[];
+  readonly quorumSightings: Period[];
   readonly splitBrainSightings: Period[];
   readonly linksEvictedUntil: Map<NodeId, number>;
   /** By node: until when any events may be missing from its full journal. */
@@ -109,6 +111,7 @@ export function periodsFromEvents(
     expectedVotes: [],
     configChanges: [],
     qdeviceRemovals: [],
+    quorumSightings: [],
     splitBrainSightings: [],
     linksEvictedUntil: new Map(),
     evictedUntil: new Map(
@@ -155,6 +158,7 @@ export function periodsFromEvents(
     expectedVotes,
     configChanges,
     qdeviceRemovals,
+    quorumSightings: reading.quorumSightings,
     splitBrainSightings: reading.splitBrainSightings,
     linksEvictedUntil: reading.linksEvictedUntil,
     contactLosses: reading.contact.histories(),
@@ -225,6 +229,7 @@ function applyJournalEntry(reading: JournalScanState, entry: JournalEntry): void
       break;
     case "quorum-gained":
       reading.quorum.end(entry);
+      reading.quorumSightings.push(periodEndingAtEntry(entry, atMs));
       break;
     case "qdevice-vote-lost":
       reading.qdevice.begin(entry);
@@ -351,6 +356,7 @@ function handleObservationStarted(
   const node = reading.node(by);
   node.starts.push(atMs);
   reading.quorum.settle(!isQuorate, by);
+  if (isQuorate) reading.quorumSightings.push(periodEndingAtEntry(entry, atMs));
   reading.gaps.push(periodEndingAtEntry(entry, sinceMs));
   delete node.waitingSinceMs;
   for (const peer of reading.peersAt(entry)) {

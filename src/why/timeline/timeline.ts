@@ -53,6 +53,8 @@ export interface Timeline {
   readonly degradations: PeriodIndex<NetworkDegradation>;
 
   readonly quorumLosses: PeriodIndex<LossPeriod>;
+  /** The moments at which a node gained quorum, or had it when the observation started. */
+  readonly quorumSightings: PeriodIndex<Period>;
   readonly qdeviceLosses: PeriodIndex<LossPeriod>;
   readonly expectedVotes: PeriodIndex<ExpectedVotesChange>;
   readonly configChanges: PeriodIndex<ConfigChange>;
