@@ -29,8 +29,8 @@ import { type DueRequest, startDispatcher } from "./dispatcher.ts";
 import { extendFailureStreak, type FailureStreak, hasReceiverRecovered } from "./failure-streak.ts";
 import { createNotifyTransport, type SendOptions, type SendOutcome } from "./notify-transport.ts";
 import type { ConfiguredReceiver, ReceiverDeps, Recorder } from "./receiver.ts";
-import { type PeerReportsFetcher, createSendLock, lastSendDelayMs, staggeredSendDelayMs } from "./send-lock.ts";
-import { type FailedAttempt, turnStartMs } from "./turns.ts";
+import { type PeerReportsFetcher, createSendLock } from "./send-lock.ts";
+import { type FailedAttempt, firstAttemptDelayMs, turnStartMs } from "./turns.ts";
 
 /** A peer's answer is used for this long. If it has held back a message, that message is then tried again. */
 const PEER_ANSWER_TTL_MS = 10_000;
@@ -136,8 +136,7 @@ export function startNotifyReceiver(config: NotifierConfig, deps: NotifyDeps): N
       const deferral = deferrals.get(topic);
       const items: DueTopicRequest[] = [];
       if (message !== undefined) {
-        const goesLast = [...failedAttempts.values()].some(({ hasStandIn }) => hasStandIn);
-        const groupWaitMs = goesLast ? lastSendDelayMs(topic, view) : staggeredSendDelayMs(topic, view);
+        const groupWaitMs = firstAttemptDelayMs(topic, view, [...failedAttempts.values()]);
         const { notBeforeMs, priority, version } = message;
         items.push({ key: topic, topic, view, groupWaitMs, notBeforeMs, version, isQuiet: priority === "quiet" });
       }

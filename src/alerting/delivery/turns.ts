@@ -4,7 +4,7 @@
 import type { MessageTopic } from "../../api/messages.ts";
 import type { DueMessage } from "../messages/due.ts";
 import type { ClusterView } from "../messages/view.ts";
-import { handoverMs } from "./send-lock.ts";
+import { handoverMs, lastSendDelayMs, staggeredSendDelayMs } from "./send-lock.ts";
 
 /** Versions up to 0.9.0 do not wait after their own failure, so a node without one has to start ahead of them. */
 const HEAD_START_MS = 500;
@@ -26,6 +26,18 @@ interface Turn {
   /** How many attempts of all nodes at this message have got no answer. */
   readonly unconfirmedCount: number;
   readonly failed: FailedAttempt | undefined;
+}
+
+/**
+ * How long a new message waits before this node tries to send it. After a plain error, the node keeps its place unless
+ * the message is urgent. That costs the others little time, and only another attempt shows whether the error lasts and
+ * needs a warning.
+ */
+export function firstAttemptDelayMs(topic: MessageTopic, view: ClusterView, failed: readonly FailedAttempt[]): number {
+  const goesLast = failed.some(
+    ({ hasStandIn, unconfirmedCount }) => hasStandIn && (topic === "outage" || unconfirmedCount > 0),
+  );
+  return goesLast ? lastSendDelayMs(topic, view) : staggeredSendDelayMs(topic, view);
 }
 
 /** The earliest time at which this node may try to send the message. */
