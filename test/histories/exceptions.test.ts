@@ -4,6 +4,7 @@ import { test } from "node:test";
 import {
   dropAfterHangMs,
   hasExpired,
+  isBehindHangingPage,
   isDownAfterMistakenReset,
   isFiredByClock,
   isForgotten,
@@ -210,4 +211,12 @@ test("the judge lets an absence begin late only if another corosync hung before 
   );
   assert.equal(dropAfterHangMs(recording, 2, 3, 61_000), 70_600);
   assert.equal(dropAfterHangMs(recording, 2, 3, 300_000), 300_000);
+});
+
+test("the judge lets a page wait for another node's only on the phone, and only while that request hangs", () => {
+  const phone = { name: "phone", kind: "phone", words: [], lost: [pageOf(1, 17)] } as const;
+  assert.ok(isBehindHangingPage(phone, 2, 24_000));
+  assert.ok(!isBehindHangingPage(phone, 1, 24_000));
+  assert.ok(!isBehindHangingPage(phone, 2, 30_000));
+  assert.ok(!isBehindHangingPage({ ...phone, kind: "webhook" }, 2, 24_000));
 });

@@ -68,6 +68,12 @@ export function isWaitingForReceiver({ holdups }: Recording, { name }: Told, nod
   });
 }
 
+/** One node at a time sends urgent messages, and the others cannot tell a request that hangs from a slow receiver. */
+export function isBehindHangingPage({ kind, lost }: Told, nodeId: number, ms: number): boolean {
+  const isUnderWay = (word: Word) => word.ms <= ms && ms <= word.ms + REQUEST_TIMEOUT_MS;
+  return kind === "phone" && lost.some((word) => word.isCritical && word.sender !== nodeId && isUnderWay(word));
+}
+
 /** A resolved alert from a node whose clock is ahead ends in Alertmanager's future, so it fires until then. */
 export function isFiredByClock(recording: Recording, { kind }: Told, { sender, ms }: Word): boolean {
   return (

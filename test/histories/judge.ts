@@ -1,6 +1,7 @@
 // The rules that hold in every history. It imports nothing from src/: its figures are those of the manual.
 import {
   hasExpired,
+  isBehindHangingPage,
   isDownAfterMistakenReset,
   isFiredByClock,
   isForgotten,
@@ -251,15 +252,16 @@ function latePages(recording: Recording, receiver: Told): readonly string[] {
   );
 }
 
-/** A node may take longer only if another one has paged the phone since this one last worked. */
-function pageDueMs({ kind, words, lost }: Told, nodeId: number, { workedMs, lostMs }: Loss): number {
+/** A node may take longer only if another one has paged the phone since this one last worked, or is still trying to. */
+function pageDueMs(receiver: Told, nodeId: number, { workedMs, lostMs }: Loss): number {
+  const { kind, words, lost } = receiver;
   const dueMs = lostMs + URGENT_WITHIN_MS[kind];
   const isReportedByOthers =
     kind === "phone" &&
     [...words, ...lost].some(
       (word) => isPage(word) && word.sender !== nodeId && word.ms >= workedMs && word.ms <= dueMs,
     );
-  return isReportedByOthers ? lostMs + SAME_OUTAGE_WITHIN_MS : dueMs;
+  return isReportedByOthers || isBehindHangingPage(receiver, nodeId, lostMs) ? lostMs + SAME_OUTAGE_WITHIN_MS : dueMs;
 }
 
 function falsePages(recording: Recording, receiver: Told): readonly string[] {

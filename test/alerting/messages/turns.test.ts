@@ -48,3 +48,14 @@ test("a node that is alone goes on trying", async () => {
   const senders = await sendersOf(isUrgent, 3, ["requests hang", [1], 5, 100], ["reset", [2, 3], 10, 300]);
   assert.deepEqual(senders, { lost: [1, 1, 1], arrived: [1] });
 });
+
+test("a node that loses quorum while another's urgent message hangs sends next", async () => {
+  const senders = await sendersOf(
+    isUrgent,
+    5,
+    ["requests hang", [1], 5, 300],
+    ["cut", [1], 10, 200],
+    ["cut", [2], 17, 200],
+  );
+  assert.deepEqual(senders, { lost: [1], arrived: [2] });
+});
