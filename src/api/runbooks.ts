@@ -137,7 +137,9 @@ function codesOf({ quorum, downReason = "error", findings }: StatusDocument): re
 
 /** Every node without quorum reports wait_for_all. That is the cause only if it has the votes, and no other node works. */
 function isMajorityWaiting(statuses: readonly StatusDocument[]): boolean {
-  const hasVotes = ({ quorum }: StatusDocument) => quorum !== null && quorum.totalVotes >= quorum.quorumVotes;
+  // While a node waits, its quorumVotes are all expected votes, so they do not say what would be enough otherwise.
+  const hasVotes = ({ quorum }: StatusDocument) =>
+    quorum !== null && (quorum.flags.includes("two_node") || 2 * quorum.totalVotes > quorum.expectedVotes);
   return (
     !statuses.some(({ quorum }) => quorum?.quorate) &&
     statuses.some((status) => hasVotes(status) && hasFinding(status, "waiting-for-all"))

@@ -93,8 +93,10 @@ test("a cluster without any corosync is led to its start, also while a receiver 
 
 test("wait_for_all chooses the runbook only if it is all that keeps the cluster from quorum", () => {
   const waiting = (members: readonly number[]) =>
-    withFindings(withQuorum(seenBy(5, members), { quorate: false }), "no-quorum", "waiting-for-all");
+    withFindings(withQuorum(seenBy(5, members), { quorate: false, quorumVotes: 5 }), "no-quorum", "waiting-for-all");
   assert.match(runbookFor([waiting([3, 4, 5])]) ?? "", /^CorosyncClusterDown\.md#a-majority-is-connected/);
+  const oneOfTwo = withQuorum(seenBy(5, [5]), { flags: ["two_node", "wait_for_all"], quorumVotes: 2 });
+  assert.match(runbookFor([withFindings(oneOfTwo, "no-quorum", "waiting-for-all")]) ?? "", /#a-majority-is-connected/);
   assert.equal(runbookFor([waiting([5])], ["waiting-for-all"]), "CorosyncQuorumLost.md");
   assert.equal(runbookFor([waiting([3, 4, 5]), quorate]), "CorosyncQuorumLost.md");
 });
