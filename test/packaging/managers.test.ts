@@ -16,6 +16,9 @@ import { scrapeShows } from "./scrape.ts";
 const RELEASE = "14de2238";
 const RELEASE_FOLDER = `build/releases/${RELEASE}`;
 
+/** The unit lets systemctl wait only 10 s for a start, which a busy host can exceed. The tests wait for a scrape. */
+const RESTART = "systemctl stop votequorum-exporter; systemctl start --no-block votequorum-exporter";
+
 const { version } = JSON.parse(readFileSync("package.json", "utf8")) as { readonly version: string };
 
 await buildPackages();
@@ -35,16 +38,14 @@ test("rpm installs the package, whose service serves a scrape and takes flags fr
   await using cluster = await startCluster({ nodes: 3, start: false });
   const debian = await bootFirstNode(cluster);
   await debian.upload("build/packages/*.rpm", "/tmp/new.rpm");
-  await debian.run("rpm --install --nodeps /tmp/new.rpm; systemctl enable --now votequorum-exporter");
+  await debian.run("rpm --install --nodeps /tmp/new.rpm; systemctl enable --now --no-block votequorum-exporter");
   await scrapeShows(cluster.node(1), { quorate: true, losses: 0 });
   const mode = await debian.run("stat --format='%U:%G %a' /etc/votequorum-exporter/config.yml");
   assert.equal(mode, "root:votequorum-exporter 640\n");
 
   for (const folder of ["default", "sysconfig"]) {
-    const metrics = await debian.run(`
-      echo 'ARGS="--web.telemetry-path=/${folder}"' >/etc/${folder}/votequorum-exporter
-      systemctl restart votequorum-exporter
-      wget --retry-connrefused -qO - http://localhost:10064/${folder}`);
+    await debian.run(`echo 'ARGS="--web.telemetry-path=/${folder}"' >/etc/${folder}/votequorum-exporter; ${RESTART}`);
+    const metrics = await until(`it serves /${folder}`, () => debian.run(`wget -qO - localhost:10064/${folder}`));
     assert.match(metrics, /^votequorum_up\b/m);
   }
 
@@ -72,7 +73,7 @@ for (const { suffix, install, flagsFile } of managers) {
     await debian.run(`
       ${install} /tmp/old.${suffix}
       echo 'ARGS="--alertmanager.url=${url}"' >${flagsFile}
-      systemctl restart votequorum-exporter`);
+      ${RESTART}`);
     await scrapeShows(node, { quorate: true, losses: 0 });
     await node.cut();
     const page = await until("a page", async () => (await quorumAlerts(url))[0]);
