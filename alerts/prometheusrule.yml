@@ -609,24 +609,6 @@ spec:
             summary: A cluster node is not monitored.
             description: Node {{ $labels.node_name }} of cluster {{ $labels.cluster_name }} is running, but there is no data from its exporter. A quorum loss there may go unnoticed.
             runbook_url: https://github.com/votequorum-exporter/votequorum-exporter/blob/main/docs/runbooks/VotequorumExporterDown.md
-        - record: instance:votequorum_never_scraped:group
-          expr: |
-            group by (job, instance) (up{job="votequorum"} == 0 or up{instance=~".+:10064"} == 0)
-            unless on (job, instance) (instance:votequorum_cluster:last or instance:corosync_qnetd_cluster:last)
-            unless on (job) instance:votequorum_relabelled:timestamp_seconds
-        - alert: VotequorumTargetsNeverScraped
-          expr: count by (job) (instance:votequorum_never_scraped:group)
-          for: 10m
-          labels:
-            severity: warning
-          annotations:
-            summary: Prometheus has never reached some exporters.
-            description: |-
-              Prometheus cannot scrape {{ $value }} of the targets of job {{ $labels.job }}, and does not know their cluster
-              {{- range $index, $target := query (printf "instance:votequorum_never_scraped:group{job=%q}" $labels.job) | sortByLabel "instance" }}
-                {{- if eq $index 0 }}: {{ .Labels.instance }}{{ else if lt $index 10 }}, {{ .Labels.instance }}{{ else if eq $index 10 }} and more{{ end }}
-              {{- end }}. A cluster of which no node is scraped can die without a page. Prometheus' Targets page shows the error.
-            runbook_url: https://github.com/votequorum-exporter/votequorum-exporter/blob/main/docs/runbooks/VotequorumTargetsNeverScraped.md
         - alert: VotequorumClusterUnknown
           expr: |
             max by (instance) (
@@ -721,6 +703,27 @@ spec:
             summary: A certificate of an exporter needs to be renewed.
             description: The {{ $labels.certificate }} on node {{ $labels.node_name }} of cluster {{ $labels.cluster_name }} expires within two weeks, or has expired.
             runbook_url: https://github.com/votequorum-exporter/votequorum-exporter/blob/main/docs/runbooks/VotequorumCertificateExpiring.md
+    - name: votequorum-never-scraped
+      interval: 30s
+      rules:
+        - record: instance:votequorum_never_scraped:group
+          expr: |
+            group by (job, instance) (up{job="votequorum"} == 0 or up{job!="votequorum", instance=~".+:10064"} == 0)
+            unless on (job, instance) (instance:votequorum_cluster:last or instance:corosync_qnetd_cluster:last)
+            unless on (job) instance:votequorum_relabelled:timestamp_seconds
+        - alert: VotequorumTargetsNeverScraped
+          expr: count by (job) (instance:votequorum_never_scraped:group)
+          for: 10m
+          labels:
+            severity: warning
+          annotations:
+            summary: Prometheus has never reached some exporters.
+            description: |-
+              Prometheus cannot scrape {{ $value }} of the targets of job {{ $labels.job }}, and does not know their cluster
+              {{- range $index, $target := query (printf "instance:votequorum_never_scraped:group{job=%q}" $labels.job) | sortByLabel "instance" }}
+                {{- if eq $index 0 }}: {{ .Labels.instance }}{{ else if lt $index 10 }}, {{ .Labels.instance }}{{ else if eq $index 10 }} and more{{ end }}
+              {{- end }}. A cluster of which no node is scraped can die without a page. Prometheus' Targets page shows the error.
+            runbook_url: https://github.com/votequorum-exporter/votequorum-exporter/blob/main/docs/runbooks/VotequorumTargetsNeverScraped.md
     - name: corosync-states
       interval: 30s
       rules:

@@ -751,29 +751,6 @@ groups:
           description: "Node {{ $labels.node_name }} of cluster {{ $labels.cluster_name }} is running, but there is no data from its exporter. A quorum loss there may go unnoticed."
           runbook_url: https://github.com/votequorum-exporter/votequorum-exporter/blob/main/docs/runbooks/VotequorumExporterDown.md
 
-      # The rules learn the cluster of a target at its first good scrape. Until then, only the port or the job name of the
-      # manual says that a target is ours. A job whose series get another `instance` than `up` is left out, because there a
-      # node that died looks the same. So is the host of a quorum device, which has CorosyncQnetdDown.
-      - record: instance:votequorum_never_scraped:group
-        expr: |
-          group by (job, instance) (up{job="votequorum"} == 0 or up{instance=~".+:10064"} == 0)
-          unless on (job, instance) (instance:votequorum_cluster:last or instance:corosync_qnetd_cluster:last)
-          unless on (job) instance:votequorum_relabelled:timestamp_seconds
-
-      # The text has to be whole without the list, because `query` returns nothing in Grafana-managed alerting.
-      - alert: VotequorumTargetsNeverScraped
-        expr: count by (job) (instance:votequorum_never_scraped:group)
-        for: 10m
-        labels: { severity: warning }
-        annotations:
-          summary: Prometheus has never reached some exporters.
-          description: |-
-            Prometheus cannot scrape {{ $value }} of the targets of job {{ $labels.job }}, and does not know their cluster
-            {{- range $index, $target := query (printf "instance:votequorum_never_scraped:group{job=%q}" $labels.job) | sortByLabel "instance" }}
-              {{- if eq $index 0 }}: {{ .Labels.instance }}{{ else if lt $index 10 }}, {{ .Labels.instance }}{{ else if eq $index 10 }} and more{{ end }}
-            {{- end }}. A cluster of which no node is scraped can die without a page. Prometheus' Targets page shows the error.
-          runbook_url: https://github.com/votequorum-exporter/votequorum-exporter/blob/main/docs/runbooks/VotequorumTargetsNeverScraped.md
-
       # The other alerts need the name to distinguish clusters.
       - alert: VotequorumClusterUnknown
         expr: |
@@ -873,6 +850,35 @@ groups:
           summary: A certificate of an exporter needs to be renewed.
           description: "The {{ $labels.certificate }} on node {{ $labels.node_name }} of cluster {{ $labels.cluster_name }} expires within two weeks, or has expired."
           runbook_url: https://github.com/votequorum-exporter/votequorum-exporter/blob/main/docs/runbooks/VotequorumCertificateExpiring.md
+
+  # ==== The ticket about targets that were never scraped ==============================================================
+  # After its start, Prometheus writes ALERTS only from the third evaluation of a group. With the interval of the other
+  # tickets, a new setup that reaches no node would show no trace of that for up to 3½ minutes.
+  - name: votequorum-never-scraped
+    interval: 30s
+    rules:
+      # The rules learn the cluster of a target at its first good scrape. Until then, only the port or the job name of the
+      # manual says that a target is ours. A job whose series get another `instance` than `up` is left out, because there a
+      # node that died looks the same. So is the host of a quorum device, which has CorosyncQnetdDown.
+      - record: instance:votequorum_never_scraped:group
+        expr: |
+          group by (job, instance) (up{job="votequorum"} == 0 or up{job!="votequorum", instance=~".+:10064"} == 0)
+          unless on (job, instance) (instance:votequorum_cluster:last or instance:corosync_qnetd_cluster:last)
+          unless on (job) instance:votequorum_relabelled:timestamp_seconds
+
+      # The text has to be whole without the list, because `query` returns nothing in Grafana-managed alerting.
+      - alert: VotequorumTargetsNeverScraped
+        expr: count by (job) (instance:votequorum_never_scraped:group)
+        for: 10m
+        labels: { severity: warning }
+        annotations:
+          summary: Prometheus has never reached some exporters.
+          description: |-
+            Prometheus cannot scrape {{ $value }} of the targets of job {{ $labels.job }}, and does not know their cluster
+            {{- range $index, $target := query (printf "instance:votequorum_never_scraped:group{job=%q}" $labels.job) | sortByLabel "instance" }}
+              {{- if eq $index 0 }}: {{ .Labels.instance }}{{ else if lt $index 10 }}, {{ .Labels.instance }}{{ else if eq $index 10 }} and more{{ end }}
+            {{- end }}. A cluster of which no node is scraped can die without a page. Prometheus' Targets page shows the error.
+          runbook_url: https://github.com/votequorum-exporter/votequorum-exporter/blob/main/docs/runbooks/VotequorumTargetsNeverScraped.md
 
   # ==== States for the dashboards =====================================================================================
   - name: corosync-states

@@ -73,7 +73,7 @@ test(
       return written(`selected-${basename(file)}`, v.parse(v.looseObject({}), parse(text)));
     });
     for (const { expr } of files.flatMap(groupsIn).flatMap(({ rules }) => rules)) {
-      assert.doesNotMatch(expr, /\bup\b(?!\{(?:job|instance)=)/);
+      assert.doesNotMatch(expr, /\bup\b(?!\{job)/);
     }
     play(
       [
