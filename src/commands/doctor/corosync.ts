@@ -9,6 +9,7 @@ import { parseCorosyncConf } from "./corosync-conf.ts";
 import type { HostAccess } from "./host.ts";
 import { readOnlyProxmoxConfFailure } from "./proxmox.ts";
 
+const COROSYNC_PID_FILE = "/run/corosync.pid";
 const MIB = 1024 * 1024;
 /** libqb creates three ring buffers of just over 1 MiB for each connection. */
 const SHM_BYTES_PER_CONNECTION = 3.1 * MIB;
@@ -83,6 +84,9 @@ export async function checkCorosyncRestart(
   const nameInFile = parseCorosyncConf(file.text).clusterName ?? clusterName;
   // In a container, a file with another cluster name may not belong to the monitored corosync.
   if (file.state !== "read" || nameInFile !== clusterName) return [];
+  // The test adds a line to corosync's log, so it is left out for the file with which corosync has started.
+  const changed = await host.run("find", ["-L", COROSYNC_CONF, "-cnewer", COROSYNC_PID_FILE]);
+  if (changed.state === "succeeded" && changed.output === "") return [];
   const result = await host.run("corosync", ["-t"]);
   // Only root can open the key and the log file, so that error says nothing about the configuration.
   if (result.state !== "failed" || result.error.includes("Permission denied")) return [];

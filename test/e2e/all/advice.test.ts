@@ -44,6 +44,7 @@ test("doctor finds a file with which the running corosync could not start again,
   const identity = () =>
     node.run("cat /run/corosync.pid; ls -i /dev/shm/*blackbox*; corosync-quorumtool -s | grep Ring");
   const before = await identity();
+  await node.run("touch /etc/corosync/corosync.conf");
   await says(node, "doctor", /^(?!.*FAIL).*corosync answers: quorate/);
   assert.doesNotMatch((await runCommand(node, ["doctor"], { wrapper: asUser(65_534) })).stdout, /start again/);
   await node.run("echo 'totem {' >>/etc/corosync/corosync.conf");
