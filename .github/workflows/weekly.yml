@@ -29,9 +29,9 @@ jobs:
       fail-fast: false
       matrix:
         file:
-          - test/histories/histories.test.ts
-          - test/histories/one-verdict.test.ts
-          - test/alerting/messages/histories.test.ts
+          - test/histories/histories.thorough.test.ts
+          - test/histories/one-verdict.thorough.test.ts
+          - test/alerting/messages/histories.thorough.test.ts
     runs-on: ubuntu-latest
     timeout-minutes: 60
     steps:

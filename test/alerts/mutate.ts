@@ -8,9 +8,13 @@ import { removalsOf } from "./clauses.ts";
 import { WITH_PUSH_RULES } from "./promtool.ts";
 import { groupsIn, type Rule } from "./shipped.ts";
 
-const TESTS = ["restarts", "split-brain", "pages", "setups", "failed-scrapes"].map(
-  (name) => `test/alerts/${name}.test.ts`,
-);
+const TESTS = [
+  "test/alerts/restarts.thorough.test.ts",
+  "test/alerts/split-brain.thorough.test.ts",
+  "test/alerts/pages.thorough.test.ts",
+  "test/alerts/setups.thorough.test.ts",
+  "test/alerts/failed-scrapes.test.ts",
+];
 
 const files = WITH_PUSH_RULES.map((path) => ({ path, groups: groupsIn(path) }));
 const allRules = files.flatMap(({ groups }) => groups).flatMap(({ rules }) => rules);

@@ -1,5 +1,5 @@
 # For each alert: what fires it, and beside it what looks alike and must not.
-# `npm test -- test/alerts/rules.test.ts` puts the address before each runbook_url, and runs this file in promtool.
+# `npm test -- test/alerts/rules.thorough.test.ts` puts the address before each runbook_url, and runs this file in promtool.
 rule_files: [../../alerts/votequorum.rules.yml]
 evaluation_interval: 15s
 tests:

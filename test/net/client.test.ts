@@ -1,4 +1,4 @@
-// Limits and failures of the HTTP client. test/config/client/http-client.test.ts covers its settings.
+// Limits and failures of the HTTP client. test/config/client/http-client.thorough.test.ts covers its settings.
 import assert from "node:assert/strict";
 import { once } from "node:events";
 import { createServer, type RequestListener } from "node:http";

@@ -1,7 +1,7 @@
 import assert from "node:assert/strict";
 import { execFileSync } from "node:child_process";
 import { test } from "node:test";
-import { fileNeeds, groupPatterns, hasShortWaits, suites, testFiles, thoroughFiles } from "./selection.ts";
+import { fileNeeds, groupPatterns, hasShortWaits, suites, testFiles } from "./selection.ts";
 
 test("`npm run test:all` runs each test file once, apart from the sanitizers, and so do `npm test` and `npm run test:long` together", () => {
   const found = execFileSync("find", ["test", "-name", "*.test.ts"], { encoding: "utf8" });
@@ -16,12 +16,12 @@ test("`npm run test:all` runs each test file once, apart from the sanitizers, an
 
 test("unit test files get short timeouts, but files with a test that needs a cluster do not", () => {
   assert.ok(hasShortWaits("test/runner/selection.test.ts"));
-  assert.ok(!hasShortWaits("test/corosync/cluster.test.ts"));
-  assert.ok(!hasShortWaits("test/dashboards/dashboards.test.ts"));
+  assert.ok(!hasShortWaits("test/corosync/cluster.thorough.test.ts"));
+  assert.ok(!hasShortWaits("test/dashboards/dashboards.thorough.test.ts"));
 });
 
 test("every pattern and every stage of the runner matches some test file", () => {
-  const patterns = [...Object.values(groupPatterns), ...thoroughFiles, ...fileNeeds.map(({ files }) => files)];
+  const patterns = [...Object.values(groupPatterns), ...fileNeeds.map(({ files }) => files)];
   for (const pattern of patterns) {
     assert.ok(
       testFiles.some((path) => pattern.test(path)),

@@ -11,50 +11,24 @@ export const groupPatterns = {
   slow: /\.(slow|browser)\.test/,
   clusters: /^test\/e2e\//,
   /** These use real disks, sockets and processes, and wait for their timeouts. */
-  realTime: /^test\/(commands\/[^/]+$|journal\/|net\/|runtime\/|service\/(http\/|systemd)|[^/]+$)|-failures\.test/,
+  realTime: /^test\/(commands\/[^/]+$|journal\/|net\/|runtime\/|service\/(http\/|systemd)|[^/]+$)|-failures\./,
   unit: /^test\//,
 } as const;
 
 type Group = keyof typeof groupPatterns;
-
-/**
- * Of the groups `clusters`, `realTime` and `unit`, these files take the most time, on the clock or on the processor.
- * They run in `npm run test:long`, so that `npm test`, which keeps two cores busy, ends within two minutes. The one
- * real cluster that stays is that of paging.test.ts.
- */
-export const thoroughFiles: readonly RegExp[] = [
-  /^test\/e2e\/(?!all\/|paging\.)/,
-  /^test\/(launcher|main)\.test/,
-  /^test\/alerting\/delivery\/(alertmanager-failures|relabelling|send-lock|silence|webhook)\.test/,
-  /^test\/alerting\/messages\/(examples|histories|judge)\.test/,
-  /^test\/alerting\/rules\/saved\.test/,
-  /^test\/alerts\/(findings|pages|restarts|rules|setups|sites|split-brain)\.test/,
-  /^test\/commands\/(commands|ok-to-stop|system-log\/evidence|test-alert)\.test/,
-  /^test\/config\/(client\/http-client|receivers\/receivers-file|web\/web-config)\.test/,
-  /^test\/corosync\/(cluster|versions|watch)\.test/,
-  /^test\/dashboards\/(dashboards|queries|steps)\.test/,
-  /^test\/demo\/stage\.test/,
-  /^test\/histories\//,
-  /^test\/journal\/journal\.test/,
-  /^test\/native\/lifecycle\.test/,
-  /^test\/peers\/peers\.test/,
-  /^test\/service\/(config-source|http\/auth|http\/tls|pages\/status-page|parts\/first-receiver|own-code)\.test/,
-  /^test\/state\/ring\/link-quality\.test/,
-  /^test\/why\/(clocks|command|pacemaker|properties|recorded)\.test/,
-];
 
 /** A file is skipped where the machine lacks the need of a row that matches it. */
 export const fileNeeds: readonly { files: RegExp; need: Need }[] = [
   { need: "lab", files: /^test\/e2e\/(?!loopback|recording)/ },
   { need: "lab", files: /^test\/(lab|packaging)\// },
   { need: "lab", files: /^test\/(commands|corosync)\/cluster\./ },
-  { need: "lab", files: /^test\/alerting\/delivery\/(alertmanager|relabelling|webhook)\.test/ },
+  { need: "lab", files: /^test\/alerting\/delivery\/(alertmanager|relabelling|webhook)\./ },
   { need: "lab", files: /^test\/journal\/size\./ },
   { need: "addon", files: /^test\/native\// },
-  { need: "addon", files: /^test\/corosync\/(cmap|versions|watch)\.test/ },
-  { need: "addon", files: /^test\/(launcher|main)\.test/ },
+  { need: "addon", files: /^test\/corosync\/(cmap|versions|watch)\./ },
+  { need: "addon", files: /^test\/(launcher|main)\./ },
   { need: "prometheus", files: /^test\/e2e\/(all\/|paging)/ },
-  { need: "prometheus", files: /^test\/alerting\/delivery\/(alertmanager|relabelling|webhook)\.test/ },
+  { need: "prometheus", files: /^test\/alerting\/delivery\/(alertmanager|relabelling|webhook)\./ },
   { need: "prometheus", files: /^test\/alerts\/.*\.slow\./ },
   { need: "prometheus", files: /^test\/dashboards\/(queries|steps)\./ },
   { need: "aiosmtpd", files: /^test\/alerting\/delivery\/smtp\./ },
@@ -90,14 +64,20 @@ export const testFiles = readdirSync("test", { recursive: true, encoding: "utf8"
 
 // Those that mostly wait come first, so that the others compute meanwhile.
 const platformFiles = filesOf("clusters", "realTime", "unit");
-const isThorough = (path: string) => thoroughFiles.some((pattern) => pattern.test(path));
+
+/**
+ * Of the groups `clusters`, `realTime` and `unit`, these files take the most time, on the clock or on the processor.
+ * They run in `npm run test:long`, so that `npm test` stays quick. The one real cluster that it keeps is that of
+ * paging.test.ts.
+ */
+const isThorough = (path: string) => path.endsWith(".thorough.test.ts");
 
 const quickStages: readonly Stage[] = [{ files: platformFiles.filter((path) => !isThorough(path)), concurrency: 4 }];
 
 const longStages: readonly Stage[] = [
   { files: platformFiles.filter(isThorough), concurrency: 4 },
   { files: filesOf("slow"), concurrency: 3 },
-  { files: matching(/^test\/(native\/|corosync\/(watch|versions)\.test)/), concurrency: 2, prepare: sanitizers },
+  { files: matching(/^test\/(native\/|corosync\/(watch|versions)\.)/), concurrency: 2, prepare: sanitizers },
   // Apart from the tests that keep the processors busy, because a late token changes what a cluster reports.
   { files: largestFirst(filesOf("longClusters")), concurrency: 3 },
   // Alone, because its rules allow a node only four seconds to boot.
@@ -115,7 +95,7 @@ export const suites: Readonly<Record<string, Suite>> = {
   all: { timeoutMs: 20 * MINUTE_MS, hasChecks: true, stages: [...quickStages, ...longStages] },
   valgrind: {
     timeoutMs: 60 * MINUTE_MS,
-    stages: [{ files: matching(/^test\/native\/lifecycle\.test/), concurrency: 1, prepare: valgrind }],
+    stages: [{ files: matching(/^test\/native\/lifecycle\./), concurrency: 1, prepare: valgrind }],
   },
 };
 

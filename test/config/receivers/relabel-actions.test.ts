@@ -1,4 +1,4 @@
-// Each action of `alert_relabel_configs`, as Prometheus documents it. test/alerting/delivery/relabelling.test.ts
+// Each action of `alert_relabel_configs`, as Prometheus documents it. test/alerting/delivery/relabelling.thorough.test.ts
 // compares with Prometheus itself.
 import assert from "node:assert/strict";
 import { test } from "node:test";

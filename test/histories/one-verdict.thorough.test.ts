@@ -1,5 +1,5 @@
 // At any moment, `status --cluster`, `ok-to-stop`, the metrics and the message that is sent agree with each other.
-// A longer run: HISTORIES=500 SEED=2 node --import tsx --test test/histories/one-verdict.test.ts
+// A longer run: HISTORIES=500 SEED=2 node --import tsx --test test/histories/one-verdict.thorough.test.ts
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import fc from "fast-check";

@@ -1,4 +1,4 @@
-// A longer run: HISTORIES=10000 SEED=2 node --import tsx --test test/histories/histories.test.ts
+// A longer run: HISTORIES=10000 SEED=2 node --import tsx --test test/histories/histories.thorough.test.ts
 import { test } from "node:test";
 import { assertHistories, assertRules } from "./property.ts";
 

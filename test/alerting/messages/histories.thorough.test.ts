@@ -1,4 +1,4 @@
-// A longer run: HISTORIES=2000 SEED=2 node --import tsx --test test/alerting/messages/histories.test.ts
+// A longer run: HISTORIES=2000 SEED=2 node --import tsx --test test/alerting/messages/histories.thorough.test.ts
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import { assertHistories } from "../../histories/property.ts";
