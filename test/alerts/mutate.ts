@@ -13,7 +13,7 @@ const TESTS = [
   "test/alerts/split-brain.thorough.test.ts",
   "test/alerts/pages.thorough.test.ts",
   "test/alerts/setups.thorough.test.ts",
-  "test/alerts/failed-scrapes.test.ts",
+  "test/alerts/failed-scrapes.thorough.test.ts",
 ];
 
 const files = WITH_PUSH_RULES.map((path) => ({ path, groups: groupsIn(path) }));

@@ -1,4 +1,4 @@
-// The table "Two nodes" of docs/alerting/alerts.md, with three nodes beside it. transcripts.test.ts plays these rows in the
+// The table "Two nodes" of docs/alerting/alerts.md, with three nodes beside it. transcripts.thorough.test.ts plays these rows in the
 // simulator, and `npm run incidents` on real daemons. Counts and priorities are those of the table.
 import { CALM, type MessageIncident } from "./rows.ts";
 

@@ -1,6 +1,6 @@
 // Every change of what a person reads shows in the diff of transcripts/. Read that diff as somebody who obeys each message
 // ten minutes late. To renew the files:
-//   UPDATE_GOLDEN=1 node --import tsx --test test/alerting/messages/transcripts.test.ts
+//   UPDATE_GOLDEN=1 node --import tsx --test test/alerting/messages/transcripts.thorough.test.ts
 import assert from "node:assert/strict";
 import { readFileSync, writeFileSync } from "node:fs";
 import { test } from "node:test";
