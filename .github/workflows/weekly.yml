@@ -22,15 +22,15 @@ jobs:
       # The optional dependencies count too, because they build what we ship, and an installation with npm has them.
       - run: npm audit --omit=dev
 
-  # test/histories/README.md says how to read a failure, and which ones are known.
+  # test/robustness/histories/README.md says how to read a failure, and which ones are known.
   histories:
     name: ${{ matrix.file }} with SEED=${{ github.run_id }}
     strategy:
       fail-fast: false
       matrix:
         file:
-          - test/histories/histories.thorough.test.ts
-          - test/histories/one-verdict.thorough.test.ts
+          - test/robustness/histories/histories.thorough.test.ts
+          - test/robustness/histories/one-verdict.thorough.test.ts
           - test/alerting/messages/histories.thorough.test.ts
     runs-on: ubuntu-latest
     timeout-minutes: 60

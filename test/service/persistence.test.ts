@@ -12,7 +12,7 @@ import { parseSavedParts } from "../../src/journal/saved-state.ts";
 import { startPersistence } from "../../src/service/persistence.ts";
 import { createStore } from "../../src/state/store.ts";
 import { realDeps } from "../alerting/delivery/receivers.ts";
-import { respond } from "../histories/receivers.ts";
+import { respond } from "../robustness/histories/receivers.ts";
 import {
   at,
   cmap,

@@ -5,7 +5,7 @@ import { join } from "node:path";
 import { test, type TestContext } from "node:test";
 import { type Config, readExporterConfig } from "../../src/config/config.ts";
 import { createReloader } from "../../src/service/reload.ts";
-import { startClock } from "../histories/clock.ts";
+import { startClock } from "../robustness/histories/clock.ts";
 import { folderOf } from "./http/serve.ts";
 
 const hook = (host: string) => `webhooks: [{ url: "http://${host}" }]`;

@@ -4,8 +4,8 @@ import { writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { test, type TestContext } from "node:test";
 import { fileURLToPath } from "node:url";
-import { readRecording } from "../chains/recording.ts";
-import { replay, replayIncidents } from "../chains/replay.ts";
+import { readRecording } from "../robustness/chains/recording.ts";
+import { replay, replayIncidents } from "../robustness/chains/replay.ts";
 import { folderOf } from "../service/http/serve.ts";
 
 const pathOf = (file: string) => fileURLToPath(new URL(`recorded/pacemaker/${file}`, import.meta.url));

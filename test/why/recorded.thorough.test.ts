@@ -9,9 +9,9 @@ import { evictExcessEvents } from "../../src/state/history/eviction.ts";
 import type { RecordedEvent } from "../../src/state/quorum/change.ts";
 import { incidentDocument } from "../../src/why/text/document.ts";
 import { findIncidents } from "../../src/why/incidents/incidents.ts";
-import { judge } from "../chains/judge.ts";
-import { readRecording } from "../chains/recording.ts";
-import { replayIncidents } from "../chains/replay.ts";
+import { judge } from "../robustness/chains/judge.ts";
+import { readRecording } from "../robustness/chains/recording.ts";
+import { replayIncidents } from "../robustness/chains/replay.ts";
 import { clusterOf, type Lines, START_MS } from "./journals.ts";
 
 interface Expectation {

@@ -18,7 +18,7 @@ import { folderOf } from "../../service/http/serve.ts";
 import { at, healthy } from "../../state/quorum/events.ts";
 import { firingAlert, realDeps, toAll } from "./receivers.ts";
 import { startRecorder } from "./recorder.ts";
-import { respond } from "../../histories/receivers.ts";
+import { respond } from "../../robustness/histories/receivers.ts";
 
 const message = { title: "shop", body: "ü", priority: "urgent" } as const;
 const alert = firingAlert("CorosyncQuorumLost");

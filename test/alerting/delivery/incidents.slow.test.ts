@@ -1,8 +1,8 @@
 // What a cluster without Prometheus reports, and which of its nodes do.
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { webhookIncidents } from "../../incidents/webhook-incidents.ts";
-import { type ScriptedCluster, startScriptedCluster } from "../../histories/scripted-cluster.ts";
+import { webhookIncidents } from "../../robustness/incidents/webhook-incidents.ts";
+import { type ScriptedCluster, startScriptedCluster } from "../../robustness/histories/scripted-cluster.ts";
 
 const RELEASED = ["CorosyncQuorumLost", "CorosyncMembershipStuck", "CorosyncNodeReset"];
 

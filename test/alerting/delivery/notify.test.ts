@@ -5,10 +5,10 @@ import { startNotifyReceiver } from "../../../src/alerting/delivery/notify.ts";
 import type { ClusterView } from "../../../src/alerting/messages/view.ts";
 import { notifyUrlFormat } from "../../../src/config/receivers/notify-config.ts";
 import type { HttpSender } from "../../../src/net/client.ts";
-import { type Clock, startClock } from "../../histories/clock.ts";
+import { type Clock, startClock } from "../../robustness/histories/clock.ts";
 import { at } from "../../state/quorum/events.ts";
 import { realDeps } from "./receivers.ts";
-import { respond } from "../../histories/receivers.ts";
+import { respond } from "../../robustness/histories/receivers.ts";
 import { lost, working } from "./views.ts";
 
 const LOST = "shop: node1 has lost quorum";

@@ -3,9 +3,9 @@ import assert from "node:assert/strict";
 import type { Pager, PagerDeps } from "../../../src/alerting/delivery/pager.ts";
 import type { ReceiversConfig } from "../../../src/config/receivers/receivers-file.ts";
 import { notifyUrlFormat } from "../../../src/config/receivers/notify-config.ts";
-import { startClock } from "../../histories/clock.ts";
-import type { FaultKind } from "../../histories/history.ts";
-import { createWorld, type Surroundings } from "../../histories/world.ts";
+import { startClock } from "../../robustness/histories/clock.ts";
+import type { FaultKind } from "../../robustness/histories/history.ts";
+import { createWorld, type Surroundings } from "../../robustness/histories/world.ts";
 
 /** Nodes and receivers count from 1. The receivers are the hosts phone, webhook and heartbeat, in this order. */
 export type Faults = Partial<Record<FaultKind, readonly number[]>>;

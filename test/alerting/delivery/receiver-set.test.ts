@@ -5,7 +5,7 @@ import { defaultClient } from "../../../src/config/client/http-client.ts";
 import type { ReceiversConfig } from "../../../src/config/receivers/receivers-file.ts";
 import { mergeReceivers, type EndpointConfig } from "../../../src/config/receivers/endpoint-config.ts";
 import { webhookUrlFormat } from "../../../src/config/receivers/webhook-config.ts";
-import { respond } from "../../histories/receivers.ts";
+import { respond } from "../../robustness/histories/receivers.ts";
 import { type Faults, onlyPhone, type PhoneCluster, startPhoneCluster } from "./phone-cluster.ts";
 
 const SECOND = 1 / 60;

@@ -8,8 +8,8 @@ import { emptyOutbox, enqueueResolvedMessage } from "../../../src/alerting/deliv
 import { currentQuorumState } from "../../../src/state/quorum/current.ts";
 import { at, healthy } from "../../state/quorum/events.ts";
 import { realDeps } from "./receivers.ts";
-import { respond } from "../../histories/receivers.ts";
-import { type ScriptedCluster, startScriptedCluster } from "../../histories/scripted-cluster.ts";
+import { respond } from "../../robustness/histories/receivers.ts";
+import { type ScriptedCluster, startScriptedCluster } from "../../robustness/histories/scripted-cluster.ts";
 
 const FIRING = "node1: firing CorosyncQuorumLost";
 

@@ -9,8 +9,8 @@ import { alertmanagerFromUrl } from "../../../src/config/receivers/receivers-fil
 import { webhookUrlFormat } from "../../../src/config/receivers/webhook-config.ts";
 import { configFindings } from "../../../src/state/health/exporter-findings.ts";
 import { toFindings } from "../../../src/state/health/table.ts";
-import type { FaultKind } from "../../histories/history.ts";
-import { respond } from "../../histories/receivers.ts";
+import type { FaultKind } from "../../robustness/histories/history.ts";
+import { respond } from "../../robustness/histories/receivers.ts";
 import { onlyPhone, type PhoneCluster, startPhoneCluster } from "./phone-cluster.ts";
 import { realDeps } from "./receivers.ts";
 

@@ -1,8 +1,8 @@
 // Histories in which it is easy to say something false, and which a short random run may not contain.
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import type { History } from "../../histories/history.ts";
-import { historyOf, type Row } from "../../histories/rows.ts";
+import type { History } from "../../robustness/histories/history.ts";
+import { historyOf, type Row } from "../../robustness/histories/rows.ts";
 import { judgeMessages } from "./judge.ts";
 import { isAllClear } from "./reading.ts";
 import { playMessages, type Route } from "./simulation.ts";

@@ -1,7 +1,7 @@
 // How often and for how long something has really failed, to compare with the figures in a message.
-import { dropAfterHangMs, isMistakenForReset, SETTLES_MS } from "../../histories/exceptions.ts";
-import { factsOf, modelOf, nodeIdsOf, type Period, periods } from "../../histories/periods.ts";
-import type { Moment, Recording } from "../../histories/recording.ts";
+import { dropAfterHangMs, isMistakenForReset, SETTLES_MS } from "../../robustness/histories/exceptions.ts";
+import { factsOf, modelOf, nodeIdsOf, type Period, periods } from "../../robustness/histories/periods.ts";
+import type { Moment, Recording } from "../../robustness/histories/recording.ts";
 import type { Span, Subject } from "./reading.ts";
 
 export type Failure = "away" | "no quorum" | "no working corosync" | "stuck" | "not vote" | "reset";

@@ -1,8 +1,8 @@
 // A longer run: HISTORIES=2000 SEED=2 node --import tsx --test test/alerting/messages/histories.thorough.test.ts
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { assertHistories } from "../../histories/property.ts";
-import { describeRecording } from "../../histories/recording.ts";
+import { assertHistories } from "../../robustness/histories/property.ts";
+import { describeRecording } from "../../robustness/histories/recording.ts";
 import { judgeMessages } from "./judge.ts";
 import { playMessages, routes } from "./simulation.ts";
 

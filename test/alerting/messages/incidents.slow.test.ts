@@ -1,8 +1,8 @@
 // The table of docs/alerting/alerts.md in simulated time. `npm run incidents` plays it on real clusters.
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import type { Fault, FaultKind, Mode } from "../../histories/history.ts";
-import { PAGES_WITHIN_MS } from "../../histories/judge.ts";
+import type { Fault, FaultKind, Mode } from "../../robustness/histories/history.ts";
+import { PAGES_WITHIN_MS } from "../../robustness/histories/judge.ts";
 import { judgeMessages } from "./judge.ts";
 import { playMessages, type Route } from "./simulation.ts";
 

@@ -1,8 +1,8 @@
 // The proof that the judge objects to false, late and missing messages.
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import type { History } from "../../histories/history.ts";
-import { historyOf } from "../../histories/rows.ts";
+import type { History } from "../../robustness/histories/history.ts";
+import { historyOf } from "../../robustness/histories/rows.ts";
 import { judgeMessages } from "./judge.ts";
 import { HIGH, isAllClear, QUIET, URGENT } from "./reading.ts";
 import { type Played, playMessages, type Received } from "./simulation.ts";

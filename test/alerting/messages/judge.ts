@@ -1,8 +1,12 @@
 // Reads the messages as a person would, and applies the rules that hold in every history.
-import { isMistakenForReset, isPageRepeatedSlowly, isWaitingForReceiver } from "../../histories/exceptions.ts";
-import { judge, TOLD_WITHIN_MS } from "../../histories/judge.ts";
-import { canTell, during, factsOf, lossesOf, nodeIdsOf, periods } from "../../histories/periods.ts";
-import type { Moment, Recording, Told, Word } from "../../histories/recording.ts";
+import {
+  isMistakenForReset,
+  isPageRepeatedSlowly,
+  isWaitingForReceiver,
+} from "../../robustness/histories/exceptions.ts";
+import { judge, TOLD_WITHIN_MS } from "../../robustness/histories/judge.ts";
+import { canTell, during, factsOf, lossesOf, nodeIdsOf, periods } from "../../robustness/histories/periods.ts";
+import type { Moment, Recording, Told, Word } from "../../robustness/histories/recording.ts";
 import { absenceOf, lossOf, missingMessages, QDEVICE, SPLIT_BRAIN } from "./owed.ts";
 import { isAllClear, nodesIn, QUIET, SPLIT_BRAIN_TITLE, URGENT } from "./reading.ts";
 import { PHONE, type Played, type Received } from "./simulation.ts";

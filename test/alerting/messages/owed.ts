@@ -1,6 +1,6 @@
 // The rows of the table in docs/alerting/alerts.md: wherever one occurs in a history, its message has to be there. The urgent
 // ones are a matter of the rules that all receivers share.
-import { isRepeatedSlowly, isWaitingForReceiver } from "../../histories/exceptions.ts";
+import { isRepeatedSlowly, isWaitingForReceiver } from "../../robustness/histories/exceptions.ts";
 import {
   canTell,
   during,
@@ -13,8 +13,8 @@ import {
   nodeIdsOf,
   type Period,
   periods,
-} from "../../histories/periods.ts";
-import type { Moment, Told } from "../../histories/recording.ts";
+} from "../../robustness/histories/periods.ts";
+import type { Moment, Told } from "../../robustness/histories/recording.ts";
 import { areSplit } from "./failures.ts";
 import { countIn, historyOf, isAllClear, nodesIn, QUIET, URGENT } from "./reading.ts";
 import type { Played } from "./simulation.ts";

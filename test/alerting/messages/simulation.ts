@@ -4,11 +4,11 @@ import * as v from "valibot";
 import { type ReceiverReport, receiverReportsSchema } from "../../../src/api/messages.ts";
 import { notifyUrlFormat } from "../../../src/config/receivers/notify-config.ts";
 import type { HttpRequest } from "../../../src/net/client.ts";
-import type { History } from "../../histories/history.ts";
-import { play } from "../../histories/play.ts";
-import type { SimulatedReceiver } from "../../histories/receivers.ts";
-import type { Recording } from "../../histories/recording.ts";
-import type { Setup, Surroundings } from "../../histories/world.ts";
+import type { History } from "../../robustness/histories/history.ts";
+import { play } from "../../robustness/histories/play.ts";
+import type { SimulatedReceiver } from "../../robustness/histories/receivers.ts";
+import type { Recording } from "../../robustness/histories/recording.ts";
+import type { Setup, Surroundings } from "../../robustness/histories/world.ts";
 
 /** Where exporters reach each other. */
 export const routes = ["management network", "ring", "nowhere"] as const;

@@ -2,9 +2,22 @@
 // new words need a check.
 import assert from "node:assert/strict";
 import { isDeepStrictEqual } from "node:util";
-import { isMistakenForReset, isMistakenForShutdown, isStillSettling, SETTLES_MS } from "../../histories/exceptions.ts";
-import { during, factsOf, isHealthy, modelOf, momentAt, nodeIdsOf, periods } from "../../histories/periods.ts";
-import type { ModelFacts, Moment, Recording } from "../../histories/recording.ts";
+import {
+  isMistakenForReset,
+  isMistakenForShutdown,
+  isStillSettling,
+  SETTLES_MS,
+} from "../../robustness/histories/exceptions.ts";
+import {
+  during,
+  factsOf,
+  isHealthy,
+  modelOf,
+  momentAt,
+  nodeIdsOf,
+  periods,
+} from "../../robustness/histories/periods.ts";
+import type { ModelFacts, Moment, Recording } from "../../robustness/histories/recording.ts";
 import { areSplit, type Failure, hasOccurred, POLL_MS } from "./failures.ts";
 import {
   countIn,

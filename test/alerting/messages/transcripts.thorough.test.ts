@@ -4,10 +4,10 @@
 import assert from "node:assert/strict";
 import { readFileSync, writeFileSync } from "node:fs";
 import { test } from "node:test";
-import type { FaultKind, History } from "../../histories/history.ts";
-import { PAGES_WITHIN_MS } from "../../histories/judge.ts";
-import { schedule } from "../../histories/schedule.ts";
-import { historyOfSteps } from "../../histories/steps.ts";
+import type { FaultKind, History } from "../../robustness/histories/history.ts";
+import { PAGES_WITHIN_MS } from "../../robustness/histories/judge.ts";
+import { schedule } from "../../robustness/histories/schedule.ts";
+import { historyOfSteps } from "../../robustness/histories/steps.ts";
 import { judgeMessages } from "./judge.ts";
 import { HIGH, NORMAL, QUIET, URGENT } from "./reading.ts";
 import type { MessageIncident } from "./rows.ts";

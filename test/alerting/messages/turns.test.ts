@@ -1,7 +1,7 @@
 // A node whose last attempt failed lets the others go first.
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { historyOf, type Row } from "../../histories/rows.ts";
+import { historyOf, type Row } from "../../robustness/histories/rows.ts";
 import { judgeMessages } from "./judge.ts";
 import { isAllClear, URGENT } from "./reading.ts";
 import { playMessages, type Received } from "./simulation.ts";

@@ -1,11 +1,11 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import { compileClock } from "../../../lab/clock.ts";
-import { THREE_NODES } from "../../chains/chain.ts";
-import { judge } from "../../chains/judge.ts";
-import { play } from "../../chains/play.ts";
-import { replayIncidents } from "../../chains/replay.ts";
-import { compileListener } from "../../soak/witness.ts";
+import { THREE_NODES } from "../../robustness/chains/chain.ts";
+import { judge } from "../../robustness/chains/judge.ts";
+import { play } from "../../robustness/chains/play.ts";
+import { replayIncidents } from "../../robustness/chains/replay.ts";
+import { compileListener } from "../../robustness/soak/witness.ts";
 
 test("a power failure is reported as one reset, although the node boots with its clock 5 hours behind", async () => {
   compileListener();

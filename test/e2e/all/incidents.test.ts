@@ -1,8 +1,8 @@
 // Incidents of `npm run incidents`, with shorter intervals of Prometheus and Alertmanager.
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { flappingLink, type Incident } from "../../incidents/incidents.ts";
-import { play } from "../../incidents/play.ts";
+import { flappingLink, type Incident } from "../../robustness/incidents/incidents.ts";
+import { play } from "../../robustness/incidents/play.ts";
 
 const SPEED = 15;
 /** The third Alertmanager has to notify within 5 s of its turn, or it repeats a page. A busy host needs more than a 15th of that. */

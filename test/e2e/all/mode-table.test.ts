@@ -1,8 +1,8 @@
 // A sample of `npm run modes`. Another one: SEED=2 node --import tsx --test test/e2e/all/mode-table.test.ts
 import { describe, test } from "node:test";
 import fc from "fast-check";
-import { recoveryRows } from "../../modes/recovery.ts";
-import { cells } from "../../modes/table.ts";
+import { recoveryRows } from "../../robustness/modes/recovery.ts";
+import { cells } from "../../robustness/modes/table.ts";
 
 const SAMPLE_SIZE = 8;
 /** These have each been wrong in a release. */

@@ -11,7 +11,7 @@ import { until } from "../../../lab/until.ts";
 import type { Cause, IncidentDocument } from "../../../src/api/incidents.ts";
 import type { StatusDocument } from "../../../src/api/status.ts";
 import type { RecordedEvent } from "../../../src/state/quorum/change.ts";
-import { replayIncidents } from "../../chains/replay.ts";
+import { replayIncidents } from "../../robustness/chains/replay.ts";
 
 interface Settings extends CorosyncOptions {
   readonly nodes: number;

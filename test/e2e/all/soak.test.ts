@@ -1,7 +1,7 @@
 // The first rounds of `npm run soak`.
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { soak } from "../../soak/soak.ts";
+import { soak } from "../../robustness/soak/soak.ts";
 
 test("under random faults, scrapes and counters show exactly what corosync declares", async () => {
   let losses = 0;

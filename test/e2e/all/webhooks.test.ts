@@ -7,7 +7,7 @@ import { startExporters } from "../../../lab/exporter.ts";
 import { runCommand } from "../../../lab/launcher.ts";
 import { startMonitoring } from "../../../lab/monitoring.ts";
 import { until } from "../../../lab/until.ts";
-import { lineOf } from "../../incidents/webhook-incidents.ts";
+import { lineOf } from "../../robustness/incidents/webhook-incidents.ts";
 import { startRecorder } from "../../alerting/delivery/recorder.ts";
 
 test("survivors report a node that lost power but not one that was stopped, also without knet's links", async () => {

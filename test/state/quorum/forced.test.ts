@@ -1,4 +1,4 @@
-// When votes count as forced, as node 1 of three sees it. test/modes/ compares the same with real clusters.
+// When votes count as forced, as node 1 of three sees it. test/robustness/modes/ compares the same with real clusters.
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import type { CmapValues } from "../../../src/state/cmap/cluster-config.ts";

@@ -1,0 +1,91 @@
+// The events that an exporter gets from a simulated corosync.
+import assert from "node:assert/strict";
+import { subtractMs, type Instant } from "../../../src/instant.ts";
+import type { CorosyncEvent } from "../../../src/state/quorum/corosync-event.ts";
+import { cmap, config } from "../../state/quorum/events.ts";
+import { CONSENSUS_MS, type Corosync, isRunning, type News, TOKEN_MS } from "./ring.ts";
+import { type Layout, qdeviceVotesOf } from "./votes.ts";
+
+/** Returns the events for some news, or for a poll. Connects first if it has to. */
+export type Client = (news: News | "poll", at: Instant) => readonly CorosyncEvent[];
+
+export function simulateClient(layout: Layout, node: Corosync): Client {
+  const defaults = config(node.votes.infos.map(({ nodeId }) => nodeId));
+  const settings = {
+    ...defaults,
+    quorum: { ...defaults.quorum, ...(layout.mode === "qdevice lms" && { "quorum.device.net.algorithm": "lms" }) },
+    ownNodeId: node.nodeId,
+    tokenTimeoutSeconds: TOKEN_MS / 1_000,
+    consensusTimeoutSeconds: CONSENSUS_MS / 1_000,
+    hasQdevice: qdeviceVotesOf(layout) > 0,
+  };
+  const stats = { ...(cmap(0).stats ?? assert.fail()), links: [] };
+  let connectedTo: number | undefined;
+  let memberships = 0;
+
+  function token(at: Instant): CorosyncEvent {
+    const hasArrived = node.tokenAwaySinceMs === undefined;
+    const awayMs = hasArrived ? 0 : TOKEN_MS;
+    const counters = { memberships, gathers: 1, timeouts: 0, lagMs: 0 };
+    const seenAt = subtractMs(at, awayMs);
+    return { kind: "token", at, sample: { hasArrived, awayMs, seenAt, ...counters } };
+  }
+
+  function read(at: Instant): CorosyncEvent {
+    const typed = node.votes.typedExpectedVotes;
+    if (typed === undefined) return { kind: "cmap", at, config: settings, stats };
+    const quorum = { ...settings.quorum, "runtime.votequorum.ev_barrier": typed };
+    return { kind: "cmap", at, config: { ...settings, quorum }, stats };
+  }
+
+  function membership(at: Instant, isFirst: boolean): readonly CorosyncEvent[] {
+    const { members, isSyncing, votes, ringSequence } = node;
+    memberships += 1;
+    const declared = { kind: "quorum", at, quorate: votes.isQuorate } as const;
+    const ringNodeId = Math.min(...members);
+    const nodelist = { kind: "nodelist", at, ringNodeId, ringSequence, members } as const;
+    if (isSyncing) {
+      const first = isFirst ? [{ ...declared, isProvisional: true }] : [];
+      return [nodelist, ...first, poll(node, at), { kind: "cmap-timeout", at }];
+    }
+    return [nodelist, declared, read(at), poll(node, at), token(at)];
+  }
+
+  return (news, at) => {
+    if (!isRunning(node)) return [silence(node, at)];
+    if (connectedTo !== node.starts) {
+      connectedTo = node.starts;
+      const life = String(node.starts);
+      // A real exporter goes on sampling a token that is away. Without that, its absence would seem to have no length.
+      const nextSample = node.tokenAwaySinceMs === undefined || node.isSyncing ? [] : [token(subtractMs(at, -1))];
+      return [{ kind: "connected", at, life }, ...membership(at, true), ...nextSample];
+    }
+    switch (news) {
+      case "membership":
+        return membership(at, false);
+      case "process":
+      case "token":
+        return node.isSyncing ? [poll(node, at)] : [token(at), poll(node, at)];
+      case "poll":
+        // Most reads of cmap are left out, but forced votes count only once a later one has confirmed them.
+        return node.circumstances.isForced ? [poll(node, at), read(at)] : [poll(node, at)];
+    }
+  };
+}
+
+function poll({ nodeId, met, votes: { infos } }: Corosync, at: Instant): CorosyncEvent {
+  const own = infos[nodeId - 1] ?? assert.fail();
+  return {
+    kind: "poll",
+    at,
+    askedAt: at,
+    nodes: [own, ...infos.filter((each) => each !== own && met.has(each.nodeId))],
+  };
+}
+
+function silence({ circumstances: { process } }: Corosync, at: Instant): CorosyncEvent {
+  if (process === "frozen") return { kind: "timeout", at };
+  const failure = { call: "votequorum_initialize", code: "CS_ERR_LIBRARY" };
+  const installation = { hasProgram: true, isContainer: false, conf: "present" } as const;
+  return { kind: "disconnected", at, ...failure, installation, hasPidFile: process === "crashed" };
+}

@@ -1,0 +1,98 @@
+// Simulates one incident on a separate cluster, and checks the notifications.
+import { setTimeout as sleep } from "node:timers/promises";
+import { type Cluster, type ClusterOptions, startCluster } from "../../../lab/cluster.ts";
+import { startExporters, untilBootIsRecorded } from "../../../lab/exporter.ts";
+import { startMonitoring, type Webhook } from "../../../lab/monitoring.ts";
+import { until } from "../../../lab/until.ts";
+import { startRecorder } from "../../alerting/delivery/recorder.ts";
+import type { Incident } from "./incidents.ts";
+import { combine, judge, judgeInSetup, judgeMessages, type Outcome } from "./judge.ts";
+import { SHARED_NAME } from "./namesake.ts";
+import { type ChosenSetup, type RunningSetup, startSetup } from "./setups.ts";
+import { playSteps } from "./steps.ts";
+import type { WebhookIncident } from "./webhook-incidents.ts";
+
+/** The rules learn of pushing nodes and of a shared name once a minute, and vmalert reads its own results late. */
+const SETTLE_SETUPS_MS = 120_000;
+
+/**
+ * @param speed divides the durations in rules and routes, but not those of the incident
+ * @param setups watch the cluster beside plain scraping, in real time
+ */
+export async function play(
+  incident: Incident | WebhookIncident,
+  speed = 1,
+  setups: readonly ChosenSetup[] = [],
+): Promise<Outcome> {
+  const isForWebhook = "expected" in incident;
+  await using cluster = await startCluster({
+    nodes: 5,
+    ...(isForWebhook ? clusterOf(incident) : incident.cluster),
+    clusterName: setups.length > 0 ? SHARED_NAME : incident.name,
+    start: false,
+  });
+  const setup = isForWebhook ? [] : (incident.setup ?? []);
+  await playSteps({ cluster, exporters: [], monitoring: undefined }, setup);
+  // One by one: on a busy host, corosync can crash if nodes with a quorum device all start at once.
+  for (const node of cluster.nodes) await node.boot();
+  await cluster.untilComplete();
+  return await (isForWebhook ? withWebhook(incident, cluster) : withPrometheus(incident, cluster, speed, setups));
+}
+
+/** With the shipped rules and routes. */
+async function withPrometheus(
+  incident: Incident,
+  cluster: Cluster,
+  speed: number,
+  chosen: readonly ChosenSetup[],
+): Promise<Outcome> {
+  const { alertmanagers, steps } = incident;
+  const monitoring = await startMonitoring(cluster, speed, alertmanagers);
+  const setups = await Promise.all(chosen.map((setup, index) => startSetup(cluster, setup, index)));
+  const exporters = await startExporters(cluster, [...monitoring.flags, ...(await configureNodes(cluster, setups))]);
+  for (const { startAgent } of setups) cluster.nodes.forEach(startAgent);
+  await until("Prometheus has scraped all nodes", async () => {
+    const up = await monitoring.prometheus.query("votequorum_up == 1");
+    return up.length === cluster.nodes.length;
+  });
+  for (const { untilAllReport } of setups) await untilAllReport();
+  await sleep(setups.length > 0 ? SETTLE_SETUPS_MS : 30_000 / speed);
+  const times = await playSteps({ cluster, exporters, monitoring, setups }, steps);
+  const recordingOf = ({ notifications }: Webhook) => ({ notifications, ...times });
+  return combine(
+    judge(incident, recordingOf(monitoring.webhook)),
+    setups.map(({ setup, webhook }) => ({
+      name: setup.name,
+      outcome: judgeInSetup(incident, setup, recordingOf(webhook)),
+    })),
+  );
+}
+
+/** Resolves with the flags that make the exporters send their alerts to the setups as well. */
+async function configureNodes({ nodes }: Cluster, setups: readonly RunningSetup[]): Promise<readonly string[]> {
+  if (setups.length === 0) return [];
+  const file = "/etc/corosync/alertmanagers.yml";
+  const alertmanagers = setups.map(({ entryForNodes }) => entryForNodes);
+  for (const node of nodes) await node.writeFile(file, JSON.stringify({ alertmanagers }));
+  return [`--alertmanager.config.file=${file}`];
+}
+
+async function withWebhook(incident: WebhookIncident, cluster: Cluster): Promise<Outcome> {
+  using receiver = await startRecorder(cluster.hostAddress);
+  const exporters = await startExporters(cluster, [`--webhook.url=${receiver.url}`, `--heartbeat.url=${receiver.url}`]);
+  await until("a heartbeat of each node", () => receiver.requests.length >= incident.nodes);
+  await Promise.all(cluster.nodes.map((node) => untilBootIsRecorded(node)));
+  const stage = { cluster, exporters, monitoring: undefined, receiver };
+  const times = await playSteps(stage, incident.steps);
+  return judgeMessages(incident, { notifications: receiver.messages(), ...times });
+}
+
+function clusterOf({ nodes, mode }: WebhookIncident): ClusterOptions {
+  return {
+    nodes,
+    timers: "default",
+    ...(mode === "two_node" && { quorum: { two_node: 1 } }),
+    ...(mode === "udpu" && { totem: { transport: "udpu", fail_recv_const: 100_000_000 } }),
+    ...(mode === "qdevice" && { qdevice: "ffsplit" }),
+  };
+}

@@ -1,0 +1,185 @@
+// The ways from an incident to running services, beside a real Pacemaker with one resource.
+import assert from "node:assert/strict";
+import type { ClusterNode } from "../../../lab/cluster.ts";
+import { startExporter } from "../../../lab/exporter.ts";
+import { runCommand } from "../../../lab/launcher.ts";
+import {
+  breakFencing,
+  installPacemaker,
+  isPacemakerRunning,
+  runsResource,
+  startPacemakerWithLauncher,
+  untilSettled,
+} from "../../../lab/pacemaker.ts";
+import { until } from "../../../lab/until.ts";
+import { says } from "../../commands/doctor/says.ts";
+import { keepingQuorum, type Row } from "./judge.ts";
+import type { Mode } from "./modes.ts";
+import { type Consoles, followRunbooks } from "./reader.ts";
+import { type Stage, untilComplete } from "./stage.ts";
+
+const inModes =
+  (...names: readonly string[]) =>
+  ({ name }: Mode) =>
+    names.includes(name);
+
+export const recoveryRows: readonly Row[] = [
+  {
+    name: "power-failure",
+    appliesTo: inModes("two_node", "ffsplit-pair"),
+    async play(stage) {
+      await startServices(stage);
+      await reset(stage.listed());
+      return recover(stage, consolesOf(stage, []), stage.first, []);
+    },
+  },
+  {
+    name: "power-failure-with-dead-nodes",
+    appliesTo: inModes("two_node", "pair", "wait_for_all", "ffsplit-pair"),
+    async play(stage) {
+      const { first, listed, cluster } = stage;
+      await startServices(stage);
+      await breakFencing(first);
+      await cluster.qnetd.kill();
+      await reset(listed(), [first]);
+      const consoles = { ...consolesOf(stage, listed().slice(1)), runOnQnetdHost: () => Promise.resolve() };
+      return recover(stage, consoles, first, ["go on without it"]);
+    },
+  },
+  {
+    name: "qnetd-and-node-dead",
+    appliesTo: inModes("ffsplit-pair"),
+    async play(stage) {
+      const { active, idle } = await startServices(stage);
+      await breakFencing(idle);
+      await stage.cluster.qnetd.kill();
+      await active.powerOff();
+      await says(idle, "status --cluster", /CRITICAL: no quorum/);
+      const way = await recover(stage, consolesOf(stage, [active]), idle, ["start the cluster", "go on without it"]);
+      assert.equal((await idle.quorumtool()).members[0]?.votes, 1, "quorum was forced although qnetd could be started");
+      return way;
+    },
+  },
+  {
+    name: "failed-fencing",
+    appliesTo: inModes("two_node", "plain"),
+    async play(stage) {
+      const { active, idle } = await startServices(stage);
+      for (const node of stage.listed()) await breakFencing(node);
+      // The resource stays on a node that hangs, until a step has that node powered off.
+      active.pause();
+      await active.unplug();
+      await until("fencing has failed", () => idle.run("stonith_admin --history '*' --verbose | grep -i failed"));
+      await says(idle, "status --cluster", /WARNING: .* is missing/);
+      assert.deepEqual(await nodesWithResource(stage), [active]);
+      return recover(stage, consolesOf(stage, [active]), idle, ["confirm that (?:it|the node) is off"]);
+    },
+  },
+  {
+    name: "start-fenced-node-behind-firewall",
+    appliesTo: inModes("two_node"),
+    settings: ({ quorum }) => ({ quorum: { ...quorum, wait_for_all: 0 } }),
+    async play(stage) {
+      const { active: fenced, idle: survivor } = await startServices(stage);
+      await survivor.run(`stonith_admin --reboot ${fenced.name}`);
+      await until("the resource has moved", () => runsResource(survivor));
+      await reset([fenced]);
+      await fenced.run(`nft 'add table ip wall; add chain ip wall in { type filter hook input priority 0; }
+        add rule ip wall in udp dport 5405 drop'`);
+      async function correct(diagnosis: string): Promise<void> {
+        assert.match(diagnosis, /firewall/);
+        await fenced.run("nft delete table ip wall");
+      }
+      let way = "";
+      await keepingQuorum([survivor], async () => {
+        way = await recover(stage, { ...consolesOf(stage, []), correct }, fenced, ["start the node"]);
+      });
+      await untilSettled(stage.cluster);
+      return way;
+    },
+  },
+];
+
+/** Resolves with the node that runs the resource, and another one. */
+async function startServices(stage: Stage): Promise<{ readonly active: ClusterNode; readonly idle: ClusterNode }> {
+  const { listed, cluster } = stage;
+  // corosync reads only at its start that Pacemaker may connect.
+  await stage.stop(listed());
+  for (const node of listed()) await installPacemaker(cluster, node, { hasResource: true });
+  await stage.start(listed(), listed().length);
+  await untilComplete(stage);
+  await Promise.all(listed().map(stage.exporterOf));
+  await Promise.all(listed().map(startPacemakerWithLauncher));
+  await untilSettled(cluster);
+  const active = await until("the resource runs", async () => (await nodesWithResource(stage))[0]);
+  return { active, idle: listed().find((node) => node !== active) ?? assert.fail() };
+}
+
+/** The nodes lose power at once. Only the exporter starts at boot, as pcs leaves it. */
+async function reset(nodes: readonly ClusterNode[], booting = nodes): Promise<void> {
+  for (const node of nodes) node.pause();
+  await Promise.all(nodes.map((node) => node.powerOff()));
+  for (const node of booting) {
+    await node.bootHost();
+    await startExporter(node);
+    await says(node, "status", /runbook \S+#start-a-node/);
+  }
+}
+
+async function recover(stage: Stage, consoles: Consoles, node: ClusterNode, links: readonly string[]): Promise<string> {
+  const way = await followRunbooks(consoles, node.name, links);
+  const where = await until("the resource runs on exactly one of the remaining nodes", async () => {
+    const [only, ...others] = await nodesWithResource(stage);
+    return only !== undefined && others.length === 0 && consoles.running.includes(only.name) && only.name;
+  });
+  return `${way}; the resource runs on ${where}`;
+}
+
+async function nodesWithResource({ listed }: Stage): Promise<readonly ClusterNode[]> {
+  const runs = await Promise.all(listed().map(runsResource));
+  return listed().filter((_, index) => runs[index]);
+}
+
+function consolesOf(stage: Stage, missing: readonly ClusterNode[]): Consoles {
+  const { cluster, listed, mode } = stage;
+  return {
+    running: listed().flatMap((node) => (missing.includes(node) ? [] : node.name)),
+    missing: missing.map(({ name }) => name),
+    hasQuorumDevice: mode.qdevice !== undefined,
+    run: (name, command) => runPrinted(stage, cluster.node(name), command),
+    async runOnQnetdHost(command) {
+      assert.equal(command, "systemctl start corosync-qnetd");
+      await cluster.qnetd.start();
+    },
+    powerOff: (name) => cluster.node(name).powerOff(),
+    ringAddressOf: (name) => cluster.node(name).ringAddresses[0] ?? assert.fail(),
+  };
+}
+
+/** The lab has no systemd, so this does what the units would do. */
+async function runPrinted(stage: Stage, node: ClusterNode, command: string): Promise<string> {
+  const [program, ...args] = command.split(" ");
+  if (program === "votequorum-exporter") return (await runCommand(node, args)).stdout;
+  // Its exit code 2 only means that there is no quorum.
+  if (command === "corosync-quorumtool -s") return node.run(`${command} || [ $? = 2 ]`);
+  if (program !== "systemctl") return node.run(command);
+  switch (args.join(" ")) {
+    case "start corosync":
+      if (node.corosync.pid === undefined) await node.corosync.start();
+      break;
+    case "start corosync-qdevice":
+      if (!(await node.quorumtool()).flags.includes("Qdevice")) await stage.startQdevices([node]);
+      break;
+    case "start pacemaker":
+      if (!(await isPacemakerRunning(node))) await startPacemakerWithLauncher(node);
+      break;
+    case "is-active corosync":
+      return node.corosync.pid === undefined ? "inactive" : "active";
+    case "is-active pacemaker || systemctl stop corosync":
+      if (!(await isPacemakerRunning(node))) await stage.stop([node]);
+      break;
+    default:
+      assert.fail(`The lab cannot run "${command}"`);
+  }
+  return "";
+}
