@@ -5,8 +5,9 @@ import { join } from "node:path";
 import { test, type TestContext } from "node:test";
 import { launchCommand } from "../lab/launcher.ts";
 import { type Outcome, outcomeOf } from "../lab/process.ts";
-import { partition } from "./api/statuses.ts";
-import { folderOf, serve } from "./service/http/serve.ts";
+import { partition } from "./helpers/statuses.ts";
+import { folderOf } from "./helpers/folder.ts";
+import { serve } from "./helpers/serve.ts";
 
 /** In the script, "$@" is the program. */
 function shell(script: string): Promise<Outcome> {

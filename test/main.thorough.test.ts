@@ -8,8 +8,9 @@ import { hostname } from "node:os";
 import { join } from "node:path";
 import { text } from "node:stream/consumers";
 import { test, type TestContext } from "node:test";
-import { folderOf, makeCertificate, until } from "./service/http/serve.ts";
-import { needs } from "./needs.ts";
+import { folderOf } from "./helpers/folder.ts";
+import { makeCertificate, until } from "./helpers/serve.ts";
+import { needs } from "./helpers/needs.ts";
 
 const HANG_GUARD = { timeout: 120_000 };
 

@@ -1,6 +1,6 @@
 // A failed scrape resolves no page, and a page still ends with its fault. failed-scrapes.slow.test.ts has every alert.
 import { test } from "node:test";
-import { needs } from "../needs.ts";
+import { needs } from "../helpers/needs.ts";
 import { firedUntil, firingAt, margin, type Node, play, sees } from "./nodes.ts";
 import { WITHOUT_PUSH_RULES } from "./promtool.ts";
 

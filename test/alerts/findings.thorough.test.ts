@@ -2,7 +2,7 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import { healthTable } from "../../src/state/health/table.ts";
-import { needs } from "../needs.ts";
+import { needs } from "../helpers/needs.ts";
 import { finding, firedUntil, firingAt, type Node, play, sees, valueAt } from "./nodes.ts";
 import { WITHOUT_PUSH_RULES } from "./promtool.ts";
 import { rules } from "./shipped.ts";

@@ -4,8 +4,8 @@ import { test } from "node:test";
 import { DEAD, MEMBER, type NodeInfo } from "../../src/state/quorum/corosync-event.ts";
 import { flagBits } from "../../src/state/quorum/flags.ts";
 import type { State } from "../../src/state/quorum/state.ts";
-import { metricsOf } from "../metrics/metrics-of.ts";
-import { at, cmap, config, connected, nodelist, quorum, run } from "../state/quorum/events.ts";
+import { metricsOf } from "../helpers/metrics-of.ts";
+import { at, cmap, config, connected, nodelist, quorum, run } from "../helpers/events.ts";
 import { assertRuleTests, type InputSeries, type RuleTest } from "./promtool.ts";
 
 /** The partitions. Other nodes are off. */

@@ -1,6 +1,6 @@
 // What looks like a target that was never scraped, and is none. rules.test.yml has the text of the ticket.
 import { test } from "node:test";
-import { needs } from "../needs.ts";
+import { needs } from "../helpers/needs.ts";
 import { type Node, PUSHED_DEATH, REMOVAL, SCRAPED_DEATH, seriesOf } from "./nodes.ts";
 import { assertRuleTests, type InputSeries, WITH_PUSH_RULES, WITHOUT_PUSH_RULES } from "./promtool.ts";
 

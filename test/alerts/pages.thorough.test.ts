@@ -1,6 +1,6 @@
 // What starts and what holds back each page when Prometheus scrapes the nodes, and how often it has to scrape them.
 import { test } from "node:test";
-import { needs } from "../needs.ts";
+import { needs } from "../helpers/needs.ts";
 import { finding, firedUntil, firingAt, margin, type Node, play, sees, seriesOf } from "./nodes.ts";
 import { assertRuleTests, WITH_PUSH_RULES, WITHOUT_PUSH_RULES } from "./promtool.ts";
 

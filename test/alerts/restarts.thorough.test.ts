@@ -1,7 +1,7 @@
 // Prometheus writes no stale marker for a series that ends while it restarts, whether that is scraped or recorded. Here
 // it is away from 30 s to 75 s. promtool cannot restart, so recorded series from before that are given as input.
 import { test } from "node:test";
-import { needs } from "../needs.ts";
+import { needs } from "../helpers/needs.ts";
 import { firedUntil, firingAt, type Node, play, sees, seriesOf, valueAt } from "./nodes.ts";
 import { assertRuleTests, type InputSeries, type QueryTest, WITH_PUSH_RULES, WITHOUT_PUSH_RULES } from "./promtool.ts";
 

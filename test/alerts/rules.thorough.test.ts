@@ -6,7 +6,7 @@ import { join } from "node:path";
 import { test } from "node:test";
 import { parse } from "yaml";
 import { metricSections } from "../../src/metrics/metrics.ts";
-import { needs } from "../needs.ts";
+import { needs } from "../helpers/needs.ts";
 import { chainsOf } from "./clauses.ts";
 import { assertRuleTestFile, assertRuleTests, WITH_PUSH_RULES } from "./promtool.ts";
 import { groupsIn, rules, secondsOf } from "./shipped.ts";

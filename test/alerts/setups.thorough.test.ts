@@ -1,7 +1,7 @@
 // The paging rules where samples are pushed, `instance` is relabelled, or clusters share a name. `npm run incidents --
 // --setup=…` plays the same with real programs.
 import { test } from "node:test";
-import { needs } from "../needs.ts";
+import { needs } from "../helpers/needs.ts";
 import {
   type Alerts,
   firedUntil,

@@ -7,7 +7,7 @@ import { basename, join } from "node:path";
 import { after, test } from "node:test";
 import * as v from "valibot";
 import { parse } from "yaml";
-import { needs } from "../needs.ts";
+import { needs } from "../helpers/needs.ts";
 import { firingAt, margin, type Node, play, PUSHED_DEATH, REMOVAL, SCRAPED_DEATH, sees, valueAt } from "./nodes.ts";
 import { WITH_PUSH_RULES } from "./promtool.ts";
 import { groupsIn } from "./shipped.ts";

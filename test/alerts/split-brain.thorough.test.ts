@@ -1,7 +1,7 @@
 // The page about a split brain when Prometheus reaches only one side, and when fencing settles the split.
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { needs } from "../needs.ts";
+import { needs } from "../helpers/needs.ts";
 import { finding, firedUntil, firingAt, type Node, play, sees, valueAt } from "./nodes.ts";
 import { WITH_PUSH_RULES, WITHOUT_PUSH_RULES } from "./promtool.ts";
 import { rules } from "./shipped.ts";

@@ -8,8 +8,8 @@ import type { FindingCode } from "../../src/state/health/table.ts";
 import { applyCorosyncEvent } from "../../src/state/quorum/apply.ts";
 import { currentQuorumState } from "../../src/state/quorum/current.ts";
 import type { State } from "../../src/state/quorum/state.ts";
-import { metricsOf } from "../metrics/metrics-of.ts";
-import { healthy } from "../state/quorum/events.ts";
+import { metricsOf } from "../helpers/metrics-of.ts";
+import { healthy } from "../helpers/events.ts";
 import { type Phase, traceOf } from "../state/ring/trace.ts";
 import { assertRuleTests, type InputSeries } from "./promtool.ts";
 

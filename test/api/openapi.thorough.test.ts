@@ -5,9 +5,9 @@ import { test } from "node:test";
 import { parse } from "yaml";
 import { statusDocument } from "../../src/service/status-document.ts";
 import { logFormatByKind } from "../../src/state/quorum/change.ts";
-import { at, healthy } from "../state/quorum/events.ts";
-import { serve } from "../service/http/serve.ts";
-import { noCorosync, partition, quorate } from "./statuses.ts";
+import { at, healthy } from "../helpers/events.ts";
+import { serve } from "../helpers/serve.ts";
+import { noCorosync, partition, quorate } from "../helpers/statuses.ts";
 
 interface Schema {
   readonly $ref?: string;

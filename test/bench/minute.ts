@@ -8,7 +8,7 @@ import { type ClusterNode, startCluster } from "../../lab/cluster.ts";
 import { type ExporterOptions, startExporter } from "../../lab/exporter.ts";
 import type { LaunchOptions } from "../../lab/launcher.ts";
 import { requestsPerSecond } from "../../lab/usage.ts";
-import { secure, SECURED_FLAG } from "../alerting/messages/secure.ts";
+import { secure, SECURED_FLAG } from "../helpers/secure.ts";
 import {
   childrenMs,
   countWakeUps,

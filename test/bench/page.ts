@@ -16,7 +16,7 @@ import { createService } from "../../lab/service.ts";
 import { until } from "../../lab/until.ts";
 import type { StatusDocument } from "../../src/api/status.ts";
 import { MAX_JOURNAL_EVENTS } from "../../src/journal/size.ts";
-import { absence, recorded } from "../why/journals.ts";
+import { absence, recorded } from "../helpers/journals.ts";
 import { privateMiB, quantile, type Row, type Section } from "./measure.ts";
 import type { MockPeers } from "./mock-peers.ts";
 

@@ -2,7 +2,7 @@
 import type { ClusterNode } from "../../lab/cluster.ts";
 import { type ExporterOptions, request } from "../../lab/exporter.ts";
 import { createService, type Service } from "../../lab/service.ts";
-import { SECURED_FLAG } from "../alerting/messages/secure.ts";
+import { SECURED_FLAG } from "../helpers/secure.ts";
 
 export interface Target {
   readonly service: Service;

@@ -3,7 +3,7 @@ import { execFile } from "node:child_process";
 import { promisify } from "node:util";
 import { launchCommand } from "../../lab/launcher.ts";
 import { serve } from "../why/exporters.ts";
-import { absence, cutOff, type Lines, recorded, totemOf } from "../why/journals.ts";
+import { absence, cutOff, type Lines, recorded, totemOf } from "../helpers/journals.ts";
 import type { Section } from "./measure.ts";
 
 const NODES = 32;

@@ -3,7 +3,7 @@ import { readFile, writeFile } from "node:fs/promises";
 import { test } from "node:test";
 import { startCluster } from "../../lab/cluster.ts";
 import { startExporters } from "../../lab/exporter.ts";
-import { says } from "./doctor/says.ts";
+import { says } from "../helpers/says.ts";
 
 test("status --cluster on an isolated node does not report its peers as down, and doctor fails without quorum or after a refused corosync reload", async () => {
   await using cluster = await startCluster({ nodes: 3 });

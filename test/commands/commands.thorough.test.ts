@@ -12,10 +12,11 @@ import type { CommandName } from "../../src/config/flags/flag-table.ts";
 import { healthTable } from "../../src/state/health/table.ts";
 import type { RouteDeps } from "../../src/service/http/routes.ts";
 import type { StatusDocument } from "../../src/api/status.ts";
-import { assertExample } from "../docs/example.ts";
-import { findingOf, NODE_IDS, seenBy, withConfig } from "./doctor/views.ts";
-import { folderOf, serve } from "../service/http/serve.ts";
-import { noCorosync, partition, quorate } from "../api/statuses.ts";
+import { assertExample } from "../helpers/example.ts";
+import { findingOf, NODE_IDS, seenBy, withConfig } from "../helpers/views.ts";
+import { folderOf } from "../helpers/folder.ts";
+import { serve } from "../helpers/serve.ts";
+import { noCorosync, partition, quorate } from "../helpers/statuses.ts";
 
 /** Creates the control socket where the commands expect it. */
 async function running(t: TestContext, deps: Partial<RouteDeps>) {

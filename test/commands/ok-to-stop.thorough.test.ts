@@ -4,8 +4,9 @@ import { join } from "node:path";
 import { test } from "node:test";
 import { readCommandLine } from "../../src/config/flags/command-line.ts";
 import { command } from "../../src/commands/ok-to-stop.ts";
-import { folderOf, serve } from "../service/http/serve.ts";
-import { quorate as document } from "../api/statuses.ts";
+import { folderOf } from "../helpers/folder.ts";
+import { serve } from "../helpers/serve.ts";
+import { quorate as document } from "../helpers/statuses.ts";
 
 const { quorum, config } = document;
 assert.ok(quorum && config);

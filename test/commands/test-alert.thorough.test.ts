@@ -7,9 +7,9 @@ import { readCommandLine } from "../../src/config/flags/command-line.ts";
 import { startServer } from "../../src/service/http/server.ts";
 import { addTestAlertRoute } from "../../src/service/http/test-alert.ts";
 import type { TestResult } from "../../src/api/test-alert.ts";
-import { assertExample } from "../docs/example.ts";
-import { folderOf } from "../service/http/serve.ts";
-import { realDeps } from "../alerting/delivery/receivers.ts";
+import { assertExample } from "../helpers/example.ts";
+import { folderOf } from "../helpers/folder.ts";
+import { realDeps } from "../helpers/receivers.ts";
 
 /** Runs the command beside an exporter with these results. */
 async function run(

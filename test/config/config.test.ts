@@ -4,7 +4,7 @@ import { readFileSync, symlinkSync } from "node:fs";
 import { join } from "node:path";
 import { test } from "node:test";
 import { type Config, readExporterConfig } from "../../src/config/config.ts";
-import { folderOf } from "../service/http/serve.ts";
+import { folderOf } from "../helpers/folder.ts";
 
 const SHIPPED = readFileSync("packaging/config.yml", "utf8");
 

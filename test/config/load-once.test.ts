@@ -4,7 +4,7 @@ import { writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { test } from "node:test";
 import { loadOnce } from "../../src/config/files/load-once.ts";
-import { folderOf } from "../service/http/serve.ts";
+import { folderOf } from "../helpers/folder.ts";
 
 test("a library is imported once, also for callers that ask while it is loading", async (t) => {
   const path = join(folderOf(t, { "library.mjs": "export const name = 'library';" }), "library.mjs");

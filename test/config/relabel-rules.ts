@@ -3,7 +3,7 @@ import type { TestContext } from "node:test";
 import { readYaml } from "../../src/config/files/yaml.ts";
 import { readRelabelRules } from "../../src/config/receivers/relabel-config.ts";
 import type { RelabelRule } from "../../src/config/receivers/relabel.ts";
-import { folderOf } from "../service/http/serve.ts";
+import { folderOf } from "../helpers/folder.ts";
 
 /** @param rules each in YAML's flow style, without the braces */
 export function rulesText(rules: readonly string[]): string {

@@ -6,7 +6,7 @@ import { type Cluster, type ClusterNode, startCluster } from "../../lab/cluster.
 import { asUser } from "../../lab/machine.ts";
 import { until } from "../../lab/until.ts";
 import { follow } from "../native/standin.ts";
-import { needs } from "../needs.ts";
+import { needs } from "../helpers/needs.ts";
 import { watchArguments, type Watched, watched } from "./watched.ts";
 
 let cluster: Cluster;

@@ -4,7 +4,7 @@ import assert from "node:assert/strict";
 import { test, type TestContext } from "node:test";
 import type { CmapSample } from "../../src/corosync/addon.ts";
 import { createCmapReader } from "../../src/corosync/cmap.ts";
-import { at, connected, disconnected, nodelist, poll, quorum } from "../state/quorum/events.ts";
+import { at, connected, disconnected, nodelist, poll, quorum } from "../helpers/events.ts";
 import { simulateCorosync } from "./simulation.ts";
 
 const MEMBERSHIPS = "stats.srp.operational_entered";

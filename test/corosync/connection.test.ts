@@ -4,7 +4,7 @@ import { test, type TestContext } from "node:test";
 import { addonLoadFailure, explainConnectionFailure } from "../../src/corosync/errors.ts";
 import { readInstallation } from "../../src/corosync/installation.ts";
 import { watchCorosync } from "../../src/corosync/watch.ts";
-import { at, connected, disconnected, nodelist, poll, quorum } from "../state/quorum/events.ts";
+import { at, connected, disconnected, nodelist, poll, quorum } from "../helpers/events.ts";
 import { simulateCorosync } from "./simulation.ts";
 
 const PID_FILE = "/run/corosync.pid";

@@ -5,7 +5,7 @@ import { watchCorosync } from "../../src/corosync/watch.ts";
 import { trackQuiet } from "../../src/service/quiet.ts";
 import { currentQuorumState } from "../../src/state/quorum/current.ts";
 import { createStore } from "../../src/state/store.ts";
-import { at, connected, membership, poll, started } from "../state/quorum/events.ts";
+import { at, connected, membership, poll, started } from "../helpers/events.ts";
 import { simulateCorosync } from "./simulation.ts";
 
 const ALL = [1, 2, 3];

@@ -5,7 +5,7 @@ import { changeIndicatorKeys, type ClusterConfig, parseClusterConfig } from "../
 import { type CmapKeyReader, type ConfigReading, readCmapConfig } from "../../src/corosync/config-reading.ts";
 import { readCmapStats, type StatsReading } from "../../src/corosync/stats-reading.ts";
 import { type SyncState, syncStateAfterMembershipCount } from "../../src/corosync/sync.ts";
-import { at } from "../state/quorum/events.ts";
+import { at } from "../helpers/events.ts";
 
 type Values = Record<string, string | number>;
 

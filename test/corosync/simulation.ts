@@ -13,7 +13,7 @@ import type { Instant } from "../../src/instant.ts";
 import type { CmapName } from "../../src/state/cmap/cmap-stats.ts";
 import type { TokenSamplingOptions } from "../../src/state/cmap/token-sample.ts";
 import type { CorosyncEvent } from "../../src/state/quorum/corosync-event.ts";
-import { at } from "../state/quorum/events.ts";
+import { at } from "../helpers/events.ts";
 
 export interface SimulatedThread<Event> extends NativeThread<Event> {
   /** Queues the events, and resolves once the exporter has handled them. */

@@ -3,7 +3,7 @@ import assert from "node:assert/strict";
 import { execFileSync } from "node:child_process";
 import { test } from "node:test";
 import { parseSamples } from "../../lab/samples.ts";
-import { metricsOf } from "../metrics/metrics-of.ts";
+import { metricsOf } from "../helpers/metrics-of.ts";
 import {
   type Answer,
   CS_ERR_NOT_EXIST,
@@ -12,7 +12,7 @@ import {
   type Standin,
   startStandin,
 } from "../native/standin.ts";
-import { at, healthy, run } from "../state/quorum/events.ts";
+import { at, healthy, run } from "../helpers/events.ts";
 import { watchArguments, watched } from "./watched.ts";
 
 const CMAP_UINT64 = 8;

@@ -11,7 +11,7 @@ import { parseKnetLinks } from "../../src/state/cmap/cmap-stats.ts";
 import { watchCorosync } from "../../src/corosync/watch.ts";
 import { applyCorosyncEvent } from "../../src/state/quorum/apply.ts";
 import { initialState } from "../../src/state/quorum/state.ts";
-import { folderOf } from "../service/http/serve.ts";
+import { folderOf } from "../helpers/folder.ts";
 import type { CorosyncEvent } from "../../src/state/quorum/corosync-event.ts";
 import {
   CS_ERR_ACCESS,

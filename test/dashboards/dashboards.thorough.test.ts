@@ -2,7 +2,7 @@ import assert from "node:assert/strict";
 import { readFileSync } from "node:fs";
 import { test } from "node:test";
 import { metricSections } from "../../src/metrics/metrics.ts";
-import { needs } from "../needs.ts";
+import { needs } from "../helpers/needs.ts";
 import { startPrometheusOfAnIncident } from "./prometheus.ts";
 import { cluster, fleet, queriesOf, queryOf, stateOf } from "./shipped.ts";
 

@@ -12,8 +12,8 @@ import type { CorosyncEvent } from "../../src/state/quorum/corosync-event.ts";
 import { flagBits } from "../../src/state/quorum/flags.ts";
 import type { State } from "../../src/state/quorum/state.ts";
 import { rules } from "../alerts/shipped.ts";
-import { metricsOf } from "../metrics/metrics-of.ts";
-import { at, cmap, connected, disconnected, membership, run } from "../state/quorum/events.ts";
+import { metricsOf } from "../helpers/metrics-of.ts";
+import { at, cmap, connected, disconnected, membership, run } from "../helpers/events.ts";
 import { interpolate } from "./shipped.ts";
 
 interface PrometheusOfAnIncident {

@@ -2,7 +2,7 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import { assertRuleTests, type InputSeries, WITHOUT_PUSH_RULES } from "../alerts/promtool.ts";
-import { needs } from "../needs.ts";
+import { needs } from "../helpers/needs.ts";
 import { rulesFile } from "./rules.ts";
 import { cluster, fleet, interpolate, queryOf, seriesShownIn, stateOf } from "./shipped.ts";
 

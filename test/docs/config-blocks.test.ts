@@ -5,8 +5,8 @@ import { join } from "node:path";
 import { test } from "node:test";
 import { rootCertificates } from "node:tls";
 import { readReceiversFile } from "../../src/config/receivers/receivers-file.ts";
-import { folderOf } from "../service/http/serve.ts";
-import { readPages, ROOT } from "./pages.ts";
+import { folderOf } from "../helpers/folder.ts";
+import { readPages, ROOT } from "../helpers/pages.ts";
 
 const FILE = "/etc/votequorum-exporter/config.yml";
 const PHONE_PAGE = "docs/alerting/notifications.md";

@@ -9,7 +9,7 @@ import { ignoredKeys, readReceiversFile } from "../../src/config/receivers/recei
 import { UsageError } from "../../src/config/usage-error.ts";
 import { errorText } from "../../src/text.ts";
 import { inMemory } from "../config/in-memory.ts";
-import { ROOT } from "./pages.ts";
+import { ROOT } from "../helpers/pages.ts";
 
 interface DocumentedKey {
   readonly key: string;

@@ -5,8 +5,8 @@ import { chmodSync, mkdirSync, readFileSync, statSync, writeFileSync } from "nod
 import { join } from "node:path";
 import { test } from "node:test";
 import { readReceiversFile } from "../../src/config/receivers/receivers-file.ts";
-import { folderOf } from "../service/http/serve.ts";
-import { ROOT } from "./pages.ts";
+import { folderOf } from "../helpers/folder.ts";
+import { ROOT } from "../helpers/pages.ts";
 
 const NODES = ["node1", "node2", "node3"];
 const page = readFileSync(join(ROOT, "docs/install.md"), "utf8");

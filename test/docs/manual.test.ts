@@ -3,8 +3,8 @@ import { existsSync, readdirSync, readFileSync } from "node:fs";
 import { basename, dirname, join } from "node:path";
 import { test } from "node:test";
 import { marked, type MarkedToken } from "marked";
-import { matches, readExamples } from "./example.ts";
-import { type Page, readPages, ROOT } from "./pages.ts";
+import { matches, readExamples } from "../helpers/example.ts";
+import { type Page, readPages, ROOT } from "../helpers/pages.ts";
 
 const pages = readPages();
 

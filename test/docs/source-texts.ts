@@ -2,7 +2,7 @@
 import { readdirSync, readFileSync } from "node:fs";
 import { join } from "node:path";
 import ts from "typescript";
-import { ROOT } from "./pages.ts";
+import { ROOT } from "../helpers/pages.ts";
 
 export interface SourceText {
   /** Relative to src/. */

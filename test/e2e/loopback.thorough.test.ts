@@ -4,7 +4,7 @@ import { test, type TestContext } from "node:test";
 import { lacks } from "../../lab/lacks.ts";
 import { startNetwork } from "../../lab/network.ts";
 import { startDemo, untilQuorate } from "../demo/demo.ts";
-import { needs } from "../needs.ts";
+import { needs } from "../helpers/needs.ts";
 
 test(
   "without namespaces, the demo runs one corosync on loopback, whose quorum loss is counted and notified",

@@ -5,8 +5,8 @@ import { startCluster } from "../../lab/cluster.ts";
 import { type Exporter, startExporters } from "../../lab/exporter.ts";
 import { until } from "../../lab/until.ts";
 import { receiverReportsSchema } from "../../src/api/messages.ts";
-import { secure, SECURED_FLAG } from "../alerting/messages/secure.ts";
-import { startRecorder } from "../alerting/delivery/recorder.ts";
+import { secure, SECURED_FLAG } from "../helpers/secure.ts";
+import { startRecorder } from "../helpers/recorder.ts";
 
 const TOKEN = "t0ken";
 

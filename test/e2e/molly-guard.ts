@@ -3,7 +3,7 @@ import { execFileSync } from "node:child_process";
 import type { TestContext } from "node:test";
 import type { ClusterNode } from "../../lab/cluster.ts";
 import { launchCommand } from "../../lab/launcher.ts";
-import { folderOf } from "../service/http/serve.ts";
+import { folderOf } from "../helpers/folder.ts";
 
 /** Runs a shell command in which `$REBOOT` is guarded. Resolves with its output, and its exit code if that is not 0. */
 type GuardedShell = (command: string) => Promise<string>;

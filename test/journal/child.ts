@@ -7,7 +7,7 @@ import { parseSavedState } from "../../src/journal/saved-state.ts";
 import type { CorosyncEvent } from "../../src/state/quorum/corosync-event.ts";
 import { initialState, toSavedState } from "../../src/state/quorum/state.ts";
 import { createStore } from "../../src/state/store.ts";
-import { connected, FRESH_MS, membership } from "../state/quorum/events.ts";
+import { connected, FRESH_MS, membership } from "../helpers/events.ts";
 
 const [path = "", truncatedLines = "0"] = process.argv.slice(2);
 const log = { debug: fail, info: fail, warn: failUnlessTruncated, error: fail };

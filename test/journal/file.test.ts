@@ -5,7 +5,7 @@ import { fstatSync, realpathSync } from "node:fs";
 import { test } from "node:test";
 import { readJournalFile, replaceJournal } from "../../src/journal/file.ts";
 import { MAX_GROWTH_BYTES } from "../../src/journal/size.ts";
-import { folderOf } from "../service/http/serve.ts";
+import { folderOf } from "../helpers/folder.ts";
 
 const HEADER = '{"journal":"votequorum-exporter"}';
 

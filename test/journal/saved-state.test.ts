@@ -1,7 +1,7 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import { parseSavedState, parseSavedParts } from "../../src/journal/saved-state.ts";
-import { cmap, config, healthy, membership, run, saved } from "../state/quorum/events.ts";
+import { cmap, config, healthy, membership, run, saved } from "../helpers/events.ts";
 
 test("everything that the exporter saves is read back", () => {
   const discoveredNodes = [{ nodeId: 2, addresses: ["10.0.0.2"] }];

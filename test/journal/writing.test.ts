@@ -6,8 +6,8 @@ import { dirname } from "node:path";
 import { test, type TestContext } from "node:test";
 import { markJournalStale, replaceJournal } from "../../src/journal/file.ts";
 import { openJournal } from "../../src/journal/journal.ts";
-import { folderOf } from "../service/http/serve.ts";
-import { at } from "../state/quorum/events.ts";
+import { folderOf } from "../helpers/folder.ts";
+import { at } from "../helpers/events.ts";
 
 const lost = { kind: "quorum-lost", at: at(0) } as const;
 const ignore = () => undefined;

@@ -16,8 +16,8 @@ import { initialState } from "../../src/state/quorum/state.ts";
 import { createStore, type Store } from "../../src/state/store.ts";
 import { findPageIncidents } from "../../src/service/pages/incidents.ts";
 import { findIncidents } from "../../src/why/incidents/incidents.ts";
-import { at, cmap, config, connected, disconnected, nodelist, quorum } from "../state/quorum/events.ts";
-import { faultLines } from "../why/journals.ts";
+import { at, cmap, config, connected, disconnected, nodelist, quorum } from "../helpers/events.ts";
+import { faultLines } from "../helpers/journals.ts";
 
 const MIB = 1024 * 1024;
 const HOUR_MS = 3_600_000;

@@ -5,8 +5,8 @@ import type { MetricsSources } from "../../src/metrics/section.ts";
 import { configFindings } from "../../src/state/health/exporter-findings.ts";
 import type { CorosyncEvent } from "../../src/state/quorum/corosync-event.ts";
 import { flagBits } from "../../src/state/quorum/flags.ts";
-import { cmap, config, disconnected, healthy, membership, poll, run } from "../state/quorum/events.ts";
-import { metricsOf } from "./metrics-of.ts";
+import { cmap, config, disconnected, healthy, membership, poll, run } from "../helpers/events.ts";
+import { metricsOf } from "../helpers/metrics-of.ts";
 
 /** The series after these events, each as "CODE SEVERITY VALUE". */
 async function findingsAfter(events: readonly CorosyncEvent[], sources?: Partial<MetricsSources>): Promise<string[]> {

@@ -7,19 +7,9 @@ import type { MetricsSources } from "../../src/metrics/section.ts";
 import { CMAP_INTERVAL_MS } from "../../src/state/cmap/cmap-stats.ts";
 import { flagBits } from "../../src/state/quorum/flags.ts";
 import type { State } from "../../src/state/quorum/state.ts";
-import {
-  cmap,
-  config,
-  connected,
-  disconnected,
-  FRESH_MS,
-  healthy,
-  membership,
-  poll,
-  run,
-} from "../state/quorum/events.ts";
-import { needs } from "../needs.ts";
-import { metricsOf } from "./metrics-of.ts";
+import { cmap, config, connected, disconnected, FRESH_MS, healthy, membership, poll, run } from "../helpers/events.ts";
+import { needs } from "../helpers/needs.ts";
+import { metricsOf } from "../helpers/metrics-of.ts";
 
 /** Three nodes with quorum and names. */
 const named = run([cmap(1000)], healthy).state;

@@ -1,8 +1,8 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import type { CorosyncEvent } from "../../src/state/quorum/corosync-event.ts";
-import { cmap, healthy, membership, poll, run } from "../state/quorum/events.ts";
-import { metricsOf } from "./metrics-of.ts";
+import { cmap, healthy, membership, poll, run } from "../helpers/events.ts";
+import { metricsOf } from "../helpers/metrics-of.ts";
 
 const END_MS = 30_000;
 

@@ -18,8 +18,8 @@ import {
   run,
   tokenArrived,
   tokenAway,
-} from "../state/quorum/events.ts";
-import { metricsOf } from "./metrics-of.ts";
+} from "../helpers/events.ts";
+import { metricsOf } from "../helpers/metrics-of.ts";
 
 /** Scrapes a cluster that has been healthy since 1000, at the time of the last of these events. */
 async function scrapeAfter(events: readonly CorosyncEvent[], sources?: Partial<MetricsSources>): Promise<Scrape> {

@@ -6,7 +6,7 @@ import { openConnection } from "../../src/net/connection.ts";
 import { withDeadline } from "../../src/net/deadline.ts";
 import type { HostLookup } from "../../src/net/lookup.ts";
 import { errorText } from "../../src/text.ts";
-import { startClock } from "../robustness/histories/clock.ts";
+import { startClock } from "../helpers/clock.ts";
 
 /** A number is the round trip in milliseconds. */
 type Path = number | "refused" | "black hole";

@@ -3,8 +3,8 @@ import assert from "node:assert/strict";
 import { test, type TestContext } from "node:test";
 import type { HostLookup } from "../../src/net/lookup.ts";
 import { createDnsCache } from "../../src/net/names.ts";
-import { startClock } from "../robustness/histories/clock.ts";
-import { at } from "../state/quorum/events.ts";
+import { startClock } from "../helpers/clock.ts";
+import { at } from "../helpers/events.ts";
 
 const OLD = ["192.0.2.1"];
 const NEW = ["192.0.2.2"];

@@ -11,7 +11,7 @@ import { createHttpClient, type HttpRequest } from "../../src/net/client.ts";
 import { uncachedNames } from "../../src/net/lookup.ts";
 import { prepareConnection } from "../../src/net/network.ts";
 import { createSecureContextCache } from "../../src/net/secure-context.ts";
-import { needs } from "../needs.ts";
+import { needs } from "../helpers/needs.ts";
 
 type Read = () => Promise<Buffer[] | undefined>;
 

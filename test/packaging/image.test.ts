@@ -8,7 +8,7 @@ import { after, test } from "node:test";
 import { startCluster } from "../../lab/cluster.ts";
 import { run } from "../../lab/process.ts";
 import { until } from "../../lab/until.ts";
-import { sectionOf } from "../robustness/modes/texts.ts";
+import { sectionOf } from "../helpers/texts.ts";
 import { buildPackages } from "./packages.ts";
 import { scrapeShows } from "./scrape.ts";
 

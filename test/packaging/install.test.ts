@@ -15,7 +15,7 @@ import { type Cluster, startCluster } from "../../lab/cluster.ts";
 import { parseSamples, type Scrape } from "../../lab/samples.ts";
 import { startMailServer } from "../../lab/smtp.ts";
 import { until } from "../../lab/until.ts";
-import { commandIn } from "../robustness/modes/texts.ts";
+import { commandIn } from "../helpers/texts.ts";
 import { bootDebian, type Debian } from "./debian.ts";
 import { buildRelease } from "./release.ts";
 

@@ -15,7 +15,7 @@ import { startAlertmanager, startWebhook } from "../../lab/monitoring.ts";
 import { run } from "../../lab/process.ts";
 import { type MailServer, startMailServer } from "../../lab/smtp.ts";
 import { until } from "../../lab/until.ts";
-import { printsWith } from "../e2e/prints.ts";
+import { printsWith } from "../helpers/prints.ts";
 import { buildPackages } from "./packages.ts";
 
 const ETC = "/etc/votequorum-exporter";

@@ -13,9 +13,10 @@ import { findExporter } from "../../src/peers/find-exporter.ts";
 import { fetchAllNodeStatuses, type NodeStatusResult } from "../../src/peers/peers.ts";
 import { readCommandLine } from "../../src/config/flags/command-line.ts";
 import { flagTable } from "../../src/config/flags/flag-table.ts";
-import { folderOf, makeCertificate } from "../service/http/serve.ts";
-import { needs } from "../needs.ts";
-import { type Seen, statusOf } from "../commands/cluster/statuses.ts";
+import { folderOf } from "../helpers/folder.ts";
+import { makeCertificate } from "../helpers/serve.ts";
+import { needs } from "../helpers/needs.ts";
+import { type Seen, statusOf } from "../helpers/cluster-statuses.ts";
 
 const LOGIN = `Basic ${btoa("bob:s3cret")}`;
 const basic_auth = { username: "bob", password: "s3cret" };

@@ -7,9 +7,9 @@ import { until } from "../../lab/until.ts";
 import { addressOfUrl, type ClientFile } from "../../src/config/client/client-file.ts";
 import { defaultClient } from "../../src/config/client/http-client.ts";
 import { createPeerClient } from "../../src/peers/reports.ts";
-import { realDeps } from "../alerting/delivery/receivers.ts";
-import { startRecorder } from "../alerting/delivery/recorder.ts";
-import { statusOf } from "../commands/cluster/statuses.ts";
+import { realDeps } from "../helpers/receivers.ts";
+import { startRecorder } from "../helpers/recorder.ts";
+import { statusOf } from "../helpers/cluster-statuses.ts";
 
 const messages = [{ receiver: "phone", sending: ["outage"], problems: [], sent: [], unconfirmed: [] }];
 

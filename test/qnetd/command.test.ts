@@ -8,8 +8,8 @@ import { test } from "node:test";
 import { outcomeOf } from "../../lab/process.ts";
 import { until } from "../../lab/until.ts";
 import type { Finding } from "../../src/state/health/finding.ts";
-import { needs } from "../needs.ts";
-import { ask } from "../service/http/serve.ts";
+import { needs } from "../helpers/needs.ts";
+import { ask } from "../helpers/serve.ts";
 
 test("the status has a finding while a listen address is missing", needs("addon"), async (t) => {
   const folder = mkdtempSync(join(tmpdir(), "votequorum-qnetd-"));

@@ -11,7 +11,7 @@ import { queryConnectedClusters } from "../../src/qnetd/ask.ts";
 import { parseSavedClusters } from "../../src/qnetd/cluster.ts";
 import { createQnetdMonitor } from "../../src/qnetd/device.ts";
 import { renderQnetdMetrics } from "../../src/qnetd/metrics.ts";
-import { folderOf } from "../service/http/serve.ts";
+import { folderOf } from "../helpers/folder.ts";
 import { type Clusters, list, status } from "./answers.ts";
 
 const clusters: Clusters = {

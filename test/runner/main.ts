@@ -4,7 +4,7 @@ import { execFile, spawnSync } from "node:child_process";
 import { delimiter, resolve } from "node:path";
 import { run } from "node:test";
 import { lacks, PRIVILEGED } from "../../lab/lacks.ts";
-import { skipReason } from "../needs.ts";
+import { skipReason } from "../helpers/needs.ts";
 import { reportProgress } from "./progress.ts";
 import { hasShortWaits, needsOfFile, type Stage, type Suite, suites } from "./selection.ts";
 

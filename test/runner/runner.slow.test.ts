@@ -2,12 +2,12 @@ import assert from "node:assert/strict";
 import { spawnSync } from "node:child_process";
 import { join, resolve } from "node:path";
 import { test, type TestContext } from "node:test";
-import { folderOf } from "../service/http/serve.ts";
+import { folderOf } from "../helpers/folder.ts";
 
 /** Runs `source` and a file that needs a cluster, on a machine that has only Node.js. */
 function runTests(t: TestContext, source: string, env: NodeJS.ProcessEnv = {}) {
   const folder = folderOf(t, {
-    "a.test.mjs": `import { test } from "node:test"; import { needs } from "${resolve("test/needs.ts")}"; ${source}`,
+    "a.test.mjs": `import { test } from "node:test"; import { needs } from "${resolve("test/helpers/needs.ts")}"; ${source}`,
   });
   const files = [join(folder, "a.test.mjs"), "test/e2e/losses.thorough.test.ts"];
   return spawnSync(process.execPath, ["--import=tsx", "test/runner/main.ts", "unit", ...files], {

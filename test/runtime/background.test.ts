@@ -1,7 +1,7 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import { repeatInStep } from "../../src/runtime/background.ts";
-import { at } from "../state/quorum/events.ts";
+import { at } from "../helpers/events.ts";
 
 test("a task that repeats in step runs once at each multiple of its interval, whether its timer is early or late", (t) => {
   t.mock.timers.enable({ apis: ["setTimeout"] });

@@ -8,7 +8,7 @@ import { test } from "node:test";
 import fc from "fast-check";
 import { createLog, type Log, logChange } from "../../src/runtime/log.ts";
 import type { ServerConfig } from "../../src/config/flags/server-flags.ts";
-import { until } from "../service/http/serve.ts";
+import { until } from "../helpers/serve.ts";
 
 /** The first `count` lines in the file. */
 async function written(

@@ -3,7 +3,7 @@ import { execFileSync } from "node:child_process";
 import { test } from "node:test";
 import { trackCertificates } from "../../src/service/certificates.ts";
 import { certificateFindings } from "../../src/state/health/exporter-findings.ts";
-import { needs } from "../needs.ts";
+import { needs } from "../helpers/needs.ts";
 
 const DAY = 86_400_000;
 

@@ -7,7 +7,7 @@ import { test, type TestContext } from "node:test";
 import { allReceivers } from "../../src/config/receivers/receivers-file.ts";
 import { UsageError } from "../../src/config/usage-error.ts";
 import { createConfigSource, type StartupConfig } from "../../src/service/config-source.ts";
-import { folderOf } from "./http/serve.ts";
+import { folderOf } from "../helpers/folder.ts";
 
 const VALID = "webhooks:\n  - url_file: secret\n";
 const URL = "http://hook/s3cret";

@@ -16,7 +16,7 @@ import { startExporter } from "../../src/service/exporter.ts";
 import type { ExporterView, Part } from "../../src/service/part.ts";
 import { createParts } from "../../src/service/parts/all.ts";
 import type { CorosyncEvent } from "../../src/state/quorum/corosync-event.ts";
-import { at } from "../state/quorum/events.ts";
+import { at } from "../helpers/events.ts";
 
 interface Options {
   readonly flags?: readonly string[];

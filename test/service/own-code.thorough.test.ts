@@ -19,8 +19,8 @@ import { hashSync } from "bcryptjs";
 import { outcomeOf } from "../../lab/process.ts";
 import { until } from "../../lab/until.ts";
 import type { ConfigReport } from "../../src/api/config.ts";
-import { needs } from "../needs.ts";
-import { ask } from "./http/serve.ts";
+import { needs } from "../helpers/needs.ts";
+import { ask } from "../helpers/serve.ts";
 
 const MAIL_URL = "smtp://127.0.0.1:1?to=ops@example.org";
 

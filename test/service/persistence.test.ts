@@ -11,7 +11,7 @@ import { openJournal } from "../../src/journal/journal.ts";
 import { parseSavedParts } from "../../src/journal/saved-state.ts";
 import { startPersistence } from "../../src/service/persistence.ts";
 import { createStore } from "../../src/state/store.ts";
-import { realDeps } from "../alerting/delivery/receivers.ts";
+import { realDeps } from "../helpers/receivers.ts";
 import { respond } from "../robustness/histories/receivers.ts";
 import {
   at,
@@ -24,7 +24,7 @@ import {
   run,
   saved,
   started,
-} from "../state/quorum/events.ts";
+} from "../helpers/events.ts";
 
 const BOOT_MS = 100_000;
 const joins = [connected(BOOT_MS, "next boot/1"), ...membership(BOOT_MS, [1, 2, 3]), cmap(BOOT_MS)];

@@ -6,7 +6,7 @@ import type { AddressInfo } from "node:net";
 import { test } from "node:test";
 import { until } from "../../lab/until.ts";
 import type { TestResult } from "../../src/api/test-alert.ts";
-import { at, connected, membership, poll } from "../state/quorum/events.ts";
+import { at, connected, membership, poll } from "../helpers/events.ts";
 import { type InProcessService, startInProcess } from "./in-process.ts";
 
 const ALL = [1, 2, 3];

@@ -5,8 +5,8 @@ import { join } from "node:path";
 import { test, type TestContext } from "node:test";
 import { type Config, readExporterConfig } from "../../src/config/config.ts";
 import { createReloader } from "../../src/service/reload.ts";
-import { startClock } from "../robustness/histories/clock.ts";
-import { folderOf } from "./http/serve.ts";
+import { startClock } from "../helpers/clock.ts";
+import { folderOf } from "../helpers/folder.ts";
 
 const hook = (host: string) => `webhooks: [{ url: "http://${host}" }]`;
 

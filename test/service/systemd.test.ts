@@ -1,7 +1,7 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import { notifySystemd } from "../../src/service/systemd.ts";
-import { at } from "../state/quorum/events.ts";
+import { at } from "../helpers/events.ts";
 
 test("systemd is notified of readiness, liveness and status, even if a message was lost", (t) => {
   t.mock.timers.enable({ apis: ["setTimeout"] });

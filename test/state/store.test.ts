@@ -20,7 +20,7 @@ import {
   saved,
   shownCounters,
   started,
-} from "./quorum/events.ts";
+} from "../helpers/events.ts";
 
 test("changes are reported once, after the journal was read", () => {
   const store = createStore(started(5000));

@@ -6,7 +6,17 @@ import type { IncidentDocument } from "../../src/api/incidents.ts";
 import { incidentDocument } from "../../src/why/text/document.ts";
 import { findIncidents } from "../../src/why/incidents/incidents.ts";
 import type { NodeRecord } from "../../src/why/records.ts";
-import { clusterOf, ended, type Lines, merged, recorded, shortName, stall, START_MS, totemOf } from "./journals.ts";
+import {
+  clusterOf,
+  ended,
+  type Lines,
+  merged,
+  recorded,
+  shortName,
+  stall,
+  START_MS,
+  totemOf,
+} from "../helpers/journals.ts";
 
 /** By true time, in seconds. */
 interface Clocks {

@@ -6,9 +6,20 @@ import { test } from "node:test";
 import * as v from "valibot";
 import { incidentsSchema } from "../../src/api/incidents.ts";
 import { installedClusterManager } from "../../src/commands/doctor/cluster-manager.ts";
-import { statusOf } from "../commands/cluster/statuses.ts";
+import { statusOf } from "../helpers/cluster-statuses.ts";
 import { type StandIn, why } from "./exporters.ts";
-import { absence, before, cutOff, ended, type Lines, merged, recorded, START_MS, timeOf, totemOf } from "./journals.ts";
+import {
+  absence,
+  before,
+  cutOff,
+  ended,
+  type Lines,
+  merged,
+  recorded,
+  START_MS,
+  timeOf,
+  totemOf,
+} from "../helpers/journals.ts";
 
 const totem = totemOf(3);
 const old = (lines: Lines = []): StandIn => ({ events: recorded(lines) });

@@ -16,7 +16,7 @@ import {
   stall,
   START_MS,
   totemOf,
-} from "./journals.ts";
+} from "../helpers/journals.ts";
 
 function explain(nodes: Nodes, settings: Partial<ClusterRecords> = {}) {
   const incidents = findIncidents({ ...clusterOf(nodes, totemOf(3)), ...settings });

@@ -7,7 +7,7 @@ import { command } from "../../src/commands/why.ts";
 import { readCommandLine } from "../../src/config/flags/command-line.ts";
 import type { TotemSettings } from "../../src/state/cmap/cluster-config.ts";
 import { changeKinds, type RecordedEvent } from "../../src/state/quorum/change.ts";
-import { timeOf } from "./journals.ts";
+import { timeOf } from "../helpers/journals.ts";
 
 export interface StandIn {
   /** `null`: the events cannot be read. */

@@ -19,7 +19,7 @@ import {
   stall,
   START_MS,
   totemOf,
-} from "./journals.ts";
+} from "../helpers/journals.ts";
 
 const incidentsOf = (nodes: Nodes, totem = totemOf(3)) => findIncidents(clusterOf(nodes, totem));
 const faultsOf = (nodes: Nodes) => incidentsOf(nodes).flatMap(({ faults }) => faults);

@@ -17,7 +17,7 @@ import {
   START_MS,
   timeOf,
   totemOf,
-} from "./journals.ts";
+} from "../helpers/journals.ts";
 
 /** By default, no exporter reports the timers. */
 function causes(nodes: Nodes, totem?: TotemSettings): readonly string[] {

@@ -5,9 +5,9 @@ import { test } from "node:test";
 import { causeCodes } from "../../src/api/incidents.ts";
 import { readRecording } from "../robustness/chains/recording.ts";
 import { replay } from "../robustness/chains/replay.ts";
-import { assertExample } from "../docs/example.ts";
+import { assertExample } from "../helpers/example.ts";
 import { why } from "./exporters.ts";
-import { absence, cutOff, merged, recorded, totemOf } from "./journals.ts";
+import { absence, cutOff, merged, recorded, totemOf } from "../helpers/journals.ts";
 
 const manual = readFileSync(new URL("../../docs/operate/why.md", import.meta.url), "utf8");
 

@@ -2,7 +2,7 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import { findIncidents } from "../../src/why/incidents/incidents.ts";
-import { clusterOf, ended, type Lines, type Nodes, totemOf } from "./journals.ts";
+import { clusterOf, ended, type Lines, type Nodes, totemOf } from "../helpers/journals.ts";
 
 const down: Lines = [
   [100, "corosync-lost", ended],

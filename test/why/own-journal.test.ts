@@ -3,8 +3,8 @@ import assert from "node:assert/strict";
 import { test } from "node:test";
 import { applyCorosyncEvent } from "../../src/state/quorum/apply.ts";
 import { explainMissingNodes, explainReset } from "../../src/why/own-journal.ts";
-import { cmap, healthy } from "../state/quorum/events.ts";
-import { absence, type Lines, recorded, timeOf } from "./journals.ts";
+import { cmap, healthy } from "../helpers/events.ts";
+import { absence, type Lines, recorded, timeOf } from "../helpers/journals.ts";
 
 const { state: read } = applyCorosyncEvent(healthy, cmap(2000));
 const { config = assert.fail() } = read;

@@ -6,7 +6,7 @@ import { test, type TestContext } from "node:test";
 import { fileURLToPath } from "node:url";
 import { readRecording } from "../robustness/chains/recording.ts";
 import { replay, replayIncidents } from "../robustness/chains/replay.ts";
-import { folderOf } from "../service/http/serve.ts";
+import { folderOf } from "../helpers/folder.ts";
 
 const pathOf = (file: string) => fileURLToPath(new URL(`recorded/pacemaker/${file}`, import.meta.url));
 

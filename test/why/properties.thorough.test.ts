@@ -10,7 +10,7 @@ import { incidentDocument } from "../../src/why/text/document.ts";
 import { findIncidents } from "../../src/why/incidents/incidents.ts";
 import { indexPeriods } from "../../src/why/periods.ts";
 import type { ClusterRecords } from "../../src/why/records.ts";
-import { clusterOf, ended, hung, type Lines, shortName, timeOf, totemOf } from "./journals.ts";
+import { clusterOf, ended, hung, type Lines, shortName, timeOf, totemOf } from "../helpers/journals.ts";
 
 const options = { seed: 1, numRuns: 300 };
 const seconds = fc.nat(200);

@@ -12,7 +12,7 @@ import { findIncidents } from "../../src/why/incidents/incidents.ts";
 import { judge } from "../robustness/chains/judge.ts";
 import { readRecording } from "../robustness/chains/recording.ts";
 import { replayIncidents } from "../robustness/chains/replay.ts";
-import { clusterOf, type Lines, START_MS } from "./journals.ts";
+import { clusterOf, type Lines, START_MS } from "../helpers/journals.ts";
 
 interface Expectation {
   readonly done: string;

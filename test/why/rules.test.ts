@@ -13,7 +13,7 @@ import {
   merged,
   type Nodes,
   totemOf,
-} from "./journals.ts";
+} from "../helpers/journals.ts";
 
 interface Example {
   readonly what: string;

@@ -10,7 +10,7 @@ import type { Impact } from "../../src/why/incidents/impact.ts";
 import type { Incident } from "../../src/why/incidents/incidents.ts";
 import type { Downtime } from "../../src/why/timeline/timeline.ts";
 import { explainFault } from "../../src/why/text/text.ts";
-import { shortName } from "./journals.ts";
+import { shortName } from "../helpers/journals.ts";
 
 const period = { nodes: [3], startMs: 0, endMs: 1 };
 const faultOf = (cause: Cause) => createFaultWithCause({ name: "", cause }, faultExtentOf([period]));

@@ -17,7 +17,7 @@ import {
   stall,
   START_MS,
   totemOf,
-} from "./journals.ts";
+} from "../helpers/journals.ts";
 
 function headlines(nodes: Nodes, isTwoNode = false): readonly string[] {
   return findIncidents(clusterOf(nodes, totemOf(3), isTwoNode)).map(

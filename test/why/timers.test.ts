@@ -13,7 +13,7 @@ import {
   type Nodes,
   stall,
   totemOf,
-} from "./journals.ts";
+} from "../helpers/journals.ts";
 
 const cloud = totemOf(30, "udpu");
 const causes = (nodes: Nodes, totem = cloud) => faultLines(findIncidents(clusterOf(nodes, totem)));

@@ -15,7 +15,7 @@ import {
   type Nodes,
   shortName,
   totemOf,
-} from "./journals.ts";
+} from "../helpers/journals.ts";
 
 function headlineOf(nodes: Nodes, notStarted: readonly number[] = []): string {
   const cluster = clusterOf(nodes, totemOf(3), true);

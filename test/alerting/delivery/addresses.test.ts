@@ -10,8 +10,8 @@ import { defaultClient } from "../../../src/config/client/http-client.ts";
 import { notifyUrlFormat } from "../../../src/config/receivers/notify-config.ts";
 import { createDnsCache } from "../../../src/net/names.ts";
 import { createNetwork } from "../../../src/net/network.ts";
-import { needs } from "../../needs.ts";
-import { realDeps } from "./receivers.ts";
+import { needs } from "../../helpers/needs.ts";
+import { realDeps } from "../../helpers/receivers.ts";
 
 const OLD = "127.0.0.1";
 const NEW = "127.0.0.2";

@@ -16,10 +16,10 @@ import { alertmanagerFromUrl, readReceiversFile } from "../../../src/config/rece
 import { createHttpClient } from "../../../src/net/client.ts";
 import { createPager, type Pager } from "../../../src/alerting/delivery/pager.ts";
 import { startAlertmanager } from "../../../src/alerting/delivery/alertmanager.ts";
-import { makeCertificate } from "../../service/http/serve.ts";
-import { needs } from "../../needs.ts";
-import { at, cmap, healthy, membership, run } from "../../state/quorum/events.ts";
-import { firingAlert, realDeps, resolved, toAll } from "./receivers.ts";
+import { makeCertificate } from "../../helpers/serve.ts";
+import { needs } from "../../helpers/needs.ts";
+import { at, cmap, healthy, membership, run } from "../../helpers/events.ts";
+import { firingAlert, realDeps, resolved, toAll } from "../../helpers/receivers.ts";
 
 const folder = mkdtempSync(join(tmpdir(), "votequorum-pager-"));
 after(() => rmSync(folder, { recursive: true }));

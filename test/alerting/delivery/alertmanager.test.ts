@@ -7,7 +7,7 @@ import { until } from "../../../lab/until.ts";
 import { alertmanagerFromUrl } from "../../../src/config/receivers/receivers-file.ts";
 import type { Alert } from "../../../src/alerting/rules/alert.ts";
 import { startAlertmanager as startSender } from "../../../src/alerting/delivery/alertmanager.ts";
-import { firingAlert, realDeps, resolved, toAll } from "./receivers.ts";
+import { firingAlert, realDeps, resolved, toAll } from "../../helpers/receivers.ts";
 
 test("a quorum loss sends one firing and one resolved notification, even if the exporter is killed in between", async () => {
   const network = await startNetwork();

@@ -2,7 +2,7 @@ import assert from "node:assert/strict";
 import { test } from "node:test";
 import { startDispatcher } from "../../../src/alerting/delivery/dispatcher.ts";
 import { notifyUrlFormat } from "../../../src/config/receivers/notify-config.ts";
-import { startClock } from "../../robustness/histories/clock.ts";
+import { startClock } from "../../helpers/clock.ts";
 
 test("an internal error in the timer of a request is reported, so that a node that cannot page says so", async () => {
   using clock = startClock();

@@ -14,10 +14,10 @@ import { startHeartbeat } from "../../../src/alerting/delivery/heartbeat.ts";
 import { createNotifyTransport } from "../../../src/alerting/delivery/notify-transport.ts";
 import { startWebhook } from "../../../src/alerting/delivery/webhook.ts";
 import { currentQuorumState } from "../../../src/state/quorum/current.ts";
-import { folderOf } from "../../service/http/serve.ts";
-import { at, healthy } from "../../state/quorum/events.ts";
-import { firingAlert, realDeps, toAll } from "./receivers.ts";
-import { startRecorder } from "./recorder.ts";
+import { folderOf } from "../../helpers/folder.ts";
+import { at, healthy } from "../../helpers/events.ts";
+import { firingAlert, realDeps, toAll } from "../../helpers/receivers.ts";
+import { startRecorder } from "../../helpers/recorder.ts";
 import { respond } from "../../robustness/histories/receivers.ts";
 
 const message = { title: "shop", body: "ü", priority: "urgent" } as const;

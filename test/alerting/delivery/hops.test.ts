@@ -7,8 +7,8 @@ import { createNotifyTransport } from "../../../src/alerting/delivery/notify-tra
 import { readReceiversFile } from "../../../src/config/receivers/receivers-file.ts";
 import { uncachedNames } from "../../../src/net/lookup.ts";
 import { createNetwork } from "../../../src/net/network.ts";
-import { folderOf } from "../../service/http/serve.ts";
-import { realDeps } from "./receivers.ts";
+import { folderOf } from "../../helpers/folder.ts";
+import { realDeps } from "../../helpers/receivers.ts";
 
 const LOGIN = "bob:s3cret";
 

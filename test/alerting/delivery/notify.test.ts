@@ -5,9 +5,9 @@ import { startNotifyReceiver } from "../../../src/alerting/delivery/notify.ts";
 import type { ClusterView } from "../../../src/alerting/messages/view.ts";
 import { notifyUrlFormat } from "../../../src/config/receivers/notify-config.ts";
 import type { HttpSender } from "../../../src/net/client.ts";
-import { type Clock, startClock } from "../../robustness/histories/clock.ts";
-import { at } from "../../state/quorum/events.ts";
-import { realDeps } from "./receivers.ts";
+import { type Clock, startClock } from "../../helpers/clock.ts";
+import { at } from "../../helpers/events.ts";
+import { realDeps } from "../../helpers/receivers.ts";
 import { respond } from "../../robustness/histories/receivers.ts";
 import { lost, working } from "./views.ts";
 

@@ -2,7 +2,7 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import fc from "fast-check";
-import { nodelist, quorum } from "../../state/quorum/events.ts";
+import { nodelist, quorum } from "../../helpers/events.ts";
 import { Simulation } from "./simulation.ts";
 
 const SECOND = 1_000;

@@ -3,7 +3,7 @@ import assert from "node:assert/strict";
 import type { Pager, PagerDeps } from "../../../src/alerting/delivery/pager.ts";
 import type { ReceiversConfig } from "../../../src/config/receivers/receivers-file.ts";
 import { notifyUrlFormat } from "../../../src/config/receivers/notify-config.ts";
-import { startClock } from "../../robustness/histories/clock.ts";
+import { startClock } from "../../helpers/clock.ts";
 import type { FaultKind } from "../../robustness/histories/history.ts";
 import { createWorld, type Surroundings } from "../../robustness/histories/world.ts";
 

@@ -14,9 +14,9 @@ import { readExporterConfig } from "../../../src/config/config.ts";
 import { alertmanagerFromUrl } from "../../../src/config/receivers/receivers-file.ts";
 import { relabel } from "../../../src/config/receivers/relabel.ts";
 import { readRules, rulesText } from "../../config/relabel-rules.ts";
-import { folderOf } from "../../service/http/serve.ts";
-import { cmap, healthy, membership, run } from "../../state/quorum/events.ts";
-import { realDeps } from "./receivers.ts";
+import { folderOf } from "../../helpers/folder.ts";
+import { cmap, healthy, membership, run } from "../../helpers/events.ts";
+import { realDeps } from "../../helpers/receivers.ts";
 
 const network = await startNetwork();
 after(() => network.hub.end());

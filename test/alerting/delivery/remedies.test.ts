@@ -8,8 +8,8 @@ import { createNotifyTransport } from "../../../src/alerting/delivery/notify-tra
 import { alertmanagerFromUrl } from "../../../src/config/receivers/receivers-file.ts";
 import { notifyUrlFormat } from "../../../src/config/receivers/notify-config.ts";
 import type { WebService } from "../../../src/config/receivers/services.ts";
-import { realDeps } from "./receivers.ts";
-import { startRecorder } from "./recorder.ts";
+import { realDeps } from "../../helpers/receivers.ts";
+import { startRecorder } from "../../helpers/recorder.ts";
 
 type Row = readonly [status: number, body: string | object, remedy: RegExp];
 

@@ -5,9 +5,9 @@ import { setImmediate as nextTurn } from "node:timers/promises";
 import { createResetWatch } from "../../../src/alerting/delivery/reset-watch.ts";
 import type { StatusDocument } from "../../../src/api/status.ts";
 import { resumeFromSavedState } from "../../../src/state/quorum/state.ts";
-import { statusOf } from "../../commands/cluster/statuses.ts";
-import { findingOf } from "../../commands/doctor/views.ts";
-import { cmap, disconnected, healthy, run, saved, started } from "../../state/quorum/events.ts";
+import { statusOf } from "../../helpers/cluster-statuses.ts";
+import { findingOf } from "../../helpers/views.ts";
+import { cmap, disconnected, healthy, run, saved, started } from "../../helpers/events.ts";
 
 const booted = resumeFromSavedState(started(0, "next boot"), saved(run([cmap(1_100)], healthy).state)).state;
 const installation = { hasProgram: true, isContainer: false, conf: "present" } as const;

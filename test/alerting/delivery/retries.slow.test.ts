@@ -6,8 +6,8 @@ import { endpointUrlFormat } from "../../../src/config/receivers/webhook-config.
 import { startHeartbeat } from "../../../src/alerting/delivery/heartbeat.ts";
 import { emptyOutbox, enqueueResolvedMessage } from "../../../src/alerting/delivery/outbox.ts";
 import { currentQuorumState } from "../../../src/state/quorum/current.ts";
-import { at, healthy } from "../../state/quorum/events.ts";
-import { realDeps } from "./receivers.ts";
+import { at, healthy } from "../../helpers/events.ts";
+import { realDeps } from "../../helpers/receivers.ts";
 import { respond } from "../../robustness/histories/receivers.ts";
 import { type ScriptedCluster, startScriptedCluster } from "../../robustness/histories/scripted-cluster.ts";
 

@@ -3,7 +3,7 @@ import assert from "node:assert/strict";
 import { test } from "node:test";
 import fc from "fast-check";
 import { createSendLock, type SendLock, staggeredSendDelayMs } from "../../../src/alerting/delivery/send-lock.ts";
-import { startClock } from "../../robustness/histories/clock.ts";
+import { startClock } from "../../helpers/clock.ts";
 import { lost } from "./views.ts";
 
 /** How long a question to an exporter takes, there and back. */

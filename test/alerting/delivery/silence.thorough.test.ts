@@ -12,7 +12,7 @@ import { toFindings } from "../../../src/state/health/table.ts";
 import type { FaultKind } from "../../robustness/histories/history.ts";
 import { respond } from "../../robustness/histories/receivers.ts";
 import { onlyPhone, type PhoneCluster, startPhoneCluster } from "./phone-cluster.ts";
-import { realDeps } from "./receivers.ts";
+import { realDeps } from "../../helpers/receivers.ts";
 
 const EXPORTER_DOWN = "prod: the exporter of a node is down";
 const WEBHOOK = [2];

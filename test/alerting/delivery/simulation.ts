@@ -13,7 +13,7 @@ import { createNetwork } from "../../../src/net/network.ts";
 import { createStore, type Store } from "../../../src/state/store.ts";
 import { explainMissingNodes, explainReset } from "../../../src/why/own-journal.ts";
 import { type Posted, respond } from "../../robustness/histories/receivers.ts";
-import { at, cmap, config, connected, disconnected, started, membership, poll } from "../../state/quorum/events.ts";
+import { at, cmap, config, connected, disconnected, started, membership, poll } from "../../helpers/events.ts";
 
 /** Knows the alerts of the node, and whom it notified. */
 export class Alertmanager {

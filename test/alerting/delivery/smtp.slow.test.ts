@@ -19,9 +19,9 @@ import { sendMail } from "../../../src/alerting/delivery/smtp.ts";
 import { formatMail } from "../../../src/alerting/formats/mail.ts";
 import { notifyUrlFormat } from "../../../src/config/receivers/notify-config.ts";
 import { fullyQualifiedHostname } from "../../../src/net/own-name.ts";
-import { folderOf } from "../../service/http/serve.ts";
-import { at } from "../../state/quorum/events.ts";
-import { realDeps } from "./receivers.ts";
+import { folderOf } from "../../helpers/folder.ts";
+import { at } from "../../helpers/events.ts";
+import { realDeps } from "../../helpers/receivers.ts";
 import { lost } from "./views.ts";
 
 const LOGIN = "ops@example.org:s3cret";

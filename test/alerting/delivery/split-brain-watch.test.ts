@@ -5,9 +5,9 @@ import { setImmediate as nextTurn } from "node:timers/promises";
 import { createSplitBrainWatch } from "../../../src/alerting/delivery/split-brain-watch.ts";
 import type { StatusDocument } from "../../../src/api/status.ts";
 import { type CurrentQuorum, currentQuorumState } from "../../../src/state/quorum/current.ts";
-import { statusOf } from "../../commands/cluster/statuses.ts";
-import { findingOf } from "../../commands/doctor/views.ts";
-import { at, healthy, membership, run } from "../../state/quorum/events.ts";
+import { statusOf } from "../../helpers/cluster-statuses.ts";
+import { findingOf } from "../../helpers/views.ts";
+import { at, healthy, membership, run } from "../../helpers/events.ts";
 
 const forced = { quorate: true, expectedVotes: 1, quorumVotes: 1 };
 const forcedAlone = statusOf(3, { members: [3], quorum: forced });

@@ -13,9 +13,9 @@ import { notifyUrlFormat } from "../../../src/config/receivers/notify-config.ts"
 import { alertmanagerFromUrl } from "../../../src/config/receivers/receivers-file.ts";
 import { webhookUrlFormat } from "../../../src/config/receivers/webhook-config.ts";
 import { currentQuorumState } from "../../../src/state/quorum/current.ts";
-import { at, healthy } from "../../state/quorum/events.ts";
-import { firingAlert, realDeps, toAll } from "./receivers.ts";
-import { startRecorder } from "./recorder.ts";
+import { at, healthy } from "../../helpers/events.ts";
+import { firingAlert, realDeps, toAll } from "../../helpers/receivers.ts";
+import { startRecorder } from "../../helpers/recorder.ts";
 
 const LOGIN_PAGE = "<!-- s3cret -->\n<!DOCTYPE html><html><title>Sign in</title></html>";
 const alert: TestAlert = {

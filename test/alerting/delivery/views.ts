@@ -1,7 +1,7 @@
 // How a cluster of one node looks to a `--notify.url`, with and without quorum.
 import type { ClusterView } from "../../../src/alerting/messages/view.ts";
 import { currentQuorumState } from "../../../src/state/quorum/current.ts";
-import { at, healthy } from "../../state/quorum/events.ts";
+import { at, healthy } from "../../helpers/events.ts";
 
 const self = { nodeId: 1, subject: "node/1", name: "node1", isMember: true };
 export const working: ClusterView = {

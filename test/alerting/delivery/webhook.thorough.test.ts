@@ -12,9 +12,9 @@ import { webhookUrlFormat } from "../../../src/config/receivers/webhook-config.t
 import { createAlertmanagerApi } from "../../../src/alerting/delivery/alertmanager-api.ts";
 import { createReceiverEndpoint } from "../../../src/alerting/delivery/endpoint.ts";
 import { startWebhook, type Webhook } from "../../../src/alerting/delivery/webhook.ts";
-import { folderOf } from "../../service/http/serve.ts";
-import { firingAlert, realDeps, resolved, toAll } from "./receivers.ts";
-import { type Received, startRecorder } from "./recorder.ts";
+import { folderOf } from "../../helpers/folder.ts";
+import { firingAlert, realDeps, resolved, toAll } from "../../helpers/receivers.ts";
+import { type Received, startRecorder } from "../../helpers/recorder.ts";
 
 /** Go leaves out trailing zeros in times. */
 function comparable({ method, headers, body }: Received): unknown {

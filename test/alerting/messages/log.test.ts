@@ -14,7 +14,7 @@ import { restoreMessageLog, saveMessageLog } from "../../../src/alerting/message
 import type { ClusterView } from "../../../src/alerting/messages/view.ts";
 import type { Warning } from "../../../src/alerting/messages/warnings.ts";
 import { currentQuorumState } from "../../../src/state/quorum/current.ts";
-import { at, healthy as healthyState } from "../../state/quorum/events.ts";
+import { at, healthy as healthyState } from "../../helpers/events.ts";
 import { working } from "../delivery/views.ts";
 
 const MINUTE = 60_000;

@@ -9,7 +9,7 @@ import { emptyEvaluation } from "../../../src/alerting/rules/evaluation.ts";
 import type { PeriodApart } from "../../../src/api/messages.ts";
 import type { Mode } from "../../robustness/histories/history.ts";
 import { historyOf, type Row } from "../../robustness/histories/rows.ts";
-import { at, config, healthy } from "../../state/quorum/events.ts";
+import { at, config, healthy } from "../../helpers/events.ts";
 import { working } from "../delivery/views.ts";
 import { judgeMessages } from "./judge.ts";
 import { isAllClear } from "./reading.ts";

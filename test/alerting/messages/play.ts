@@ -8,7 +8,7 @@ import { playSteps } from "../../robustness/incidents/steps.ts";
 import { buildRelease } from "../../packaging/release.ts";
 import { watchCpuWait } from "./cpu-wait.ts";
 import type { MessageIncident } from "./rows.ts";
-import { secure, SECURED_FLAG } from "./secure.ts";
+import { secure, SECURED_FLAG } from "../../helpers/secure.ts";
 
 /** 0.2.0 */
 const RELEASE = "5f84993";

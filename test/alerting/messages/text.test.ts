@@ -10,7 +10,7 @@ import type { CorosyncEvent } from "../../../src/state/quorum/corosync-event.ts"
 import { currentQuorumState } from "../../../src/state/quorum/current.ts";
 import { flagBits } from "../../../src/state/quorum/flags.ts";
 import type { State } from "../../../src/state/quorum/state.ts";
-import { at, cmap, connected, nodelist, poll, quorum, restarted, run } from "../../state/quorum/events.ts";
+import { at, cmap, connected, nodelist, poll, quorum, restarted, run } from "../../helpers/events.ts";
 import { working } from "../delivery/views.ts";
 
 const lost: TrackedProblem = {

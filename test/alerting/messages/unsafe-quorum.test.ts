@@ -18,8 +18,8 @@ import { messageTopics, type TrackedProblem } from "../../../src/api/messages.ts
 import { currentQuorumState } from "../../../src/state/quorum/current.ts";
 import type { NodeInfo } from "../../../src/state/quorum/corosync-event.ts";
 import { flagBits } from "../../../src/state/quorum/flags.ts";
-import { findingOf } from "../../commands/doctor/views.ts";
-import { at, cmap, config, healthy as healthyState, membership, poll, run } from "../../state/quorum/events.ts";
+import { findingOf } from "../../helpers/views.ts";
+import { at, cmap, config, healthy as healthyState, membership, poll, run } from "../../helpers/events.ts";
 import { working } from "../delivery/views.ts";
 
 const MINUTE = 60_000;

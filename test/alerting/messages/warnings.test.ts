@@ -4,7 +4,7 @@ import { noWarnings, updateWarnings } from "../../../src/alerting/messages/warni
 import type { CorosyncEvent } from "../../../src/state/quorum/corosync-event.ts";
 import { currentQuorumState } from "../../../src/state/quorum/current.ts";
 import { flagBits } from "../../../src/state/quorum/flags.ts";
-import { at, cmap, config, healthy, membership, poll, run } from "../../state/quorum/events.ts";
+import { at, cmap, config, healthy, membership, poll, run } from "../../helpers/events.ts";
 
 function warningsAfter(...events: readonly CorosyncEvent[]): readonly string[] {
   const { state } = run(events, healthy);

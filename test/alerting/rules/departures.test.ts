@@ -3,7 +3,7 @@ import assert from "node:assert/strict";
 import { test } from "node:test";
 import { updateDepartures, noDepartures } from "../../../src/alerting/rules/departures.ts";
 import type { CorosyncEvent } from "../../../src/state/quorum/corosync-event.ts";
-import { cmap, healthy, membership, poll, run, tokenArrived, tokenAway } from "../../state/quorum/events.ts";
+import { cmap, healthy, membership, poll, run, tokenArrived, tokenAway } from "../../helpers/events.ts";
 
 const loss = [cmap(1_000), tokenAway(2_100, 1_000), tokenArrived(2_200, 1_000)];
 

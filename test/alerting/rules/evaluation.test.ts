@@ -2,7 +2,7 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import { flagBits } from "../../../src/state/quorum/flags.ts";
-import { at, config } from "../../state/quorum/events.ts";
+import { at, config } from "../../helpers/events.ts";
 import { ABSENT, ALL, DEVICE, LOSS, RESET, scriptedNode, STUCK, VANISHED } from "./scripted-node.ts";
 
 test("a quorum loss fires at once, resolves 30 s after quorum is back, and ends at the time of that return", () => {

@@ -6,7 +6,7 @@ import { routeOfAlert } from "../../../src/alerting/rules/routes.ts";
 import type { CorosyncEvent } from "../../../src/state/quorum/corosync-event.ts";
 import { currentQuorumState } from "../../../src/state/quorum/current.ts";
 import { flagBits } from "../../../src/state/quorum/flags.ts";
-import { disconnected, membership, poll, quorum } from "../../state/quorum/events.ts";
+import { disconnected, membership, poll, quorum } from "../../helpers/events.ts";
 import { ALL, scriptedNode } from "./scripted-node.ts";
 import { noPeersAfterReset } from "../../../src/alerting/rules/availability.ts";
 

@@ -7,7 +7,7 @@ import { type AlertEvaluation, evaluateAlerts } from "../../../src/alerting/rule
 import { mergeEvaluations, saveEvaluation } from "../../../src/alerting/rules/saved.ts";
 import { restorePager } from "../../../src/alerting/delivery/saved.ts";
 import { currentQuorumState } from "../../../src/state/quorum/current.ts";
-import { at, cmap, healthy, membership, run } from "../../state/quorum/events.ts";
+import { at, cmap, healthy, membership, run } from "../../helpers/events.ts";
 import { ALL, LOSS, scriptedNode, VANISHED } from "./scripted-node.ts";
 import { knowsNoCause } from "./explainers.ts";
 

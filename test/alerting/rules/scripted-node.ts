@@ -21,7 +21,7 @@ import {
   quorum,
   saved,
   started,
-} from "../../state/quorum/events.ts";
+} from "../../helpers/events.ts";
 import { knowsNoCause } from "./explainers.ts";
 
 export const ALL = [1, 2, 3];

@@ -4,7 +4,7 @@ import { test } from "node:test";
 import { idleAlert } from "../../../src/alerting/rules/alert.ts";
 import { nodeLabels, corosyncFlappingSentences, testAlertText, alertText } from "../../../src/alerting/rules/text.ts";
 import { currentQuorumState } from "../../../src/state/quorum/current.ts";
-import { at, cmap, healthy, membership, quorum, run } from "../../state/quorum/events.ts";
+import { at, cmap, healthy, membership, quorum, run } from "../../helpers/events.ts";
 import { flagBits } from "../../../src/state/quorum/flags.ts";
 import { ABSENT, ALL, DEVICE, LOSS, RESET, scriptedNode, STUCK, VANISHED } from "./scripted-node.ts";
 import { knowsNoCause } from "./explainers.ts";

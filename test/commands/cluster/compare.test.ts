@@ -17,7 +17,7 @@ import {
   withConfig,
   withFacts,
   withQuorum,
-} from "../doctor/views.ts";
+} from "../../helpers/views.ts";
 
 /** The health, then each conclusion. */
 function compared(statusOf: (nodeId: number) => StatusDocument): readonly string[] {

@@ -7,8 +7,8 @@ import type { StatusNode } from "../../../src/api/status.ts";
 import { okToStop, answerByVerdictCode, stopWarnings } from "../../../src/commands/cluster/ok-to-stop.ts";
 import { splitBrainFindings } from "../../../src/state/health/split-brain.ts";
 import { statusIn } from "../../state/health/situations.ts";
-import { findingOf } from "../doctor/views.ts";
-import { type Seen, statusOf } from "./statuses.ts";
+import { findingOf } from "../../helpers/views.ts";
+import { type Seen, statusOf } from "../../helpers/cluster-statuses.ts";
 
 const noCorosync: Seen = { status: { up: false, quorum: null, summary: "corosync is not running" } };
 

@@ -9,8 +9,8 @@ import { compareViews } from "../../../src/commands/cluster/compare-views.ts";
 import { clusterRunbook } from "../../../src/commands/cluster/runbook.ts";
 import type { DownCode } from "../../../src/state/health/down-reason.ts";
 import { type FindingCode, healthTable } from "../../../src/state/health/table.ts";
-import { noCorosync, partition, quorate } from "../../api/statuses.ts";
-import { clusterOf, findingOf, seenBy, withQuorum } from "../doctor/views.ts";
+import { noCorosync, partition, quorate } from "../../helpers/statuses.ts";
+import { clusterOf, findingOf, seenBy, withQuorum } from "../../helpers/views.ts";
 
 const withFindings = (status: StatusDocument, ...codes: readonly FindingCode[]): StatusDocument => ({
   ...status,

@@ -23,8 +23,8 @@ import { checkWatchdogs } from "../../../src/commands/doctor/watchdogs.ts";
 import { COROSYNC_CONF } from "../../../src/corosync/installation.ts";
 import { configFindings } from "../../../src/state/health/exporter-findings.ts";
 import { RELOAD_REFUSED_MESSAGE } from "../../../src/state/health/quorum-findings.ts";
-import { folderOf } from "../../service/http/serve.ts";
-import { clusterOf, nodeList, seenBy, TOTEM, withConfig, withQuorum } from "./views.ts";
+import { folderOf } from "../../helpers/folder.ts";
+import { clusterOf, nodeList, seenBy, TOTEM, withConfig, withQuorum } from "../../helpers/views.ts";
 
 type Texts = Readonly<Record<string, string>>;
 

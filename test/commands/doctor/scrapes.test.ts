@@ -2,7 +2,7 @@ import assert from "node:assert/strict";
 import { test } from "node:test";
 import type { StatusDocument } from "../../../src/api/status.ts";
 import { checkScrapes } from "../../../src/commands/doctor/scrapes.ts";
-import { statusOf } from "../cluster/statuses.ts";
+import { statusOf } from "../../helpers/cluster-statuses.ts";
 
 const alertmanagers = [{ url: "http://am1:9093", error: null, clockSkewSeconds: null, pending: 0, sent: 0, failed: 0 }];
 

@@ -8,7 +8,7 @@ import { after, test } from "node:test";
 import { readEvidence } from "../../../src/commands/system-log/evidence.ts";
 import { type RunTool, createToolRunner } from "../../../src/commands/subprocess.ts";
 import type { EvidenceQuery, LogReport } from "../../../src/commands/system-log/types.ts";
-import { needs } from "../../needs.ts";
+import { needs } from "../../helpers/needs.ts";
 
 const folder = mkdtempSync(join(tmpdir(), "syslog-"));
 after(() => rmSync(folder, { recursive: true }));

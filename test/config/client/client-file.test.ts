@@ -7,7 +7,7 @@ import { Readable } from "node:stream";
 import { test } from "node:test";
 import { ClientFileError, readClientFile } from "../../../src/config/client/client-file.ts";
 import { netrcAuthHeader } from "../../../src/config/client/client-netrc.ts";
-import { folderOf } from "../../service/http/serve.ts";
+import { folderOf } from "../../helpers/folder.ts";
 
 test("an entry under peers is accepted as a host, a host with a port, or a URL", async (t) => {
   const file = `peers:

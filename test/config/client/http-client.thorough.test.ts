@@ -12,8 +12,9 @@ import { test, type TestContext } from "node:test";
 import { createAuthority } from "../../../lab/certificates.ts";
 import { readReceiversFile } from "../../../src/config/receivers/receivers-file.ts";
 import { createHttpClient, type HttpResponse } from "../../../src/net/client.ts";
-import { folderOf, makeCertificate } from "../../service/http/serve.ts";
-import { needs } from "../../needs.ts";
+import { folderOf } from "../../helpers/folder.ts";
+import { makeCertificate } from "../../helpers/serve.ts";
+import { needs } from "../../helpers/needs.ts";
 
 async function listen(t: TestContext, server: Server): Promise<number> {
   await once(server.listen(0, "127.0.0.1"), "listening");

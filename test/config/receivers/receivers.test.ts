@@ -3,7 +3,7 @@ import assert from "node:assert/strict";
 import { test } from "node:test";
 import { readExporterConfig, loggableSettings } from "../../../src/config/config.ts";
 import { notifyUrlFormat } from "../../../src/config/receivers/notify-config.ts";
-import { folderOf } from "../../service/http/serve.ts";
+import { folderOf } from "../../helpers/folder.ts";
 
 const read = (...flags: readonly string[]) => readExporterConfig(flags, {});
 

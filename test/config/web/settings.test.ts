@@ -5,7 +5,7 @@ import { DEFAULT_CIPHERS } from "node:tls";
 import { createAuthority } from "../../../lab/certificates.ts";
 import { readWebConfig, unrestrictedWebConfig, type WebConfig } from "../../../src/config/web/web-config.ts";
 import type { TlsConfig } from "../../../src/config/web/web-tls.ts";
-import { needs } from "../../needs.ts";
+import { needs } from "../../helpers/needs.ts";
 import { assertRefusals, assertResults, each, type Files, inMemory } from "../in-memory.ts";
 
 let certificates: Promise<Files> | undefined;

@@ -7,8 +7,9 @@ import { join } from "node:path";
 import { test, type TestContext } from "node:test";
 import { UsageError } from "../../../src/config/usage-error.ts";
 import { readWebConfig } from "../../../src/config/web/web-config.ts";
-import { folderOf, makeCertificate } from "../../service/http/serve.ts";
-import { needs } from "../../needs.ts";
+import { folderOf } from "../../helpers/folder.ts";
+import { makeCertificate } from "../../helpers/serve.ts";
+import { needs } from "../../helpers/needs.ts";
 
 const files = "cert_file: server.pem, key_file: server.key";
 const hash = "$2y$10$2UXri9cIDdgeKjBo4Rlpx.U3ZLDV8X1IxKmsfOvhcM5oXQt/mLmXq";

@@ -5,7 +5,7 @@ import { startCluster } from "../../../lab/cluster.ts";
 import { startExporter } from "../../../lab/exporter.ts";
 import { runCommand } from "../../../lab/launcher.ts";
 import { asUser } from "../../../lab/machine.ts";
-import { says } from "../../commands/doctor/says.ts";
+import { says } from "../../helpers/says.ts";
 
 test("doctor notices the outdated ping timeout after a reload, and following its advice ends the warning", async () => {
   await using cluster = await startCluster({ nodes: 1, totem: { token: 20_000 } });

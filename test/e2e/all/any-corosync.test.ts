@@ -3,7 +3,7 @@ import { test } from "node:test";
 import { startCluster } from "../../../lab/cluster.ts";
 import { isCorosync2 } from "../../../lab/corosync.ts";
 import { startExporters } from "../../../lab/exporter.ts";
-import { printsWith } from "../prints.ts";
+import { printsWith } from "../../helpers/prints.ts";
 
 const prints = printsWith({});
 const nodeLists = isCorosync2() ? (["ids", "addresses", "none"] as const) : (["ids"] as const);

@@ -4,7 +4,7 @@ import { type ClusterNode, startCluster } from "../../../lab/cluster.ts";
 import { startExporter } from "../../../lab/exporter.ts";
 import { runCommand } from "../../../lab/launcher.ts";
 import { until } from "../../../lab/until.ts";
-import { says } from "../../commands/doctor/says.ts";
+import { says } from "../../helpers/says.ts";
 
 /** Runs the program on a node. Resolves with its output, and rejects if the exit code differs. */
 async function run(node: ClusterNode, command: string, exitCode: number): Promise<string> {

@@ -12,7 +12,7 @@ import { startCluster } from "../../../lab/cluster.ts";
 import { startExporter } from "../../../lab/exporter.ts";
 import { until } from "../../../lab/until.ts";
 import { startDemo, untilQuorate } from "../../demo/demo.ts";
-import { folderOf } from "../../service/http/serve.ts";
+import { folderOf } from "../../helpers/folder.ts";
 
 const ANY_PORT = "--web.listen-address=127.0.0.1:0";
 

@@ -5,8 +5,8 @@ import { startCluster } from "../../../lab/cluster.ts";
 import { startExporter, startExporters, untilConfigured } from "../../../lab/exporter.ts";
 import { runCommand } from "../../../lab/launcher.ts";
 import { until } from "../../../lab/until.ts";
-import { assertExample } from "../../docs/example.ts";
-import { says } from "../../commands/doctor/says.ts";
+import { assertExample } from "../../helpers/example.ts";
+import { says } from "../../helpers/says.ts";
 
 const CONF = "/etc/corosync/corosync.conf";
 

@@ -8,7 +8,7 @@ import { type LaunchOptions, runCommand } from "../../../lab/launcher.ts";
 import { asUser } from "../../../lab/machine.ts";
 import { installPacemaker, startPacemaker, untilSettled } from "../../../lab/pacemaker.ts";
 import { until } from "../../../lab/until.ts";
-import { assertExample } from "../../docs/example.ts";
+import { assertExample } from "../../helpers/example.ts";
 
 const NOBODY = 65_534;
 

@@ -3,8 +3,8 @@ import { test } from "node:test";
 import { startCluster } from "../../../lab/cluster.ts";
 import { startExporters, untilConfigured } from "../../../lab/exporter.ts";
 import { until } from "../../../lab/until.ts";
-import { says } from "../../commands/doctor/says.ts";
-import { assertExample } from "../../docs/example.ts";
+import { says } from "../../helpers/says.ts";
+import { assertExample } from "../../helpers/example.ts";
 
 test("three healthy nodes print what the manual shows", async () => {
   await using cluster = await startCluster({ nodes: 3, totem: { config_version: 3 }, resolveNames: true });

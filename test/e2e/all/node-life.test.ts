@@ -4,7 +4,7 @@ import { readFile, writeFile } from "node:fs/promises";
 import { test } from "node:test";
 import { type ClusterNode, startCluster } from "../../../lab/cluster.ts";
 import { startExporter, startExporters } from "../../../lab/exporter.ts";
-import { says } from "../../commands/doctor/says.ts";
+import { says } from "../../helpers/says.ts";
 
 async function edit(nodes: readonly ClusterNode[], change: (conf: string) => string): Promise<void> {
   for (const { configFile } of nodes) {

@@ -8,7 +8,7 @@ import { type Exporter, startExporters } from "../../../lab/exporter.ts";
 import { runCommand } from "../../../lab/launcher.ts";
 import { until } from "../../../lab/until.ts";
 import type { StatusDocument } from "../../../src/api/status.ts";
-import { assertExample } from "../../docs/example.ts";
+import { assertExample } from "../../helpers/example.ts";
 
 interface Lab {
   readonly cluster: Cluster;

@@ -4,7 +4,7 @@ import { readFileSync } from "node:fs";
 import { test } from "node:test";
 import { until } from "../../../lab/until.ts";
 import { startDemo } from "../../demo/demo.ts";
-import { assertExample, exampleOf } from "../../docs/example.ts";
+import { assertExample, exampleOf } from "../../helpers/example.ts";
 
 test("the README's tour prints what the README shows, and the status page shows the cut and the recovery", async (t) => {
   const { urls, type } = await startDemo(t, ["--mode=cluster"]);

@@ -5,7 +5,7 @@ import { type Cluster, startCluster } from "../../../lab/cluster.ts";
 import { type Exporter, startExporter, untilConfigured } from "../../../lab/exporter.ts";
 import { runCommand } from "../../../lab/launcher.ts";
 import { until } from "../../../lab/until.ts";
-import { type Recorder, startRecorder } from "../../alerting/delivery/recorder.ts";
+import { type Recorder, startRecorder } from "../../helpers/recorder.ts";
 
 const FOLDER = "/etc/votequorum-exporter";
 const IS_LOADED = "votequorum_exporter_config_last_reload_successful";

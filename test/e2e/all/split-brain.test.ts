@@ -5,8 +5,8 @@ import { startCluster } from "../../../lab/cluster.ts";
 import { perform } from "../../../lab/commands.ts";
 import { startExporters, untilConfigured } from "../../../lab/exporter.ts";
 import { until } from "../../../lab/until.ts";
-import { startRecorder } from "../../alerting/delivery/recorder.ts";
-import { says } from "../../commands/doctor/says.ts";
+import { startRecorder } from "../../helpers/recorder.ts";
+import { says } from "../../helpers/says.ts";
 
 const FIRST_ADVICE = "Do not reconnect the partitions yet. Any fault of the network that is named below has to wait.";
 const SIDES = "node1, node2 / node3";

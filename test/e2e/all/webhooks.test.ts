@@ -8,7 +8,7 @@ import { runCommand } from "../../../lab/launcher.ts";
 import { startMonitoring } from "../../../lab/monitoring.ts";
 import { until } from "../../../lab/until.ts";
 import { lineOf } from "../../robustness/incidents/webhook-incidents.ts";
-import { startRecorder } from "../../alerting/delivery/recorder.ts";
+import { startRecorder } from "../../helpers/recorder.ts";
 
 test("survivors report a node that lost power but not one that was stopped, also without knet's links", async () => {
   await using cluster = await startCluster({ nodes: 4, totem: { transport: "udpu", token: 3_000, consensus: 3_600 } });

@@ -2,7 +2,7 @@
 import assert from "node:assert/strict";
 import { subtractMs, type Instant } from "../../../src/instant.ts";
 import type { CorosyncEvent } from "../../../src/state/quorum/corosync-event.ts";
-import { cmap, config } from "../../state/quorum/events.ts";
+import { cmap, config } from "../../helpers/events.ts";
 import { CONSENSUS_MS, type Corosync, isRunning, type News, TOKEN_MS } from "./ring.ts";
 import { type Layout, qdeviceVotesOf } from "./votes.ts";
 

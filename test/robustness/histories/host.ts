@@ -8,9 +8,9 @@ import type { Pager, PagerDeps } from "../../../src/alerting/delivery/pager.ts";
 import { statusDocument } from "../../../src/service/status-document.ts";
 import { initialState, toSavedState } from "../../../src/state/quorum/state.ts";
 import { createStore, type Store } from "../../../src/state/store.ts";
-import { realDeps } from "../../alerting/delivery/receivers.ts";
+import { realDeps } from "../../helpers/receivers.ts";
 import type { Client } from "./client.ts";
-import { type Clock, EPOCH_MS } from "./clock.ts";
+import { type Clock, EPOCH_MS } from "../../helpers/clock.ts";
 import type { News } from "./ring.ts";
 
 /** What the faults do to one host. */

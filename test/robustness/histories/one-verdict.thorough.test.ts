@@ -8,7 +8,7 @@ import { upgradeStatus } from "../../../src/api/upgrade-status.ts";
 import { compareViews } from "../../../src/commands/cluster/compare-views.ts";
 import { answerByVerdictCode, okToStop } from "../../../src/commands/cluster/ok-to-stop.ts";
 import { notifyUrlFormat } from "../../../src/config/receivers/notify-config.ts";
-import { metricsOf } from "../../metrics/metrics-of.ts";
+import { metricsOf } from "../../helpers/metrics-of.ts";
 import { type Fault, histories, type History } from "./history.ts";
 import { type Exporter, statusOf } from "./host.ts";
 import { play } from "./play.ts";

@@ -2,7 +2,7 @@
 import assert from "node:assert/strict";
 import { alertmanagerFromUrl } from "../../../src/config/receivers/receivers-file.ts";
 import { webhookUrlFormat } from "../../../src/config/receivers/webhook-config.ts";
-import { startClock } from "./clock.ts";
+import { startClock } from "../../helpers/clock.ts";
 import type { History } from "./history.ts";
 import { ENDS_WITHIN_MS, PAGES_WITHIN_MS, RESET_ENDS_WITHIN_MS, TOLD_WITHIN_MS } from "./judge.ts";
 import { simulateAlertmanager, simulateWebhook } from "./receivers.ts";

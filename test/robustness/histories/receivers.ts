@@ -1,7 +1,7 @@
 // Simulated receivers, and their outages.
 import type { Notification } from "../../../lab/monitoring.ts";
 import type { HttpRequest, HttpResponse } from "../../../src/net/client.ts";
-import { type Clock, EPOCH_MS } from "./clock.ts";
+import { type Clock, EPOCH_MS } from "../../helpers/clock.ts";
 import type { Outage } from "./history.ts";
 import { type Told, type Word, wordOf } from "./recording.ts";
 

@@ -1,6 +1,6 @@
 // A model of corosync on all nodes: memberships follow the faults after totem's timeouts.
 import { isDeepStrictEqual } from "node:util";
-import type { Clock } from "./clock.ts";
+import type { Clock } from "../../helpers/clock.ts";
 import type { Condition } from "./recording.ts";
 import { countVotes, type Layout, type Votes } from "./votes.ts";
 

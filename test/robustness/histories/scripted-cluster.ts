@@ -6,8 +6,8 @@ import { alertmanagerFromUrl } from "../../../src/config/receivers/receivers-fil
 import { webhookUrlFormat } from "../../../src/config/receivers/webhook-config.ts";
 import type { HttpRequest, HttpResponse } from "../../../src/net/client.ts";
 import { lineOf, type WebhookIncident } from "../incidents/webhook-incidents.ts";
-import { cmap } from "../../state/quorum/events.ts";
-import { startClock } from "./clock.ts";
+import { cmap } from "../../helpers/events.ts";
+import { startClock } from "../../helpers/clock.ts";
 import type { FaultKind, Mode } from "./history.ts";
 import { type Posted, simulateAlertmanager } from "./receivers.ts";
 import { parseStep, type Step } from "./steps.ts";

@@ -6,7 +6,7 @@ import type { PeerStatus } from "../../../src/alerting/delivery/can-page.ts";
 import type { ReceiversConfig } from "../../../src/config/receivers/receivers-file.ts";
 import { hasFlag } from "../../../src/state/quorum/flags.ts";
 import { simulateClient } from "./client.ts";
-import type { Clock } from "./clock.ts";
+import type { Clock } from "../../helpers/clock.ts";
 import { type FaultKind, isFailure, type Outage, outages } from "./history.ts";
 import { type Exporter, simulateHost, statusOf } from "./host.ts";
 import { exchange, type SimulatedReceiver } from "./receivers.ts";

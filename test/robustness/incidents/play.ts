@@ -4,7 +4,7 @@ import { type Cluster, type ClusterOptions, startCluster } from "../../../lab/cl
 import { startExporters, untilBootIsRecorded } from "../../../lab/exporter.ts";
 import { startMonitoring, type Webhook } from "../../../lab/monitoring.ts";
 import { until } from "../../../lab/until.ts";
-import { startRecorder } from "../../alerting/delivery/recorder.ts";
+import { startRecorder } from "../../helpers/recorder.ts";
 import type { Incident } from "./incidents.ts";
 import { combine, judge, judgeInSetup, judgeMessages, type Outcome } from "./judge.ts";
 import { SHARED_NAME } from "./namesake.ts";

@@ -12,7 +12,7 @@ import {
   untilSettled,
 } from "../../../lab/pacemaker.ts";
 import { until } from "../../../lab/until.ts";
-import { says } from "../../commands/doctor/says.ts";
+import { says } from "../../helpers/says.ts";
 import { keepingQuorum, type Row } from "./judge.ts";
 import type { Mode } from "./modes.ts";
 import { type Consoles, followRunbooks } from "./reader.ts";

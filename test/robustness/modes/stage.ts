@@ -9,7 +9,7 @@ import { createService, type Service } from "../../../lab/service.ts";
 import { until } from "../../../lab/until.ts";
 import type { StatusDocument } from "../../../src/api/status.ts";
 import type { Mode } from "./modes.ts";
-import { commandIn, sectionOf } from "./texts.ts";
+import { commandIn, sectionOf } from "../../helpers/texts.ts";
 
 export interface Settings extends CorosyncOptions {
   readonly nodes: number;

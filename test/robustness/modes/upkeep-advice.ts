@@ -7,11 +7,11 @@ import { runCommand } from "../../../lab/launcher.ts";
 import type { Outcome } from "../../../lab/process.ts";
 import { createService } from "../../../lab/service.ts";
 import { until } from "../../../lab/until.ts";
-import { says } from "../../commands/doctor/says.ts";
+import { says } from "../../helpers/says.ts";
 import { assertNormal, haveQuorum, keepingQuorum, observe, type Row } from "./judge.ts";
 import { type Mode, wordsFor } from "./modes.ts";
 import { type Settings, type Stage, untilComplete, untilCorosync, untilMembers } from "./stage.ts";
-import { runbookAfter, sectionOf } from "./texts.ts";
+import { runbookAfter, sectionOf } from "../../helpers/texts.ts";
 
 const SETUP = "operate/cluster-setup.md";
 

@@ -6,7 +6,7 @@ import { addNode, canExpectTooFew, cutOffFirst, raiseExpectedVotes, withLowExpec
 import { assertNormal, canSplit, FORCED, haveQuorum, keepingQuorum, observe, type Row, votesText } from "./judge.ts";
 import { type Mode, qdeviceVotesOf, wordsFor } from "./modes.ts";
 import { type Stage, untilComplete, untilCorosync, untilMembers } from "./stage.ts";
-import { commandIn, runbookAfter, sectionOf } from "./texts.ts";
+import { commandIn, runbookAfter, sectionOf } from "../../helpers/texts.ts";
 
 const CLUSTER_DOWN = "runbooks/CorosyncClusterDown.md";
 const WITHOUT_DEAD_NODE = "Go on without a dead node";

@@ -3,7 +3,8 @@ import { writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { test, type TestContext } from "node:test";
 import { hashSync } from "bcryptjs";
-import { folderOf, serve, until } from "./serve.ts";
+import { folderOf } from "../../helpers/folder.ts";
+import { serve, until } from "../../helpers/serve.ts";
 
 /** With a low cost, because many are compared here. */
 const hashes = { carol: hashSync("carol123", 4), dave: hashSync("dave123", 4) };

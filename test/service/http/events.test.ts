@@ -4,8 +4,9 @@ import { writeFileSync } from "node:fs";
 import { type IncomingMessage, request } from "node:http";
 import { test } from "node:test";
 import type { KnownEvent } from "../../../src/state/quorum/change.ts";
-import { folderOf, serve, until } from "./serve.ts";
-import { events } from "../../api/statuses.ts";
+import { folderOf } from "../../helpers/folder.ts";
+import { serve, until } from "../../helpers/serve.ts";
+import { events } from "../../helpers/statuses.ts";
 
 test("/api/v1/events lists events newest first, and filters by since, until, before, kind and limit", async (t) => {
   const { get } = await serve(t);

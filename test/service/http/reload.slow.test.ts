@@ -9,7 +9,7 @@ import { join } from "node:path";
 import { test } from "node:test";
 import { requestReload } from "../../../src/commands/service-config.ts";
 import { startInProcess } from "../in-process.ts";
-import { folderOf } from "./serve.ts";
+import { folderOf } from "../../helpers/folder.ts";
 
 test("a reload that outlasts the timeout of idle connections still returns its result", async (t) => {
   const path = join(folderOf(t, { "config.yml": "" }), "config.yml");

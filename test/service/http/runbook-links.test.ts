@@ -3,7 +3,8 @@ import { execFileSync } from "node:child_process";
 import { cpSync, readFileSync } from "node:fs";
 import { basename, join } from "node:path";
 import { test } from "node:test";
-import { folderOf, serve } from "./serve.ts";
+import { folderOf } from "../../helpers/folder.ts";
+import { serve } from "../../helpers/serve.ts";
 
 test("after the manual's command, each link to a runbook in the rules and dashboards opens on an exporter", async (t) => {
   const { port } = await serve(t);

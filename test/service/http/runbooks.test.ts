@@ -3,9 +3,10 @@ import assert from "node:assert/strict";
 import { readdirSync, readFileSync } from "node:fs";
 import { test } from "node:test";
 import { hashSync } from "bcryptjs";
-import { readPages } from "../../docs/pages.ts";
+import { readPages } from "../../helpers/pages.ts";
 import { releasedLinks } from "./released-links.ts";
-import { folderOf, serve } from "./serve.ts";
+import { folderOf } from "../../helpers/folder.ts";
+import { serve } from "../../helpers/serve.ts";
 
 test("every runbook_url, every link from earlier releases and every link between the pages is served", async (t) => {
   const { get, port } = await serve(t);

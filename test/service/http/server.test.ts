@@ -7,8 +7,9 @@ import { join } from "node:path";
 import { test } from "node:test";
 import { explainConnectionFailure } from "../../../src/corosync/errors.ts";
 import { ListenError } from "../../../src/service/http/listen.ts";
-import { ask, folderOf, sendRaw, serve, until } from "./serve.ts";
-import { noCorosync } from "../../api/statuses.ts";
+import { folderOf } from "../../helpers/folder.ts";
+import { ask, sendRaw, serve, until } from "../../helpers/serve.ts";
+import { noCorosync } from "../../helpers/statuses.ts";
 
 test("a scrape has the content type that Prometheus 3 requires, also for HEAD", async (t) => {
   const { get } = await serve(t);

@@ -4,7 +4,8 @@ import { cpSync, mkdtempSync, readFileSync, renameSync, rmSync, writeFileSync } 
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { after, before, test } from "node:test";
-import { type AskOptions, folderOf, makeCertificate, serve, until } from "./serve.ts";
+import { folderOf } from "../../helpers/folder.ts";
+import { type AskOptions, makeCertificate, serve, until } from "../../helpers/serve.ts";
 
 let certificates = "";
 before(() => {

@@ -3,7 +3,8 @@ import fs, { renameSync, symlinkSync } from "node:fs";
 import { join } from "node:path";
 import { test } from "node:test";
 import { setTimeout as sleep } from "node:timers/promises";
-import { folderOf, serve, until } from "./serve.ts";
+import { folderOf } from "../../helpers/folder.ts";
+import { serve, until } from "../../helpers/serve.ts";
 
 const INTERVAL_MS = 10;
 

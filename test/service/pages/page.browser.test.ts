@@ -4,8 +4,8 @@ import { readdirSync } from "node:fs";
 import { after, afterEach, before, test } from "node:test";
 import { type Browser, type BrowserContext, type BrowserContextOptions, chromium, type Page } from "playwright-core";
 import type { StatusDocument } from "../../../src/api/status.ts";
-import { serve } from "../http/serve.ts";
-import { noCorosync, partition, quorate } from "../../api/statuses.ts";
+import { serve } from "../../helpers/serve.ts";
+import { noCorosync, partition, quorate } from "../../helpers/statuses.ts";
 import { crowded, event, observing, returns, scene, vanishes } from "./scenes.ts";
 
 let browser: Browser;

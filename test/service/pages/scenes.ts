@@ -3,8 +3,8 @@ import type { StatusDocument, StatusQuorum } from "../../../src/api/status.ts";
 import { upgradeStatus } from "../../../src/api/upgrade-status.ts";
 import type { RouteDeps } from "../../../src/service/http/routes.ts";
 import type { ChangePayload, KnownEvent, RecordedEvent } from "../../../src/state/quorum/change.ts";
-import { quorate } from "../../api/statuses.ts";
-import { config, healthy } from "../../state/quorum/events.ts";
+import { quorate } from "../../helpers/statuses.ts";
+import { config, healthy } from "../../helpers/events.ts";
 
 export interface SceneOptions {
   readonly size?: number;

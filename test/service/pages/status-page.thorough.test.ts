@@ -5,7 +5,7 @@ import { receiverFindings } from "../../../src/state/health/exporter-findings.ts
 import { healthTable } from "../../../src/state/health/table.ts";
 import { shownNodes } from "../../../src/service/pages/nodes.ts";
 import { statusPageVerdict } from "../../../src/service/pages/verdict.ts";
-import { serve, until } from "../http/serve.ts";
+import { serve, until } from "../../helpers/serve.ts";
 import { crowded, event, observing, returns, scene, type SceneOptions, vanishes } from "./scenes.ts";
 
 const late: Finding = {

@@ -5,8 +5,8 @@ import { test } from "node:test";
 import { until } from "../../../lab/until.ts";
 import type { ReceiversConfig } from "../../../src/config/receivers/receivers-file.ts";
 import type { Part } from "../../../src/service/part.ts";
-import { startRecorder } from "../../alerting/delivery/recorder.ts";
-import { at, cmap, connected, membership, poll } from "../../state/quorum/events.ts";
+import { startRecorder } from "../../helpers/recorder.ts";
+import { at, cmap, connected, membership, poll } from "../../helpers/events.ts";
 import { type InProcessService, startInProcess } from "../in-process.ts";
 
 function bug(): never {

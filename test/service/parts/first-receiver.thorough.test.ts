@@ -2,8 +2,8 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import { until } from "../../../lab/until.ts";
-import { type Recorder, startRecorder } from "../../alerting/delivery/recorder.ts";
-import { at, cmap, connected, membership, poll } from "../../state/quorum/events.ts";
+import { type Recorder, startRecorder } from "../../helpers/recorder.ts";
+import { at, cmap, connected, membership, poll } from "../../helpers/events.ts";
 import { type InProcessService, startInProcess } from "../in-process.ts";
 
 function connect(service: InProcessService, ms: number, members: readonly number[]): void {

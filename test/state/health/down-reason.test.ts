@@ -6,8 +6,8 @@ import { type DownCode, downReasonOf } from "../../../src/state/health/down-reas
 import { applyCorosyncEvent } from "../../../src/state/quorum/apply.ts";
 import type { CorosyncEvent, Installation } from "../../../src/state/quorum/corosync-event.ts";
 import { initialState, resumeFromSavedState, type SavedState } from "../../../src/state/quorum/state.ts";
-import { quorate } from "../../api/statuses.ts";
-import { at, config, connected, disconnected, poll } from "../quorum/events.ts";
+import { quorate } from "../../helpers/statuses.ts";
+import { at, config, connected, disconnected, poll } from "../../helpers/events.ts";
 
 const node: Installation = { hasProgram: true, isContainer: false, conf: "present" };
 const container: Installation = { hasProgram: false, isContainer: true, conf: "missing" };

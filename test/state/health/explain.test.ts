@@ -8,7 +8,7 @@ import type { CorosyncEvent, NodeInfo } from "../../../src/state/quorum/corosync
 import { findingsAboutQuorum, nonMemberNames, quorumSummaryText } from "../../../src/state/health/explain.ts";
 import { findingText } from "../../../src/state/health/finding.ts";
 import { flagBits } from "../../../src/state/quorum/flags.ts";
-import { at, cmap, config, healthy, membership, poll, run } from "../quorum/events.ts";
+import { at, cmap, config, healthy, membership, poll, run } from "../../helpers/events.ts";
 
 interface Facts {
   readonly members?: readonly number[];

@@ -6,7 +6,7 @@ import type { CmapStats, KnetLink } from "../../../src/state/cmap/cmap-stats.ts"
 import { type CorosyncEvent, DEAD, MEMBER, type NodeInfo } from "../../../src/state/quorum/corosync-event.ts";
 import { flagBits } from "../../../src/state/quorum/flags.ts";
 import { statusDocument } from "../../../src/service/status-document.ts";
-import { at, cmap, config, connected, nodelist, poll, quorum, run, tokenArrived } from "../quorum/events.ts";
+import { at, cmap, config, connected, nodelist, poll, quorum, run, tokenArrived } from "../../helpers/events.ts";
 
 export interface Situation {
   /** Default: 5 */

@@ -6,7 +6,7 @@ import { conditionOfAnswer, workingSideOfAnswer } from "../../../src/api/verdict
 import { statusPageVerdict } from "../../../src/service/pages/verdict.ts";
 import type { CorosyncEvent } from "../../../src/state/quorum/corosync-event.ts";
 import { flagBits } from "../../../src/state/quorum/flags.ts";
-import { connected, disconnected, nodelist, poll } from "../quorum/events.ts";
+import { connected, disconnected, nodelist, poll } from "../../helpers/events.ts";
 import { END_MS, type Situation, statusIn } from "./situations.ts";
 
 test("the line names the nodes and links that it is about", () => {

@@ -9,8 +9,8 @@ import { upgradeStatus } from "../../../src/api/upgrade-status.ts";
 import { severities } from "../../../src/state/health/finding.ts";
 import { flagBits } from "../../../src/state/quorum/flags.ts";
 import { statusPageVerdict } from "../../../src/service/pages/verdict.ts";
-import { disconnected, nodelist, poll, tokenAway } from "../quorum/events.ts";
-import { findingOf } from "../../commands/doctor/views.ts";
+import { disconnected, nodelist, poll, tokenAway } from "../../helpers/events.ts";
+import { findingOf } from "../../helpers/views.ts";
 import { END_MS, type Situation, statusIn } from "./situations.ts";
 
 interface Case extends Situation {

@@ -5,8 +5,8 @@ import { eventsOfCurrentIdentity } from "../../../src/state/history/identity.ts"
 import { toJournalEvent } from "../../../src/state/quorum/change.ts";
 import type { CorosyncEvent } from "../../../src/state/quorum/corosync-event.ts";
 import { ownClusterAndNodeName } from "../../../src/state/quorum/names.ts";
-import { recorded } from "../../why/journals.ts";
-import { cmap, config, connected, disconnected, membership, run } from "../quorum/events.ts";
+import { recorded } from "../../helpers/journals.ts";
+import { cmap, config, connected, disconnected, membership, run } from "../../helpers/events.ts";
 
 const prod = config([1, 2, 3]);
 const debian = config([1], "debian");

@@ -22,7 +22,7 @@ import {
   run,
   saved,
   started,
-} from "./events.ts";
+} from "../../helpers/events.ts";
 
 test("booting is not a quorum loss, but its time without quorum is counted", () => {
   const { state, changes } = run([

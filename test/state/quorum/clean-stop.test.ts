@@ -2,7 +2,7 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import type { CorosyncEvent } from "../../../src/state/quorum/corosync-event.ts";
-import { at, cmap, disconnected, healthy, membership, run, tokenArrived } from "./events.ts";
+import { at, cmap, disconnected, healthy, membership, run, tokenArrived } from "../../helpers/events.ts";
 
 test("corosync counts as stopped only if its PID file was looked for and is gone", () => {
   const shouldRunAfter = (event: CorosyncEvent) => run([event], healthy).state.shouldCorosyncRun;

@@ -1,7 +1,7 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import { zeroCounters, rebaseCounters } from "../../../src/state/quorum/counters.ts";
-import { healthy, membership, poll, restarted, run } from "./events.ts";
+import { healthy, membership, poll, restarted, run } from "../../helpers/events.ts";
 
 test("increases and decreases of expected and total votes are counted separately", () => {
   const polls = [5, 7, 6].map((votes, index) =>

@@ -17,7 +17,7 @@ import {
   run,
   tokenArrived,
   tokenAway,
-} from "./events.ts";
+} from "../../helpers/events.ts";
 
 const ALL = [1, 2, 3];
 

@@ -6,7 +6,7 @@ import { detectAllFindings } from "../../../src/state/health/explain.ts";
 import type { CorosyncEvent, NodeInfo } from "../../../src/state/quorum/corosync-event.ts";
 import { currentQuorumState } from "../../../src/state/quorum/current.ts";
 import { flagBits } from "../../../src/state/quorum/flags.ts";
-import { cmap, config, healthy, membership, nodelist, poll, restarted, run } from "./events.ts";
+import { cmap, config, healthy, membership, nodelist, poll, restarted, run } from "../../helpers/events.ts";
 
 const BARRIER = "runtime.votequorum.ev_barrier";
 const TRACKED = "runtime.votequorum.ev_tracking_barrier";

@@ -1,7 +1,7 @@
 // Link losses and scheduling pauses.
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { at, cmap, connected, healthy, run } from "./events.ts";
+import { at, cmap, connected, healthy, run } from "../../helpers/events.ts";
 
 /** With the time of the last read before. */
 function linkChanges(...events: Parameters<typeof run>[0]) {

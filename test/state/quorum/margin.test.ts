@@ -5,7 +5,7 @@ import fc from "fast-check";
 import { DEAD, MEMBER, type NodeInfo } from "../../../src/state/quorum/corosync-event.ts";
 import { flagBits } from "../../../src/state/quorum/flags.ts";
 import { nodeFailuresTolerated } from "../../../src/state/quorum/margin.ts";
-import { config, poll } from "./events.ts";
+import { config, poll } from "../../helpers/events.ts";
 
 interface Voters {
   readonly votes: readonly number[];

@@ -5,7 +5,7 @@ import { currentQuorumState } from "../../../src/state/quorum/current.ts";
 import type { CorosyncEvent } from "../../../src/state/quorum/corosync-event.ts";
 import { quorumSummaryText } from "../../../src/state/health/explain.ts";
 import type { State } from "../../../src/state/quorum/state.ts";
-import { at, cmap, config, healthy, nodelist, poll, quorum, run } from "./events.ts";
+import { at, cmap, config, healthy, nodelist, poll, quorum, run } from "../../helpers/events.ts";
 
 const members = [1, 2, 3];
 

@@ -8,7 +8,7 @@ import { detectAllFindings } from "../../../src/state/health/explain.ts";
 import type { CorosyncEvent } from "../../../src/state/quorum/corosync-event.ts";
 import { currentQuorumState } from "../../../src/state/quorum/current.ts";
 import type { State } from "../../../src/state/quorum/state.ts";
-import { metricsOf } from "../../metrics/metrics-of.ts";
+import { metricsOf } from "../../helpers/metrics-of.ts";
 import {
   at,
   cmap,
@@ -23,7 +23,7 @@ import {
   quorum,
   restarted,
   run,
-} from "./events.ts";
+} from "../../helpers/events.ts";
 
 function node(nodeId: number, name: string, host = nodeId): ConfiguredNode {
   return { nodeId, name, votes: 1, addresses: [`10.0.0.${host}`] };

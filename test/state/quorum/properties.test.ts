@@ -22,7 +22,7 @@ import {
   started,
   tokenArrived,
   tokenAway,
-} from "./events.ts";
+} from "../../helpers/events.ts";
 
 const members = fc.subarray([1, 2, 3]);
 /** From the question of a poll to its answer. */

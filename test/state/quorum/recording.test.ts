@@ -3,7 +3,18 @@ import assert from "node:assert/strict";
 import { test } from "node:test";
 import { toJournalEvent } from "../../../src/state/quorum/change.ts";
 import type { CorosyncEvent } from "../../../src/state/quorum/corosync-event.ts";
-import { at, cmap, connected, disconnected, healthy, nodelist, poll, run, tokenArrived, tokenAway } from "./events.ts";
+import {
+  at,
+  cmap,
+  connected,
+  disconnected,
+  healthy,
+  nodelist,
+  poll,
+  run,
+  tokenArrived,
+  tokenAway,
+} from "../../helpers/events.ts";
 
 const sampled = run([cmap(1000), tokenArrived(1100, 1000)], healthy).state;
 const lost = tokenAway(2200, 1100);

@@ -5,8 +5,8 @@ import { parseSamples } from "../../../lab/samples.ts";
 import { currentQuorumState } from "../../../src/state/quorum/current.ts";
 import { ringFindings } from "../../../src/state/health/ring-findings.ts";
 import type { State } from "../../../src/state/quorum/state.ts";
-import { metricsOf } from "../../metrics/metrics-of.ts";
-import { at, cmap, healthy, run, tokenAway } from "../quorum/events.ts";
+import { metricsOf } from "../../helpers/metrics-of.ts";
+import { at, cmap, healthy, run, tokenAway } from "../../helpers/events.ts";
 import { type Phase, traceOf } from "./trace.ts";
 
 /** Long enough for knet's average to become as slow as it gets. */

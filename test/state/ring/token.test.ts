@@ -21,7 +21,7 @@ import {
   run,
   tokenArrived,
   tokenAway,
-} from "../quorum/events.ts";
+} from "../../helpers/events.ts";
 
 const ALL = [1, 2, 3];
 const HOUR_MS = 3_600_000;

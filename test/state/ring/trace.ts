@@ -1,7 +1,7 @@
 // A link that keeps its statistics as knet does.
 import assert from "node:assert/strict";
 import type { CorosyncEvent } from "../../../src/state/quorum/corosync-event.ts";
-import { cmap, membership, poll } from "../quorum/events.ts";
+import { cmap, membership, poll } from "../../helpers/events.ts";
 
 /** The link to node 2 for a while, with one ping a second. */
 export interface Phase {

@@ -4,7 +4,7 @@ import { test } from "node:test";
 import { conditionOfAnswer, viewOfAnswer } from "../../../src/api/verdict.ts";
 import { flagBits } from "../../../src/state/quorum/flags.ts";
 import { anyMemberLacksQdeviceVote, countMissingVoters } from "../../../src/state/verdict/voters.ts";
-import { statusOf } from "../../commands/cluster/statuses.ts";
+import { statusOf } from "../../helpers/cluster-statuses.ts";
 import { type Situation, statusIn } from "../health/situations.ts";
 
 const VOTING = flagBits.quorate | flagBits.qdevice_registered | flagBits.qdevice_alive | flagBits.qdevice_cast_vote;

@@ -2,7 +2,7 @@ import assert from "node:assert/strict";
 import { createMetrics } from "../../src/metrics/metrics.ts";
 import type { MetricsSources } from "../../src/metrics/section.ts";
 import type { State } from "../../src/state/quorum/state.ts";
-import { at } from "../state/quorum/events.ts";
+import { at } from "./events.ts";
 
 /** The metrics of an exporter with this state at `ms`. */
 export function metricsOf(state: () => State, ms: number, sources: Partial<MetricsSources> = {}) {

@@ -1,8 +1,8 @@
 // TLS and a password on all nodes of a cluster.
 import { hashSync } from "bcryptjs";
-import { createAuthority } from "../../../lab/certificates.ts";
-import type { Cluster } from "../../../lab/cluster.ts";
-import type { ExporterOptions } from "../../../lab/exporter.ts";
+import { createAuthority } from "../../lab/certificates.ts";
+import type { Cluster } from "../../lab/cluster.ts";
+import type { ExporterOptions } from "../../lab/exporter.ts";
 
 const FOLDER = "/etc/votequorum-exporter";
 export const SECURED_FLAG = `--web.config.file=${FOLDER}/web.yml`;

@@ -1,11 +1,11 @@
 // The status of each node of a cluster of five, pve1 to pve5.
 import assert from "node:assert/strict";
-import type { StatusConfig, StatusDocument, StatusQuorum } from "../../../src/api/status.ts";
-import { upgradeStatus } from "../../../src/api/upgrade-status.ts";
-import type { NodeStatus } from "../../../src/commands/cluster/compare.ts";
-import type { FindingCode } from "../../../src/state/health/table.ts";
-import type { Finding, Severity } from "../../../src/state/health/finding.ts";
-import { partition, quorate } from "../../api/statuses.ts";
+import type { StatusConfig, StatusDocument, StatusQuorum } from "../../src/api/status.ts";
+import { upgradeStatus } from "../../src/api/upgrade-status.ts";
+import type { NodeStatus } from "../../src/commands/cluster/compare.ts";
+import type { FindingCode } from "../../src/state/health/table.ts";
+import type { Finding, Severity } from "../../src/state/health/finding.ts";
+import { partition, quorate } from "./statuses.ts";
 
 export const NODE_IDS = [1, 2, 3, 4, 5];
 export const TOTEM = { tokenTimeoutSeconds: 3, consensusTimeoutSeconds: 3.6, transport: "knet", links: [0] };

@@ -1,6 +1,6 @@
 // The statuses of a cluster whose nodes are at 127.0.0.ID. Their names are no host names, so none is looked up.
-import type { StatusConfig, StatusDocument, StatusQuorum } from "../../../src/api/status.ts";
-import { quorate } from "../../api/statuses.ts";
+import type { StatusConfig, StatusDocument, StatusQuorum } from "../../src/api/status.ts";
+import { quorate } from "./statuses.ts";
 
 export interface Seen {
   /** Default: 3 */

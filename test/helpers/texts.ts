@@ -2,10 +2,10 @@
 import assert from "node:assert/strict";
 import { readFileSync } from "node:fs";
 import { join } from "node:path";
-import type { ClusterNode } from "../../../lab/cluster.ts";
-import { runCommand } from "../../../lab/launcher.ts";
-import { says } from "../../commands/doctor/says.ts";
-import { ROOT } from "../../docs/pages.ts";
+import type { ClusterNode } from "../../lab/cluster.ts";
+import { runCommand } from "../../lab/launcher.ts";
+import { says } from "./says.ts";
+import { ROOT } from "./pages.ts";
 
 /** The section of a page in docs/ that has this heading, up to the next one. */
 export function sectionOf(page: string, heading: string): string {

@@ -1,24 +1,22 @@
 // Starts a server with a fake exporter, and sends requests over real sockets.
 import { execFileSync } from "node:child_process";
 import { once } from "node:events";
-import { mkdtempSync, rmSync, writeFileSync } from "node:fs";
 import { type IncomingHttpHeaders, type IncomingMessage, request as requestHttp } from "node:http";
 import { request as requestHttps, type RequestOptions } from "node:https";
 import { connect } from "node:net";
-import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { text } from "node:stream/consumers";
 import type { TestContext } from "node:test";
 import { TLSSocket } from "node:tls";
-import { until as awaitResult } from "../../../lab/until.ts";
-import { addRoutes, type RouteDeps } from "../../../src/service/http/routes.ts";
-import { type Server, type ServerOptions, startServer } from "../../../src/service/http/server.ts";
-import { addTestAlertRoute } from "../../../src/service/http/test-alert.ts";
-import { loadDocsAndAssetRoutes } from "../../../src/service/http/runbooks.ts";
-import { createPageHandlers } from "../../../src/service/parts/page-routes.ts";
-import type { Pager } from "../../../src/alerting/delivery/pager.ts";
-import { events, quorate } from "../../api/statuses.ts";
-import { healthy } from "../../state/quorum/events.ts";
+import { until as awaitResult } from "../../lab/until.ts";
+import { addRoutes, type RouteDeps } from "../../src/service/http/routes.ts";
+import { type Server, type ServerOptions, startServer } from "../../src/service/http/server.ts";
+import { addTestAlertRoute } from "../../src/service/http/test-alert.ts";
+import { loadDocsAndAssetRoutes } from "../../src/service/http/runbooks.ts";
+import { createPageHandlers } from "../../src/service/parts/page-routes.ts";
+import type { Pager } from "../../src/alerting/delivery/pager.ts";
+import { events, quorate } from "./statuses.ts";
+import { healthy } from "./events.ts";
 
 interface Serving {
   readonly server: Server;
@@ -110,18 +108,6 @@ export async function sendRaw(port: number, bytes: string): Promise<string> {
 /** Waits for a condition, whose source code describes it. */
 export async function until(isTrue: () => boolean | Promise<boolean>): Promise<void> {
   await awaitResult(String(isTrue), isTrue);
-}
-
-/** Creates a folder with these files. */
-export function folderOf(t: TestContext, files: Readonly<Record<string, string>> = {}): string {
-  const folder = mkdtempSync(join(tmpdir(), "votequorum-http-"));
-  t.after(() => {
-    rmSync(folder, { recursive: true, force: true });
-  });
-  for (const [name, content] of Object.entries(files)) {
-    writeFileSync(join(folder, name), content);
-  }
-  return folder;
 }
 
 /** Creates a self-signed certificate, NAME.pem and NAME.key. */

@@ -1,12 +1,12 @@
 // What the tests of single receivers share.
 import assert from "node:assert/strict";
 import { pino } from "pino";
-import { type Alert, type AlertName, alertNames, idleAlert } from "../../../src/alerting/rules/alert.ts";
-import type { AlertRoute, AlertRoutes } from "../../../src/alerting/rules/routes.ts";
-import { now } from "../../../src/runtime/clock.ts";
-import { createHttpClient } from "../../../src/net/client.ts";
-import { createNetwork } from "../../../src/net/network.ts";
-import { knowsNoCause } from "../rules/explainers.ts";
+import { type Alert, type AlertName, alertNames, idleAlert } from "../../src/alerting/rules/alert.ts";
+import type { AlertRoute, AlertRoutes } from "../../src/alerting/rules/routes.ts";
+import { now } from "../../src/runtime/clock.ts";
+import { createHttpClient } from "../../src/net/client.ts";
+import { createNetwork } from "../../src/net/network.ts";
+import { knowsNoCause } from "../alerting/rules/explainers.ts";
 
 /** Real time and real requests, without a log or a journal. */
 export const realDeps = {

@@ -1,15 +1,15 @@
 // Events of a cluster with three nodes, by default with one vote each.
 import assert from "node:assert/strict";
-import { applyCorosyncEvent } from "../../../src/state/quorum/apply.ts";
-import type { Change } from "../../../src/state/quorum/change.ts";
-import { unobservedMs } from "../../../src/state/quorum/current.ts";
-import type { ClusterConfig } from "../../../src/state/cmap/cluster-config.ts";
-import type { CmapStats, KnetLink } from "../../../src/state/cmap/cmap-stats.ts";
-import type { Instant } from "../../../src/instant.ts";
-import { type CorosyncEvent, DEAD, MEMBER, type NodeInfo } from "../../../src/state/quorum/corosync-event.ts";
-import { flagBits } from "../../../src/state/quorum/flags.ts";
-import { initialState, resumeFromSavedState, toSavedState, type State } from "../../../src/state/quorum/state.ts";
-import type { TokenSample } from "../../../src/state/cmap/token-sample.ts";
+import { applyCorosyncEvent } from "../../src/state/quorum/apply.ts";
+import type { Change } from "../../src/state/quorum/change.ts";
+import { unobservedMs } from "../../src/state/quorum/current.ts";
+import type { ClusterConfig } from "../../src/state/cmap/cluster-config.ts";
+import type { CmapStats, KnetLink } from "../../src/state/cmap/cmap-stats.ts";
+import type { Instant } from "../../src/instant.ts";
+import { type CorosyncEvent, DEAD, MEMBER, type NodeInfo } from "../../src/state/quorum/corosync-event.ts";
+import { flagBits } from "../../src/state/quorum/flags.ts";
+import { initialState, resumeFromSavedState, toSavedState, type State } from "../../src/state/quorum/state.ts";
+import type { TokenSample } from "../../src/state/cmap/token-sample.ts";
 
 /** Poll interval plus timeout. */
 export const FRESH_MS = 3_000;

@@ -1,6 +1,6 @@
 // For a single test that needs more than its file does. test/runner/selection.ts has the needs of whole files.
 import type { TestOptions } from "node:test";
-import { lacks, type Need } from "../lab/lacks.ts";
+import { lacks, type Need } from "../../lab/lacks.ts";
 
 /** Options that skip a test where it cannot run: `test("title", needs("lab"), …)`. */
 export function needs(...all: readonly Need[]): TestOptions {

@@ -3,7 +3,7 @@ import { once } from "node:events";
 import { createServer, type IncomingHttpHeaders, type RequestListener } from "node:http";
 import type { AddressInfo } from "node:net";
 import { text } from "node:stream/consumers";
-import type { Notification } from "../../../lab/monitoring.ts";
+import type { Notification } from "../../lab/monitoring.ts";
 
 export interface Received {
   readonly receivedMs: number;
