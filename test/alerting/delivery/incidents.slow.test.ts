@@ -50,7 +50,7 @@ test("a quorum loss that only one node saw is reported when the webhook is back,
     "wait 40",
     "off 3",
     "boot 3",
-    "crash 1 2",
+    "kill-exporter 1 2",
     "receiver up",
     "wait 60",
   );
@@ -87,7 +87,7 @@ test("a dead node is reported once, through reboots of the others, and does not 
   using cluster = await startScriptedCluster({ nodes: 5 });
   await cluster.play("off 5", "wait 10", "shutdown 1", "wait 60", "restart 3", "boot 1", "wait 700");
   assert.equal(cluster.messages.length, 2);
-  await cluster.play("crash 2 4", "cut 4", "wait 10", "heal 4", "wait 40", "remove 5", "wait 40");
+  await cluster.play("kill-exporter 2 4", "cut 4", "wait 10", "heal 4", "wait 40", "remove 5", "wait 40");
   assert.deepEqual(cluster.lines.slice(2), [
     "node1: firing CorosyncPeerVanished node4",
     "node1: resolved CorosyncPeerVanished node4",
@@ -115,13 +115,13 @@ test("with two_node, a clean stop of one node sends nothing to Alertmanager", as
 test("after a start with an outdated journal, delivered alerts resolve and unsent ones do not fire", async () => {
   using cluster = await startScriptedCluster({ nodes: 5 });
   await cluster.play(
-    "crash 2 5",
+    "kill-exporter 2 5",
     "cut 5",
     "wait 10",
     "shutdown 4",
     "wait 5",
     "fill 1",
-    "crash 1",
+    "kill-exporter 1",
     "heal 5",
     "wait 700",
   );

@@ -16,7 +16,7 @@ const FIRING = "node1: firing CorosyncQuorumLost";
 /** Three nodes, and an exporter on the first only. */
 async function startOne(): Promise<ScriptedCluster> {
   const cluster = await startScriptedCluster({ nodes: 3 });
-  await cluster.play("crash 2 3");
+  await cluster.play("kill-exporter 2 3");
   return cluster;
 }
 

@@ -63,7 +63,7 @@ for (const nodes of [2, 16]) {
 test("a dead exporter is reported although the node that watched it is off", async () => {
   using cluster = startPhoneCluster(5);
   await cluster.pass(20);
-  await cluster.pass(30, { reboot: [2], "stop exporter": [3] });
+  await cluster.pass(30, { "shut down": [2], "stop exporter": [3] });
   assert.deepEqual(cluster.titles(), ["prod: node2 has not come back", EXPORTER_DOWN]);
 });
 
@@ -79,7 +79,7 @@ test("no message is sent for rolling reboots, an exporter that is down for 14 mi
   using cluster = startPhoneCluster(4);
   for (const nodeId of [1, 2, 3]) {
     await cluster.pass(5, { "stop exporter": [4] });
-    await cluster.pass(9, { "stop exporter": [4], reboot: [nodeId] });
+    await cluster.pass(9, { "stop exporter": [4], "shut down": [nodeId] });
     await cluster.pass(14, { "stop exporter": [4, nodeId] });
   }
   assert.deepEqual(cluster.titles(), []);
@@ -113,7 +113,7 @@ test("if one node cannot reach the --notify.url, another node sends a warning ab
     nodeId === 1 ? { createClient: () => () => Promise.reject(new Error("no route")) } : {},
   );
   await cluster.pass(1);
-  await cluster.pass(1, { reset: [3] });
+  await cluster.pass(1, { "power off": [3] });
   await cluster.pass(30);
   assert.deepEqual(cluster.titles().slice(2), ["prod: notifications are failing"]);
   assert.match(cluster.deliveries.at(-1)?.body ?? "", /^On node1: .*no route/);
@@ -123,7 +123,7 @@ for (const outage of ["refuses", "hangs", "answers 401"] as const) {
   test(`a --notify.url that ${outage} during a whole incident gets one message afterwards, and all nodes clear its error`, async () => {
     using cluster = startPhoneCluster(3);
     await cluster.pass(1);
-    await cluster.pass(1, { [outage]: [1], reset: [3] });
+    await cluster.pass(1, { [outage]: [1], "power off": [3] });
     await cluster.pass(15, { [outage]: [1] });
     await cluster.pass(40);
     assert.deepEqual(cluster.titles(), ["prod: node3 was away and is back"]);
@@ -188,7 +188,7 @@ test("a quiet message that the receiver defers is repeated ever more slowly, up 
 test("a rejected page is sent at once and repeated every minute, although a quiet message is waiting", async () => {
   const minutes = await refusedAttempts(401, async (cluster) => {
     await cluster.pass(29);
-    await cluster.pass(3, { reset: [2] });
+    await cluster.pass(3, { "power off": [2] });
   });
   assert.deepEqual(minutes, [11, 21, 30, 31, 32]);
 });
@@ -196,8 +196,8 @@ test("a rejected page is sent at once and repeated every minute, although a quie
 test("a rejected page is repeated only once a minute while a node without quorum goes through sync after sync", async () => {
   const minutes = await refusedAttempts(401, async (cluster) => {
     for (let round = 0; round < 6; round += 1) {
-      await cluster.pass(0.25, { reset: [2] });
-      await cluster.pass(0.25, { reset: [2], "hang in sync": [1] });
+      await cluster.pass(0.25, { "power off": [2] });
+      await cluster.pass(0.25, { "power off": [2], "hang in sync": [1] });
     }
   });
   assert.deepEqual(minutes, [1, 2, 3]);
@@ -233,8 +233,8 @@ test("a dead exporter is reported although the node that watches it sends to ano
 test("a --notify.url that has hung for hours gets the urgent message within 10 minutes of its recovery", async () => {
   using cluster = startPhoneCluster(2);
   await cluster.pass(1);
-  await cluster.pass(150, { hangs: [1], reset: [2] });
-  await cluster.pass(10, { reset: [2] });
+  await cluster.pass(150, { hangs: [1], "power off": [2] });
+  await cluster.pass(10, { "power off": [2] });
   assert.deepEqual(cluster.titles(), ["prod: node1 has lost quorum"]);
 });
 
@@ -326,7 +326,7 @@ for (const [others, change] of Object.entries({
 }
 
 for (const [fault, titles, pages] of [
-  ["crash corosync", ["prod: all 3 nodes have no working corosync", "prod: all 3 nodes are back"], 6],
+  ["kill corosync", ["prod: all 3 nodes have no working corosync", "prod: all 3 nodes are back"], 6],
   ["stop corosync", [], 0],
 ] as const) {
   test(`"${fault}" on all nodes, eight times for 30 s, is ${pages > 0 ? "one" : "no"} incident`, async () => {

@@ -20,15 +20,15 @@ const examples: Readonly<Record<string, Example>> = {
     says: /node1 has lost quorum/,
   },
   "an incident is not called over while a node is still missing": {
-    history: historyOf(3, ["reset", [2, 3], 80, 200], ["reset", [1], 110, 1_000]),
+    history: historyOf(3, ["power off", [2, 3], 80, 200], ["power off", [1], 110, 1_000]),
     says: /Still missing: node1\.\nRun/,
   },
   "another all-clear follows when a stopped node that was still missing is back": {
-    history: historyOf(5, ["cut", [3], 100, 115], ["reboot", [5], 130, 500]),
+    history: historyOf(5, ["cut", [3], 100, 115], ["shut down", [5], 130, 500]),
     says: /Still missing: node5\.\nprod: all 5 nodes are back\nnode5 was away for 6 min/,
   },
   "a stopped node that was still missing is reported once more if it stays away": {
-    history: historyOf(5, ["cut", [3], 100, 115], ["reboot", [5], 130, 1_330]),
+    history: historyOf(5, ["cut", [3], 100, 115], ["shut down", [5], 130, 1_330]),
     says: /Still missing: node5\.\nprod: node5 has not come back\n[^]*are back\nnode5 was away for 20 min/,
   },
   "a freeze of corosync on all nodes is reported as no working corosync, not as stuck membership": {
@@ -42,10 +42,10 @@ const examples: Readonly<Record<string, Example>> = {
   "the wait for quorum after repeated crashes does not count as time without a working corosync": {
     history: historyOf(
       2,
-      ["crash corosync", [1, 2], 20, 40],
-      ["crash corosync", [1, 2], 60, 80],
-      ["crash corosync", [1], 100, 130],
-      ["crash corosync", [2], 100, 190],
+      ["kill corosync", [1, 2], 20, 40],
+      ["kill corosync", [1, 2], 60, 80],
+      ["kill corosync", [1], 100, 130],
+      ["kill corosync", [2], 100, 190],
     ),
     says: /^node1 .*had no working corosync\.$/m,
   },
@@ -55,7 +55,7 @@ const examples: Readonly<Record<string, Example>> = {
     says: /^node3 had no quorum\.$/m,
   },
   "a node's absence is reported without a duration if no exporter saw it begin": {
-    history: historyOf(3, ["stop exporter", [1, 2], 30, 400], ["reboot", [3], 60, 1_300]),
+    history: historyOf(3, ["stop exporter", [1, 2], 30, 400], ["shut down", [3], 60, 1_300]),
     says: /^node3 was away\.$/m,
   },
   "a corosync that resumes after a freeze does not shorten the reported absence of a node that failed meanwhile": {
@@ -63,7 +63,7 @@ const examples: Readonly<Record<string, Example>> = {
       3,
       ["stop exporter", [1, 2, 3], 45, 69],
       ["freeze corosync", [1], 57, 151],
-      ["reset", [2], 87, 987],
+      ["power off", [2], 87, 987],
     ),
     route: "management network",
     says: /node2 was .*reset/,
@@ -79,7 +79,7 @@ const examples: Readonly<Record<string, Example>> = {
   "setting the clock ahead while the exporters are down does not lengthen a node's reported absence": {
     history: historyOf(
       3,
-      ["reboot", [3], 60, 1_300],
+      ["shut down", [3], 60, 1_300],
       ["stop exporter", [1, 2], 300, 400],
       ["clock ahead", [1, 2], 350, 1_200],
     ),
@@ -95,11 +95,11 @@ const examples: Readonly<Record<string, Example>> = {
     says: /node3 has not come back\nThe cluster has quorum/,
   },
   "a node's reported absence ends at its return, even if another node is cut off and does not see that": {
-    history: historyOf(5, ["reset", [5], 60, 300], ["cut", [1], 200, 400]),
+    history: historyOf(5, ["power off", [5], 60, 300], ["cut", [1], 200, 400]),
     says: /node5 was away for 4 min/,
   },
   "a node that joins a sync with all votes reports stuck membership, and no loss of quorum": {
-    history: historyOf(3, ["reboot", [1], 60, 150], ["hang in sync", [1], 70, 220]),
+    history: historyOf(3, ["shut down", [1], 60, 150], ["hang in sync", [1], 70, 220]),
     says: /membership is stuck/,
   },
   "nodes that are cut off during a long sync are not called stopped": {
@@ -145,7 +145,7 @@ const examples: Readonly<Record<string, Example>> = {
     says: /^(?![^]*no working corosync[^]*is stuck)[^]*both nodes are back/,
   },
   "a message that waits for its repetition does not hold up one about another node": {
-    history: historyOf(5, ["hangs", [1], 89, 1_900], ["reboot", [1], 119, 5_000], ["reset", [2], 3_000, 3_600]),
+    history: historyOf(5, ["hangs", [1], 89, 1_900], ["shut down", [1], 119, 5_000], ["power off", [2], 3_000, 3_600]),
     says: /^prod: node2 is down or cut off/,
   },
   "the attempts at an all-clear start anew on all nodes after another failure, so that each learns of its delivery": {
@@ -162,16 +162,21 @@ const examples: Readonly<Record<string, Example>> = {
     says: /^node1 and node2 were away for 14 min\.$/m,
   },
   "a page is in time if the node to which it gave way stops, and a third exporter does not answer": {
-    history: historyOf(3, ["reboot", [2], 33, 1_400], ["cut", [1], 35, 42], ["reboot", [1], 42, 492]),
+    history: historyOf(3, ["shut down", [2], 33, 1_400], ["cut", [1], 35, 42], ["shut down", [1], 42, 492]),
     route: "management network",
     says: /node3 has lost quorum/,
   },
   "a page is in time if the node to which it gave way is shut down at once, and all other exporters are off": {
-    history: historyOf(5, ["reset", [2, 3, 4], 29, 324], ["reboot", [1], 36, 38]),
+    history: historyOf(5, ["power off", [2, 3, 4], 29, 324], ["shut down", [1], 36, 38]),
     says: /node5 have lost quorum/,
   },
   "a shutdown that is mistaken for a reset pages if corosync has run since only while the exporter was down": {
-    history: historyOf(3, ["kill exporter", [3], 10, 172], ["reboot", [3], 94, 125], ["stop corosync", [3], 170, 387]),
+    history: historyOf(
+      3,
+      ["kill exporter", [3], 10, 172],
+      ["shut down", [3], 94, 125],
+      ["stop corosync", [3], 170, 387],
+    ),
     route: "nowhere",
     says: /node3 was reset, and corosync is not running there/,
   },
@@ -179,29 +184,29 @@ const examples: Readonly<Record<string, Example>> = {
     history: historyOf(
       5,
       ["kill exporter", [2], 49, 136],
-      ["reboot", [2], 55, 62],
-      ["reboot", [5], 64, 331],
-      ["reboot", [4], 208, 720],
+      ["shut down", [2], 55, 62],
+      ["shut down", [5], 64, 331],
+      ["shut down", [4], 208, 720],
     ),
     says: /Still missing: node4, node5\.[^]*Still missing: node4\.\nprod: all 5 nodes are back/,
   },
   "two planned absences with an unseen return between them can end with a late all-clear": {
     history: {
-      ...historyOf(2, ["reboot", [1], 50, 57], ["kill exporter", [1, 2], 56, 606], ["stop corosync", [1], 92, 679]),
+      ...historyOf(2, ["shut down", [1], 50, 57], ["kill exporter", [1, 2], 56, 606], ["stop corosync", [1], 92, 679]),
       mode: "two_node",
     },
     route: "nowhere",
     says: /^prod: node1 was away and is back/,
   },
   "an absence counts from when corosync drops the node, even if a hang has put that off": {
-    history: historyOf(3, ["freeze corosync", [1], 60, 64], ["reset", [3], 61, 130]),
+    history: historyOf(3, ["freeze corosync", [1], 60, 64], ["power off", [3], 61, 130]),
     route: "nowhere",
     says: /node3 was away for 60 s/,
   },
   "a node that is stuck in its first sync does not say that corosync reports quorum": {
     history: historyOf(
       3,
-      ["reboot", [1], 60, 150],
+      ["shut down", [1], 60, 150],
       ["hang in sync", [1], 70, 400],
       ["stop exporter", [1], 140, 155],
       ["cut", [1], 157, 400],
@@ -210,7 +215,7 @@ const examples: Readonly<Record<string, Example>> = {
     says: /Cluster services on node1 are blocked even if corosync/,
   },
   "with two_node, no all-clear is sent until the split has ended": {
-    history: { ...historyOf(2, ["reset", [1, 2], 60, 90], ["cut", [1], 130, 600]), mode: "two_node" },
+    history: { ...historyOf(2, ["power off", [1, 2], 60, 90], ["cut", [1], 130, 600]), mode: "two_node" },
     says: /both nodes are back/,
   },
   "with two_node, a split that lasts is urgent, names the sides, and is in the all-clear": {
@@ -219,7 +224,7 @@ const examples: Readonly<Record<string, Example>> = {
     says: /has a split brain\n.*: node1 \/ node2\.\nDo not reconnect[^]*both nodes are back\n[^]*had a split brain/,
   },
   "with two_node, a split that fencing ends is not urgent": {
-    history: { ...historyOf(2, ["cut", [1], 60, 400], ["reset", [1], 100, 400]), mode: "two_node" },
+    history: { ...historyOf(2, ["cut", [1], 60, 400], ["power off", [1], 100, 400]), mode: "two_node" },
     route: "management network",
     says: /^(?![^]*a split brain)[^]*both nodes are back/,
   },
@@ -242,21 +247,21 @@ const examples: Readonly<Record<string, Example>> = {
     says: /^prod: node\d is down or cut off\n[^]*had a split brain/,
   },
   "a node that returns while the all-clear that misses it is still unanswered gets no duration": {
-    history: historyOf(3, ["cut", [1, 2, 3], 1, 17], ["swallows", [1], 61, 166], ["reboot", [1], 80, 156]),
+    history: historyOf(3, ["cut", [1, 2, 3], 1, 17], ["swallows", [1], 61, 166], ["shut down", [1], 80, 156]),
     route: "management network",
     says: /Still missing: node1[^]*node1 was away\./,
   },
   "with two_node, a fenced node that cannot ask the survivor does not say that the survivor was away": {
-    history: { ...historyOf(2, ["cut", [2], 60, 200], ["reset", [2], 90, 200]), mode: "two_node" },
+    history: { ...historyOf(2, ["cut", [2], 60, 200], ["power off", [2], 90, 200]), mode: "two_node" },
     route: "nowhere",
     says: /^(?![^]*node1 was away)[^]*node2 was reset/,
   },
   "nodes that were reset and not started are one urgent message, however slowly they boot": {
     history: historyOf(
       5,
-      ["reset", [1, 2], 60, 100],
-      ["reset", [3], 60, 130],
-      ["reset", [4, 5], 60, 160],
+      ["power off", [1, 2], 60, 100],
+      ["power off", [3], 60, 130],
+      ["power off", [4, 5], 60, 160],
       ["stop corosync", [1, 2, 3, 4, 5], 70, 900],
     ),
     says: /^prod: all 5 nodes have no working corosync\n.*\n.*\nprod: all 5 nodes are back/,
@@ -264,7 +269,7 @@ const examples: Readonly<Record<string, Example>> = {
   "nodes that were reset and not started are urgent after a restart of their exporters too": {
     history: historyOf(
       2,
-      ["reset", [1, 2], 60, 100],
+      ["power off", [1, 2], 60, 100],
       ["stop corosync", [1, 2], 70, 900],
       ["stop exporter", [1, 2], 130, 135],
     ),
@@ -273,18 +278,18 @@ const examples: Readonly<Record<string, Example>> = {
   "nodes that were reset after a crash of corosync, and not started, are urgent": {
     history: historyOf(
       2,
-      ["crash corosync", [1, 2], 40, 70],
-      ["reset", [1, 2], 60, 100],
+      ["kill corosync", [1, 2], 40, 70],
+      ["power off", [1, 2], 60, 100],
       ["stop corosync", [1, 2], 70, 900],
     ),
     says: /^prod: both nodes have no working corosync/,
   },
   "the reset of hosts whose corosync had been stopped is not urgent": {
-    history: historyOf(2, ["stop corosync", [1, 2], 30, 900], ["reset", [1, 2], 60, 100]),
+    history: historyOf(2, ["stop corosync", [1, 2], 30, 900], ["power off", [1, 2], 60, 100]),
     says: /^prod: both nodes were reset and are back/,
   },
   "hosts that were rebooted cleanly, and have not started corosync, are silent": {
-    history: historyOf(2, ["reboot", [1, 2], 60, 100], ["stop corosync", [1, 2], 70, 900]),
+    history: historyOf(2, ["shut down", [1, 2], 60, 100], ["stop corosync", [1, 2], 70, 900]),
     says: /^(?![^]*no working corosync)/,
   },
   "an exporter that starts while a node is back for a moment counts its next absence anew": {
@@ -314,7 +319,7 @@ test("an all-clear that gets no answer is sent six times in all, however many no
   assert.equal(played.messages.filter(isAllClear).length, 6);
 });
 
-for (const failure of ["reset", "cut"] as const) {
+for (const failure of ["power off", "cut"] as const) {
   test(`a ${failure} just after an all-clear counts once, although not all nodes had learned of that all-clear`, async () => {
     const allClearsOf = async (...rows: readonly Row[]) => {
       const played = await playMessages(historyOf(5, ["cut", [5], 10, 60], ...rows), "ring", [20, 39, 122, 130, 170]);

@@ -54,7 +54,7 @@ for (const nodes of [3, 7]) {
 
   test(`${nodes} nodes: the all-clear after a power loss says that the node was reset, whatever its clock`, async () => {
     for (const clock of ["clock ahead", "clock behind"] as const) {
-      const { titles, lastBody } = await play(nodes, [fault("reset", [3], 100), fault(clock, [3], 90)]);
+      const { titles, lastBody } = await play(nodes, [fault("power off", [3], 100), fault(clock, [3], 90)]);
       assert.deepEqual(titles, [DOWN, BACK]);
       assert.match(lastBody, /^node3 was away for 9\d s and was reset\.$/);
     }
@@ -73,7 +73,7 @@ for (const nodes of [3, 7]) {
   });
 
   test(`${nodes} nodes: a rolling reboot sends no message`, async () => {
-    const reboots = all.map((id) => fault("reboot", [id], 75, { afterSeconds: 90 }));
+    const reboots = all.map((id) => fault("shut down", [id], 75, { afterSeconds: 90 }));
     assert.deepEqual((await play(nodes, reboots)).titles, []);
   });
 
@@ -84,7 +84,7 @@ for (const nodes of [3, 7]) {
   });
 
   test(`${nodes} nodes: another node sends the messages if the exporter with the lowest ID is dead`, async () => {
-    const { titles } = await play(nodes, [fault("kill exporter", [1], 600), fault("reset", [3], 100)]);
+    const { titles } = await play(nodes, [fault("kill exporter", [1], 600), fault("power off", [3], 100)]);
     assert.deepEqual(titles, [DOWN, BACK]);
   });
 
@@ -94,13 +94,13 @@ for (const nodes of [3, 7]) {
   });
 
   test(`${nodes} nodes: a power failure of the whole cluster is reported afterwards, once`, async () => {
-    const { titles } = await play(nodes, [fault("reset", all, 300)]);
+    const { titles } = await play(nodes, [fault("power off", all, 300)]);
     assert.deepEqual(titles, [`3 prod: all ${nodes} nodes were reset and are back`]);
   });
 }
 
 test("a second node failure that costs quorum sends an urgent message after the one about the first", async () => {
-  const { titles } = await play(3, [fault("reset", [3], 130), fault("reset", [2], 100)]);
+  const { titles } = await play(3, [fault("power off", [3], 130), fault("power off", [2], 100)]);
   assert.deepEqual(titles, [DOWN, "5 prod: node1 has lost quorum", "3 prod: all 3 nodes are back"]);
 });
 
@@ -111,7 +111,7 @@ test("a partition sends one message within 2 s, even if its first exporter is de
 });
 
 test("while one node stays down, each outage of another node gets its own message and all-clear", async () => {
-  const { titles } = await play(5, [fault("reset", [5], 900), fault("cut", [3], 30, { pausesSeconds: [300] })]);
+  const { titles } = await play(5, [fault("power off", [5], 900), fault("cut", [3], 30, { pausesSeconds: [300] })]);
   const BACK = "3 prod: node3 is back";
   assert.deepEqual(titles, [
     "4 prod: node5 is down or cut off",
@@ -137,7 +137,7 @@ for (const nodes of [3, 5]) {
   test(`${nodes} nodes: a quorum loss sends an urgent message even if another node has been off for hours`, async () => {
     const { titles } = await play(nodes, [
       ...[1, 2, 3].map((id) => fault("cut", [id], 15)),
-      fault("reset", [3], 9_000, { afterSeconds: 40 }),
+      fault("power off", [3], 9_000, { afterSeconds: 40 }),
       fault("cut", [2], 50, { afterSeconds: 7_200 }),
     ]);
     assert.match(titles.at(-3) ?? "", /^5 prod: .*node2 ha\w+ lost quorum$/);
@@ -150,13 +150,13 @@ test("a partition reports within 2 s even if all exporters but its last are dead
 });
 
 test("after a node is fenced and stays off, the others say that they have quorum", async () => {
-  const { titles, bodies } = await play(3, [fault("cut", [3], 60), fault("reset", [3], 200, { afterSeconds: 55 })]);
+  const { titles, bodies } = await play(3, [fault("cut", [3], 60), fault("power off", [3], 200, { afterSeconds: 55 })]);
   assert.deepEqual(titles, [LOST, DOWN, "3 prod: all 3 nodes are back"]);
   assert.match(bodies[1] ?? "", /The cluster has quorum with 2 of 3 votes/);
 });
 
 test("a fenced node that returns after two quorum losses sends no urgent message", async () => {
-  const faults = [fault("cut", [3], 15, { pausesSeconds: [20] }), fault("reset", [3], 300, { afterSeconds: 80 })];
+  const faults = [fault("cut", [3], 15, { pausesSeconds: [20] }), fault("power off", [3], 300, { afterSeconds: 80 })];
   const { titles } = await play(3, faults, "ring");
   assert.deepEqual(titles, [LOST, DOWN, "3 prod: all 3 nodes are back"]);
 });
@@ -168,7 +168,7 @@ test("repeated failures that are too short to be announced send one message, whi
 });
 
 test("a node that stays off is not announced again after another incident", async () => {
-  const { titles } = await play(3, [fault("reset", [3], 9_000), fault("cut", [2], 200, { afterSeconds: 3_600 })]);
+  const { titles } = await play(3, [fault("power off", [3], 9_000), fault("cut", [2], 200, { afterSeconds: 3_600 })]);
   assert.equal(titles.filter((title) => title === DOWN).length, 1);
 });
 
@@ -187,7 +187,7 @@ for (const awaySeconds of [900, 200_000]) {
 test("a shutdown of all nodes is reported as a shutdown, when it begins and when it is over", async () => {
   const { titles, firstBody, lastBody } = await play(
     3,
-    [1, 2, 3].map((id) => fault("reboot", [id], 330 - 30 * id)),
+    [1, 2, 3].map((id) => fault("shut down", [id], 330 - 30 * id)),
   );
   assert.deepEqual(titles, [LOST, "3 prod: all 3 nodes are back"]);
   assert.match(firstBody, /node1 and node2 were stopped cleanly/);
@@ -228,7 +228,7 @@ test("restarting the exporters with a stale journal sends no all-clear while the
 });
 
 test("a stopped node and a dead quorum device are reported after 10 minutes", async () => {
-  assert.deepEqual((await play(3, [fault("reboot", [3], 900)])).titles, [
+  assert.deepEqual((await play(3, [fault("shut down", [3], 900)])).titles, [
     "3 prod: node3 has not come back",
     "3 prod: all 3 nodes are back",
   ]);
@@ -237,7 +237,7 @@ test("a stopped node and a dead quorum device are reported after 10 minutes", as
 });
 
 test("if exporters cannot query each other, each of them sends the message", async () => {
-  const { titles } = await play(3, [fault("reset", [3], 100)], "nowhere");
+  const { titles } = await play(3, [fault("power off", [3], 100)], "nowhere");
   assert.deepEqual(titles.slice(0, 2), [DOWN, DOWN]);
 });
 
@@ -246,7 +246,7 @@ test("a node that missed the all-clear of the others reports its next outage", a
     fault("cut", [1, 2, 3], 30),
     // It has to wait for its own all-clear again.
     fault("stop corosync", [1], 5, { afterSeconds: 130 }),
-    fault("crash corosync", [1, 2, 3], 300),
+    fault("kill corosync", [1, 2, 3], 300),
   ];
   const { titles } = await play(3, faults, "nowhere");
   assert.ok(titles.includes("5 prod: node1 has no working corosync"));

@@ -13,17 +13,17 @@ const cut = historyOf(3, ["cut", [3], 100, 200]);
 const longCut = historyOf(3, ["cut", [3], 100, 500]);
 const split = historyOf(9, ["split", [6, 7, 8, 9], 100, 200]);
 const flaps = historyOf(3, ["cut", [3], 100, 130], ["cut", [3], 160, 190], ["cut", [3], 220, 250]);
-const deadForAnHour = historyOf(5, ["reset", [3], 100, 3_700]);
-const stoppedForLong = historyOf(3, ["reboot", [3], 100, 1_000]);
-const shutdown = historyOf(3, ["reboot", [1], 30, 400], ["reboot", [2], 60, 400], ["reboot", [3], 90, 400]);
-const besideDeadNode = historyOf(5, ["reset", [5], 30, 900], ["cut", [3], 100, 200]);
+const deadForAnHour = historyOf(5, ["power off", [3], 100, 3_700]);
+const stoppedForLong = historyOf(3, ["shut down", [3], 100, 1_000]);
+const shutdown = historyOf(3, ["shut down", [1], 30, 400], ["shut down", [2], 60, 400], ["shut down", [3], 90, 400]);
+const besideDeadNode = historyOf(5, ["power off", [5], 30, 900], ["cut", [3], 100, 200]);
 /** Of three boots, one follows a reset, one a shutdown with a killed exporter, and one a shutdown that was recorded. */
 const resetAndUnseenShutdown = historyOf(
   2,
-  ["reset", [1], 10, 11],
-  ["reboot", [1], 40, 50],
+  ["power off", [1], 10, 11],
+  ["shut down", [1], 40, 50],
   ["kill exporter", [1, 2], 100, 130],
-  ["reboot", [1], 105, 115],
+  ["shut down", [1], 105, 115],
 );
 const deadDevice: History = { ...historyOf(2, ["stop qnetd", [1], 100, 1_000]), mode: "qdevice ffsplit" };
 const twoSplits: History = { ...historyOf(2, ["cut", [2], 100, 130], ["cut", [2], 600, 900]), mode: "two_node" };
@@ -31,7 +31,7 @@ const hangThenOutage = historyOf(
   3,
   ["hangs", [1], 100, 135],
   ["cut", [1, 2, 3], 100, 130],
-  ["crash corosync", [1, 2, 3], 400, 700],
+  ["kill corosync", [1, 2, 3], 400, 700],
 );
 
 const played = new Map<History, Played>();
@@ -149,12 +149,22 @@ for (const [situation, history] of Object.entries({
 }
 
 test("the judge allows an all-clear after a mistaken reset only if that message has called a node missing", async () => {
-  const history = historyOf(5, ["kill exporter", [1], 100, 200], ["reboot", [1], 110, 150], ["reboot", [3], 120, 500]);
+  const history = historyOf(
+    5,
+    ["kill exporter", [1], 100, 200],
+    ["shut down", [1], 110, 150],
+    ["shut down", [3], 120, 500],
+  );
   assert.match(await objections(history, replace("Still missing: node3.\n", "")), /planned work is silent/);
 });
 
 test("the judge allows an all-clear during planned work only if it ends something that was reported", async () => {
-  const history = historyOf(3, ["reboot", [3], 10, 300], ["stop exporter", [1], 290, 350], ["reboot", [3], 330, 700]);
+  const history = historyOf(
+    3,
+    ["shut down", [3], 10, 300],
+    ["stop exporter", [1], 290, 350],
+    ["shut down", [3], 330, 700],
+  );
   const withoutTicket = drop(({ title }) => title.endsWith("has not come back"));
   assert.match(await objections(history, withoutTicket), /planned work is silent/);
 });

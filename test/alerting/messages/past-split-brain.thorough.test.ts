@@ -31,12 +31,12 @@ const incidents: Readonly<Record<string, Incident>> = {
   "a two_node cut that nobody settles": { mode: "two_node", rows: [cut], told: 1 },
   "that cut, and soon after its all-clear a crash": {
     mode: "two_node",
-    rows: [cut, ["crash corosync", [2], 240, 270]],
+    rows: [cut, ["kill corosync", [2], 240, 270]],
     told: 1,
   },
   "that cut, which ends with a clean reboot of one side": {
     mode: "two_node",
-    rows: [cut, ["reboot", [2], 60, 90]],
+    rows: [cut, ["shut down", [2], 60, 90]],
     told: 1,
   },
   "that cut twice, each with its all-clear": { mode: "two_node", rows: [cut, ["cut", [2], 300, 350]], told: 2 },
@@ -47,22 +47,22 @@ const incidents: Readonly<Record<string, Incident>> = {
     rows: [cut, ["force quorum", [2], 45, 80]],
     told: 1,
   },
-  "a two_node cut that fencing settles": { mode: "two_node", rows: [cut, ["reset", [2], 60, 80]], told: 0 },
+  "a two_node cut that fencing settles": { mode: "two_node", rows: [cut, ["power off", [2], 60, 80]], told: 0 },
   "a cut that a quorum device settles": { mode: "qdevice ffsplit", rows: [cut], told: 0 },
-  "a power loss": { mode: "two_node", rows: [["reset", [2], 30, 80]], told: 0 },
+  "a power loss": { mode: "two_node", rows: [["power off", [2], 30, 80]], told: 0 },
   "a crash of corosync on each node in turn": {
     mode: "two_node",
     rows: [
-      ["crash corosync", [1], 30, 80],
-      ["crash corosync", [2], 85, 130],
+      ["kill corosync", [1], 30, 80],
+      ["kill corosync", [2], 85, 130],
     ],
     told: 0,
   },
   "a rolling reboot": {
     mode: "two_node",
     rows: [
-      ["reboot", [1], 30, 80],
-      ["reboot", [2], 85, 130],
+      ["shut down", [1], 30, 80],
+      ["shut down", [2], 85, 130],
     ],
     told: 0,
   },
@@ -105,13 +105,11 @@ function periodsOf(...sights: readonly Sight[]): readonly PeriodApart[] {
   let apart = noPeriodsApart;
   for (const [seconds, ringSequence, members] of sights) {
     for (const nodeId of members) met.add(nodeId);
-    const nodes = whole.nodes
-      .slice(0, 2)
-      .map((node) => ({
-        ...node,
-        isMember: members.includes(node.nodeId),
-        votes: met.has(node.nodeId) ? 1 : undefined,
-      }));
+    const nodes = whole.nodes.slice(0, 2).map((node) => ({
+      ...node,
+      isMember: members.includes(node.nodeId),
+      votes: met.has(node.nodeId) ? 1 : undefined,
+    }));
     const view = buildClusterView({
       ...emptyEvaluation,
       changes: [],

@@ -32,7 +32,7 @@ export const messageIncidents: readonly MessageIncident[] = [3, 7].flatMap((node
       name: `ntfy-${row.name}-${nodes}${variant === "plain" ? "" : `-${variant}`}`,
       nodes,
       variant,
-      steps: variant === "first-dead" ? ["crash 1", ...row.steps] : row.steps,
+      steps: variant === "first-dead" ? ["kill-exporter 1", ...row.steps] : row.steps,
     }));
   }),
 );

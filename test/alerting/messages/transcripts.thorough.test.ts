@@ -30,8 +30,8 @@ const priorityNames: Readonly<Record<number, string>> = {
 
 const faultTexts: Readonly<Partial<Record<FaultKind, readonly [begins: string, ends?: string]>>> = {
   cut: ["NODE is cut off from the ring", "the ring is repaired"],
-  reset: ["NODE is powered off", "NODE boots"],
-  reboot: ["NODE is shut down", "NODE boots"],
+  "power off": ["NODE is powered off", "NODE boots"],
+  "shut down": ["NODE is shut down", "NODE boots"],
   "stop corosync": ["corosync is not started on NODE", "corosync is started on NODE"],
   "stop qdevice": ["corosync-qdevice is not running on NODE", "corosync-qdevice is started on NODE"],
   "stop qnetd": ["qnetd goes down", "qnetd is back"],

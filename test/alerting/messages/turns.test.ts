@@ -45,7 +45,7 @@ test("nodes that have all failed take turns, and share six attempts", async () =
 });
 
 test("a node that is alone goes on trying", async () => {
-  const senders = await sendersOf(isUrgent, 3, ["requests hang", [1], 5, 100], ["reset", [2, 3], 10, 300]);
+  const senders = await sendersOf(isUrgent, 3, ["requests hang", [1], 5, 100], ["power off", [2, 3], 10, 300]);
   assert.deepEqual(senders, { lost: [1, 1, 1], arrived: [1] });
 });
 

@@ -15,25 +15,25 @@ const flapping = historyOf(3, ...[1, 2, 3, 4, 5, 6].map((n): Row => ["cut", [3],
 const examples: Readonly<Record<string, History>> = {
   "a node that boots without quorum pages, and its reset does not resolve meanwhile": historyOf(
     3,
-    ["reset", [1], 10, 20],
-    ["reset", [2, 3], 10, 4_000],
+    ["power off", [1], 10, 20],
+    ["power off", [2, 3], 10, 4_000],
   ),
   "a fenced node that returns cut off sends the page that it could not send before": historyOf(
     3,
     ["refuses", RECEIVERS, 5, 60],
     ["cut", [3], 10, 400],
-    ["reset", [3], 30, 90],
+    ["power off", [3], 30, 90],
   ),
   "an exporter that restarts and cannot read corosync does not send an old page about a node that works again":
     historyOf(3, ["refuses", RECEIVERS, 5, 150], ["cut", [3], 10, 40], ["blind exporter", [3], 30, 300]),
   "a corosync that crashes or hangs on all nodes pages": historyOf(
     3,
-    ["crash corosync", [1, 2], 10, 300],
+    ["kill corosync", [1, 2], 10, 300],
     ["freeze corosync", [3], 10, 300],
   ),
   "a new page is retried at once, although the requests before it have failed for long": historyOf(
     3,
-    ["reset", [2], 30, 1_600],
+    ["power off", [2], 30, 1_600],
     ["refuses", RECEIVERS, 487, 563],
     ["stop corosync", [1], 497, 512],
     ["stop corosync", [1], 562, 577],
@@ -59,14 +59,14 @@ const examples: Readonly<Record<string, History>> = {
     3,
     ["cut", [3], 10, 30],
     ["refuses", RECEIVERS, 40, 130],
-    ["crash corosync", [3], 110, 200],
+    ["kill corosync", [3], 110, 200],
   ),
   "an alert whose resolved message is held back does not expire in Alertmanager": historyOf(
     3,
     ["hang in sync", [3], 10, 100],
     ["refuses", RECEIVERS, 110, 400],
-    ["reboot", [1, 2], 300, 16_000],
-    ["reboot", [3], 300, 12_000],
+    ["shut down", [1, 2], 300, 16_000],
+    ["shut down", [3], 300, 12_000],
   ),
   "an alert whose resolved message is held back is renewed while its exporter keeps running": historyOf(
     3,
@@ -99,14 +99,14 @@ const examples: Readonly<Record<string, History>> = {
   ),
   "the alert about a reset ends in time, although the clock was ahead at that boot and the host is rebooted": historyOf(
     2,
-    ["reset", [1], 5, 288],
+    ["power off", [1], 5, 288],
     ["clock ahead", [1], 76, 847],
-    ["reboot", [1], 893, 4_486],
+    ["shut down", [1], 893, 4_486],
   ),
   "an alert resolves if the clock is corrected just after quorum is back": historyOf(
     3,
     ["cut", [3], 10, 60],
-    ["reset", [3], 30, 60],
+    ["power off", [3], 30, 60],
     ["clock ahead", [3], 40, 66],
   ),
   "an alert resolves if the clock is corrected after a future endsAt was sent": historyOf(
@@ -127,7 +127,7 @@ const examples: Readonly<Record<string, History>> = {
     ["stop exporter", [1], 53, 54],
     ["stop exporter", [1], 113, 114],
     ["clock ahead", [1, 2], 166, 271],
-    ["reboot", [1], 213, 215],
+    ["shut down", [1], 213, 215],
     ["restarts", RECEIVERS, 255, 256],
   ),
   "an exporter that starts with its clock ahead does not page for a quorum loss that is long over": historyOf(
@@ -144,7 +144,7 @@ const examples: Readonly<Record<string, History>> = {
   ),
   "a clock step and an exporter restart do not make a rebooting node be reported early": historyOf(
     3,
-    ["reboot", [1], 5, 230],
+    ["shut down", [1], 5, 230],
     ["clock ahead", [2], 20, 250],
     ["stop exporter", [2], 80, 100],
   ),
@@ -189,7 +189,7 @@ const examples: Readonly<Record<string, History>> = {
   ),
   "Alertmanager may pass on a page about stuck membership with the text of the recovery": historyOf(
     3,
-    ["reset", [2], 30, 1_724],
+    ["power off", [2], 30, 1_724],
     ["answers 429", ALERTMANAGER, 31, 420],
     ["stop corosync", [1], 121, 122],
     ["cut", [1], 151, 152],
@@ -207,7 +207,7 @@ const forgeries: Readonly<Record<Violation["rule"], readonly [History, (word: Wo
   "what comes back stays one incident": [flapping, (word) => [word, word]],
   "everything ends": [longCut, (word) => (word.isOpen ? [word] : [])],
   "the next loss pages again": [longCut, (word) => (word.ms < 500_000 ? [word] : [])],
-  "planned work is silent": [historyOf(3, ["reboot", [3], 10, 700]), (word) => [{ ...word, ms: word.ms - 60_000 }]],
+  "planned work is silent": [historyOf(3, ["shut down", [3], 10, 700]), (word) => [{ ...word, ms: word.ms - 60_000 }]],
   "urgent means now": [longCut, (word) => [{ ...word, ms: word.ms + 3_000 }]],
   "nothing urgent about a node that works": [longCut, (word) => [{ ...word, isOpen: true }]],
   "no flood": [longCut, (word) => Array.from({ length: 7 }, () => word)],

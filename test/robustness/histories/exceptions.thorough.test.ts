@@ -136,8 +136,8 @@ test("the judge lets a reboot be reported as a reset only if the exporter was ki
   const { recording } = await record(
     5,
     ["kill exporter", [1, 3], 10, 60],
-    ["reboot", [2, 3], 30, 90],
-    ["reboot", [3], 1_000, 1_060],
+    ["shut down", [2, 3], 30, 90],
+    ["shut down", [3], 1_000, 1_060],
   );
   assert.ok(isMistakenForReset(recording, 3, 100_000));
   assert.ok(!isMistakenForReset(recording, 1, 100_000));
@@ -150,7 +150,7 @@ test("the judge lets a node page after a mistaken reset only until corosync has 
     5,
     ["kill exporter", [3], 10, 60],
     ["stop corosync", [2, 3], 20, 300],
-    ["reboot", [2, 3], 30, 90],
+    ["shut down", [2, 3], 30, 90],
     ["stop corosync", [3], 330, 500],
   );
   assert.ok(isDownAfterMistakenReset(recording, pageOf(3, 220)));
@@ -163,8 +163,8 @@ test("the judge lets a reset be reported as a shutdown only if the exporter was 
   const { recording } = await record(
     5,
     ["stop exporter", [1, 3], 10, 60],
-    ["reset", [2, 3], 30, 90],
-    ["reset", [3], 1_000, 1_060],
+    ["power off", [2, 3], 30, 90],
+    ["power off", [3], 1_000, 1_060],
   );
   assert.ok(isMistakenForShutdown(recording, 3, 100_000));
   assert.ok(!isMistakenForShutdown(recording, 1, 100_000));
@@ -175,11 +175,11 @@ test("the judge lets a reset be reported as a shutdown only if the exporter was 
 test("the judge lets two absences count as one only if the exporter was down when the node returned", async () => {
   const { recording } = await record(
     3,
-    ["reboot", [3], 10, 300],
+    ["shut down", [3], 10, 300],
     ["stop exporter", [1], 290, 350],
-    ["reboot", [3], 330, 700],
-    ["reboot", [3], 800, 900],
-    ["reboot", [3], 1_400, 1_500],
+    ["shut down", [3], 330, 700],
+    ["shut down", [3], 800, 900],
+    ["shut down", [3], 1_400, 1_500],
   );
   const absence = (sender: number, seconds: number) => ({
     ...pageOf(sender, seconds),
@@ -206,7 +206,7 @@ test("the judge lets an absence begin late only if another corosync hung before 
   const { recording } = await record(
     3,
     ["freeze corosync", [1], 60, 64],
-    ["reset", [3], 61, 130],
+    ["power off", [3], 61, 130],
     ["freeze corosync", [3], 300, 400],
   );
   assert.equal(dropAfterHangMs(recording, 2, 3, 61_000), 70_600);

@@ -17,15 +17,15 @@ const failures = [
   "cut",
   "split",
   "unplug",
-  "reset",
-  "crash corosync",
+  "power off",
+  "kill corosync",
   "freeze corosync",
   "hang in sync",
   "stop qnetd",
 ] as const;
 /** Failures that only written histories have. Quorum is forced in the way that the runbook gives for the mode. */
 const writtenFailures = ["stop qdevice", "force quorum"] as const;
-const plannedWork = ["stop corosync", "reboot"] as const;
+const plannedWork = ["stop corosync", "shut down"] as const;
 /**
  * The cluster does not notice these. A `reload` happens at both ends of the fault. With a `broken file` the exporter is
  * restarted, and has no receivers until the fault ends, as if it had no copy of the last valid file either. A
@@ -169,7 +169,7 @@ const others = [fault(plannedWork, one), fault(hostFaults, some), deliveryFault]
 const failure = fault(failures, some);
 const anything = listOf(failure, failure, ...others);
 const besideNodeOff = fc
-  .tuple(anything, fc.constantFrom("reset", "reboot"), one, fc.nat(3))
+  .tuple(anything, fc.constantFrom("power off", "shut down"), one, fc.nat(3))
   .map((drawn) => withNodeOff(...drawn));
 
 export const histories: fc.Arbitrary<History> = fc

@@ -75,7 +75,7 @@ function pollsBetween(
 }
 
 function lastCut({ nodes }: History, faults: readonly Injection[]): Injection {
-  const hasReset = faults.some(({ kind }) => kind === "reset");
+  const hasReset = faults.some(({ kind }) => kind === "power off");
   const fromMs =
     Math.max(...faults.map(({ untilMs }) => untilMs)) + REFORM_MS + (hasReset ? RESET_ENDS_WITHIN_MS : ENDS_WITHIN_MS);
   const untilMs = fromMs + PAGES_WITHIN_MS;

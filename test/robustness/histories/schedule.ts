@@ -32,15 +32,15 @@ export function kindsOf(active: readonly ActiveFault[], index: number, count: nu
 type Effects<Effect> = readonly (readonly [FaultKind, Effect])[];
 
 const processes: Effects<Circumstances["process"]> = [
-  ["reset", "off"],
-  ["reboot", "stopped"],
-  ["crash corosync", "crashed"],
+  ["power off", "off"],
+  ["shut down", "stopped"],
+  ["kill corosync", "crashed"],
   ["stop corosync", "stopped"],
   ["freeze corosync", "frozen"],
 ];
 const exporters: Effects<HostCircumstances["exporter"]> = [
-  ["reset", "killed"],
-  ["reboot", "stopped"],
+  ["power off", "killed"],
+  ["shut down", "stopped"],
   ["kill exporter", "killed"],
   ["stop exporter", "stopped"],
 ];
@@ -74,7 +74,7 @@ export function onCorosync(kinds: readonly FaultKind[], nodeId: number): Circums
 
 export function onHost(kinds: readonly FaultKind[]): HostCircumstances {
   return {
-    isOn: !kinds.includes("reset") && !kinds.includes("reboot"),
+    isOn: !kinds.includes("power off") && !kinds.includes("shut down"),
     exporter: effectOf(kinds, exporters) ?? "running",
     clockOffsetMs: effectOf(kinds, clockOffsets) ?? 0,
     isRefusedByCorosync: kinds.includes("blind exporter"),

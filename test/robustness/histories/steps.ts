@@ -10,7 +10,7 @@ export interface Step {
 }
 
 const network = ["cut", "split", "unplug"] as const;
-const corosync = ["crash corosync", "stop corosync"] as const;
+const corosync = ["kill corosync", "stop corosync"] as const;
 
 /** A step without nodes applies to all of them. */
 const nodeSteps: Readonly<Record<string, Step>> = {
@@ -18,14 +18,14 @@ const nodeSteps: Readonly<Record<string, Step>> = {
   split: { begins: "split" },
   unplug: { begins: "unplug" },
   heal: { ends: network },
-  off: { begins: "reset" },
-  "boot-host": { begins: "stop corosync", ends: ["reset", "reboot", ...network] },
-  shutdown: { begins: "reboot" },
-  boot: { ends: ["reset", "reboot", "kill exporter", "stop qdevice", ...network, ...corosync] },
-  kill: { begins: "crash corosync" },
+  off: { begins: "power off" },
+  "boot-host": { begins: "stop corosync", ends: ["power off", "shut down", ...network] },
+  shutdown: { begins: "shut down" },
+  boot: { ends: ["power off", "shut down", "kill exporter", "stop qdevice", ...network, ...corosync] },
+  kill: { begins: "kill corosync" },
   stop: { begins: "stop corosync" },
   start: { ends: corosync },
-  crash: { begins: "kill exporter" },
+  "kill-exporter": { begins: "kill exporter" },
   restart: { begins: "kill exporter", ends: ["kill exporter"] },
   block: { begins: "hang in sync" },
   unblock: { ends: ["hang in sync"] },

@@ -180,9 +180,9 @@ export function createWorld(layout: Layout, clock: Clock, setup: Setup): World {
 
 function modelFacts(node: Corosync, kinds: readonly FaultKind[]): ModelFacts {
   const { totalVotes, expectedVotes, quorum, flags } = node.votes.infos[node.nodeId - 1] ?? assert.fail();
-  const unlessReset = kinds.includes("reboot") ? "shut down" : "on";
+  const unlessReset = kinds.includes("shut down") ? "shut down" : "on";
   return {
-    host: kinds.includes("reset") ? "reset" : unlessReset,
+    host: kinds.includes("power off") ? "reset" : unlessReset,
     isQuorate: isRunning(node) && node.isQuorate,
     hasEnoughVotes: isRunning(node) && node.votes.isQuorate,
     isTokenLost: isRunning(node) && node.tokenAwaySinceMs !== undefined,

@@ -2,7 +2,8 @@
 //   wait SECONDS
 //   lost NODE            wait until it has no quorum
 //   ended ALERT          wait until no rule of Prometheus raises it
-//   crash|restart NODE   kill its exporter, kill and start it
+//   kill-exporter NODE
+//   restart NODE         kill its exporter, and start it
 //   fence NODE SECONDS   power it off, this long after it was left alone
 //   force NODE           force quorum there, as the runbook says
 //   boot-host NODE       boot it without corosync, as pcs leaves a node
@@ -53,7 +54,7 @@ async function playStep(stage: Stage, step: string): Promise<unknown> {
         const query = `ALERTS{alertname="${argument}"}`;
         return (await monitoring.prometheus.query(query)).length === 0;
       });
-    case "crash":
+    case "kill-exporter":
       return exporter().kill();
     case "restart":
       await exporter().kill();

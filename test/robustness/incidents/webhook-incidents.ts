@@ -50,7 +50,7 @@ export const webhookIncidents: readonly WebhookIncident[] = [
     name: "webhook-reset",
     what: "a node loses power and comes back, while one exporter is dead and another one restarts",
     nodes: 5,
-    steps: ["crash 1", "off 5", "wait 15", "restart 2", "wait 5", "boot 5", UNTIL_RESOLVED],
+    steps: ["kill-exporter 1", "off 5", "wait 15", "restart 2", "wait 5", "boot 5", UNTIL_RESOLVED],
     expected: [...firedAndResolved([2], `${VANISHED} node5`), ...from([5], RESET)],
   },
   {
