@@ -127,7 +127,7 @@ test("the timeline shows 'no vote' for a node for which the quorum device did no
 
 test("a cluster is not drawn as down before its targets were added, nor in the step in which they were", () => {
   const history: History = (_, minute) => (minute < 35 ? "_" : { [LOSSES]: 7 });
-  assertFaults(QUORUM, history, {}, "quorate (no detail)");
+  assertFaults(QUORUM, history, {}, "had quorum (no detail)");
   assertFaults(DEVICE, history, {});
 });
 
