@@ -12,6 +12,7 @@ import {
   type KnownEvent,
   type RecordedEvent,
 } from "../state/quorum/change.ts";
+import { DISK_TIMEOUT_MS } from "../state/quorum/state.ts";
 import type { Instant } from "../instant.ts";
 import { errorText } from "../text.ts";
 import type { JournalFileEntry, PatchEntry } from "./content.ts";
@@ -72,8 +73,6 @@ interface PendingWrite extends JournalFileEntry {
   readonly mayBePatch: boolean;
 }
 
-/** After this time the disk is considered stuck. */
-const DISK_TIMEOUT_MS = 5_000;
 const DISK_TIMEOUT_ERROR = "the disk does not answer";
 const CLOSE_TIMEOUT_MS = 1_000;
 

@@ -4,7 +4,7 @@ import { test } from "node:test";
 import fc from "fast-check";
 import type { Change } from "../../src/state/quorum/change.ts";
 import type { CorosyncEvent } from "../../src/state/quorum/corosync-event.ts";
-import { resumeFromSavedState, SAVE_INTERVAL_MS, type SavedState } from "../../src/state/quorum/state.ts";
+import { maxUnsavedMs, resumeFromSavedState, SAVE_INTERVAL_MS, type SavedState } from "../../src/state/quorum/state.ts";
 import { createStore, type Store } from "../../src/state/store.ts";
 import {
   assertNeverLess,
@@ -168,7 +168,7 @@ test("with kills of the exporter at any time, each quorum loss is counted once a
         const { counters } = exporter.state();
         assert.equal(counters.quorumLost, losses);
         // A kill can cost the time since the last save.
-        assert.ok(counters.inquorateMs + counters.unobservedMs <= ms + kills * SAVE_INTERVAL_MS);
+        assert.ok(counters.inquorateMs + counters.unobservedMs <= ms + kills * maxUnsavedMs(exporter.state()));
       }
     }),
     { seed: 1, numRuns: 200 },

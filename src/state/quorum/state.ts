@@ -230,6 +230,16 @@ const emptyQuorumOptions = { quorum: {} };
 
 /** How often to save the state while nothing changes. */
 export const SAVE_INTERVAL_MS = 10_000;
+/** After this time the disk is considered stuck. */
+export const DISK_TIMEOUT_MS = 5_000;
+
+/**
+ * How far the time counters of a scrape can be ahead of the journal. A save has the counters of the poll before it, and
+ * polls go on while the disk writes it.
+ */
+export function maxUnsavedMs({ freshForMs }: State): number {
+  return freshForMs + SAVE_INTERVAL_MS + DISK_TIMEOUT_MS;
+}
 
 /** Continues from what an earlier process saved, if any. */
 export function resumeFromSavedState(initial: State, saved: SavedState = {}): StateTransition {
@@ -242,7 +252,7 @@ export function resumeFromSavedState(initial: State, saved: SavedState = {}): St
   if (known.quorate === false) {
     // Add the time without quorum that may have been scraped after the last save, because Prometheus would treat a lower
     // value as a counter reset. These seconds can be counted twice, here and as unobserved time.
-    counters.inquorateMs += Math.min(gapMs, SAVE_INTERVAL_MS);
+    counters.inquorateMs += Math.min(gapMs, maxUnsavedMs(initial));
   }
   const hasBooted = bootId !== initial.bootId;
   const since = instantAt(savedAtMs, at);

@@ -58,11 +58,15 @@ test("after kill -9 of the exporter, vote changes in its journal are neither los
   await setExpectedVotes(3);
 });
 
-test("after kill -9 without quorum, votequorum_inquorate_seconds_total does not decrease", async () => {
+test("after kill -9 without quorum, votequorum_inquorate_seconds_total does not decrease", async (t) => {
   const node = cluster.node(3);
   const exporter = await startExporter(node);
   const seconds = (scrape: Scrape) => scrape.value("votequorum_inquorate_seconds_total") ?? 0;
   await node.cut();
+  t.after(async () => {
+    await node.heal();
+    await cluster.untilComplete();
+  });
   // Longer than the interval of saving while nothing changes.
   const before = await exporter.shows("15 s", (scrape) => seconds(scrape) > 15);
   await exporter.service.kill();
@@ -70,9 +74,7 @@ test("after kill -9 without quorum, votequorum_inquorate_seconds_total does not 
   const after = await exporter.shows("its counters", (scrape) => {
     return seconds(scrape) > 0;
   });
-  assert.ok(seconds(after) >= seconds(before));
-  await node.heal();
-  await cluster.untilComplete();
+  assert.ok(seconds(after) >= seconds(before), `${seconds(after)} after ${seconds(before)}`);
 });
 
 test("with a full disk, metrics still count changes and write errors, and the journal catches up once there is space", async () => {

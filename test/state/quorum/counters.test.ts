@@ -15,8 +15,20 @@ test("increases and decreases of expected and total votes are counted separately
 test("the counter of time without quorum does not fall below its last scraped value when the exporter restarts", () => {
   const lost = run(membership(2_000, [1]), healthy).state;
   assert.equal(restarted(lost, 6_000).counters.inquorateMs, 4_000);
-  assert.equal(restarted(lost, 60_000).counters.inquorateMs, 10_000);
   assert.equal(restarted(healthy, 60_000).counters.inquorateMs, 0);
+});
+
+test("the counter of time without quorum does not fall if the exporter is killed while the disk writes the next save", () => {
+  const saved = run(membership(2_000, [1]), healthy).state;
+  // That state is saved just before the poll at 3 s. The save at 13 s has not reached the disk 4 s later.
+  const polls = Array.from({ length: 15 }, (_, index) => poll(3_000 + index * 1_000, [1]));
+  assert.equal(run(polls, saved).state.counters.inquorateMs, 15_000);
+  assert.equal(restarted(saved, 17_500).counters.inquorateMs, 15_500);
+});
+
+test("at most 18 s of the time in which the exporter was down count as time without quorum", () => {
+  const lost = run(membership(2_000, [1]), healthy).state;
+  assert.equal(restarted(lost, 3_600_000).counters.inquorateMs, 18_000);
 });
 
 test("what was counted before the journal was read is added to what the journal holds", () => {
