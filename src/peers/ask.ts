@@ -3,6 +3,7 @@ import type { GenericSchema } from "valibot";
 import { parseWithSchema } from "../api/schema.ts";
 import type { Environment } from "../config/flags/command-line.ts";
 import { controlSocketPath } from "../config/control-socket.ts";
+import type { Connect } from "../net/connection.ts";
 import { type RequestError, toRequestError } from "../net/request-error.ts";
 import type { QueryFailure, FailureCode } from "./failure.ts";
 import {
@@ -20,6 +21,7 @@ interface ExporterRequest<Value> {
   readonly schema: GenericSchema<unknown, Value>;
   /** Default: 3 s, or `timeout` of the client file. */
   readonly timeoutMs?: number;
+  readonly connect?: Connect;
 }
 
 export type QueryResult<Value> =
@@ -47,11 +49,11 @@ export function controlSocketTarget(env: Environment): SocketTarget {
 /** Sends one request to an exporter, and never rejects. */
 export async function queryExporter<Value>(
   target: ExporterTarget,
-  { method = "GET", path, schema, timeoutMs }: ExporterRequest<Value>,
+  { method = "GET", path, schema, timeoutMs, connect }: ExporterRequest<Value>,
 ): Promise<QueryResult<Value>> {
   let response: TargetResponse;
   try {
-    response = await sendToExporter(target, { method, path, timeoutMs, maxBytes: MAX_RESPONSE_BYTES });
+    response = await sendToExporter(target, { method, path, timeoutMs, connect, maxBytes: MAX_RESPONSE_BYTES });
   } catch (error) {
     return { failure: requestFailure(target, toRequestError(error)) };
   }

@@ -5,6 +5,8 @@ import type { NodeIdentity } from "../api/identity.ts";
 import { cleanlyStoppedNodeIds } from "../api/verdict.ts";
 import type { StatusDocument, StatusListener } from "../api/status.ts";
 import type { PeerAddress } from "../config/client/client-file.ts";
+import type { Connect } from "../net/connection.ts";
+import { type AddressAttempt, raceAddresses } from "./address-race.ts";
 import type { QueryResult } from "./ask.ts";
 import { fetchExporterStatus, type ReachedExporter, type ExporterQuery, withTlsIfNeeded } from "./exporter.ts";
 import { type QueryFailure, createQueryFailure, isUnreachableFailure, mostUsefulFailure } from "./failure.ts";
@@ -33,6 +35,9 @@ export interface IdentifiedAnswer {
   readonly status: NodeIdentity;
 }
 
+/** All nodes ask each other at once, so an answer takes longer with each node. This allows for TLS on a slow host. */
+const HEAD_START_PER_NODE_MS = 20;
+
 /** Asks all nodes of corosync's node list concurrently. Never rejects. */
 export async function fetchAllNodeStatuses(first: EntryPointExporter): Promise<readonly NodeStatusResult[]> {
   const answers = await Promise.all(
@@ -59,26 +64,27 @@ function withoutNetworkAdvice(answer: NodeStatusResult): NodeStatusResult {
   return { ...answer, failure: { ...answer.failure, fix: "" } };
 }
 
-/** Asks one node for its status. */
+/** Asks one node for its status. No address is held back, because the duration of the request measures its clock. */
 export function fetchPeerStatus(first: QueryingExporter, node: NamedNode): Promise<QueryResult<ReachedExporter>> {
   return queryPeer(first, node, fetchExporterStatus);
 }
 
-/** Tries all addresses of a node at once, because a dead ring must not delay the answer. */
+/** Tries all addresses of a node. */
 export async function queryPeer<Value extends IdentifiedAnswer>(
   first: QueryingExporter,
   node: NamedNode,
-  query: ExporterQuery<Value>,
+  query: (target: ExporterTarget, connect: Connect) => Promise<QueryResult<Value>>,
 ): Promise<QueryResult<Value>> {
   const peers = peerAddresses(first, node);
-  const tryAt = (base: ExporterAddress) => peers.map((peer) => queryPeerAddress(first, node, base, peer, query));
+  const attemptsAt = (base: ExporterAddress): readonly AddressAttempt<Value>[] =>
+    peers.map((peer) => (connect) => queryPeerAddress(first, node, base, peer, (target) => query(target, connect)));
   const [likely = DEFAULT_LOCAL_ADDRESS, ...others] = likelySchemesAndPorts(first);
-  const attempts = tryAt(likely);
   const hasPort = peers.some(({ port }) => port !== undefined);
-  const value = await firstSuccess([...attempts, ...(hasPort ? [] : others.flatMap(tryAt))]);
-  if (value) return { value };
+  const attempts = [likely, ...(hasPort ? [] : others)].flatMap(attemptsAt);
+  const result = await raceAddresses(attempts, HEAD_START_PER_NODE_MS * (first.status.config?.nodes.length ?? 0));
+  if ("value" in result) return result;
   // Only failures on the most likely port are reported, because the other ports are expected to be closed.
-  const failures = (await Promise.all(attempts)).flatMap(({ failure }) => failure ?? []);
+  const failures = result.failures.slice(0, peers.length);
   const clientFile = first.access.file.path;
   return { failure: mostUsefulFailure(failures) ?? createQueryFailure("no-address", node.name, { clientFile }) };
 }
@@ -162,14 +168,4 @@ function haveDisjointRingAddresses(a: NodeIdentity, b: NodeIdentity): boolean {
   const ours = new Set(ringAddresses(a));
   const theirs = ringAddresses(b);
   return ours.size > 0 && theirs.length > 0 && !theirs.some((address) => ours.has(address));
-}
-
-/** Resolves as soon as one attempt succeeds, or with undefined when all have failed. */
-function firstSuccess<Value>(attempts: readonly Promise<QueryResult<Value>>[]): Promise<Value | undefined> {
-  const values = attempts.map(async (attempt) => {
-    const { value, failure } = await attempt;
-    if (failure) throw new Error(failure.reason);
-    return value;
-  });
-  return Promise.any(values).catch(() => undefined);
 }

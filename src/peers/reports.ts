@@ -9,6 +9,7 @@ import { type ClientFile, readClientFile } from "../config/client/client-file.ts
 import { withBoundedWait } from "../runtime/background.ts";
 import type { Log } from "../runtime/log.ts";
 import { createHttpClient } from "../net/client.ts";
+import type { Connect } from "../net/connection.ts";
 import type { Network } from "../net/network.ts";
 import { errorText } from "../text.ts";
 import { type QueryResult, queryExporter } from "./ask.ts";
@@ -143,8 +144,11 @@ async function fetchStatusOfNode(asker: QueryingExporter, nodeId: number): Promi
   return value.status;
 }
 
-async function fetchReportsFromTarget(target: ExporterTarget): Promise<QueryResult<MessagesResponse>> {
-  const answer = await queryExporter(target, { path: MESSAGES_PATH, schema: messagesResponseSchema });
+async function fetchReportsFromTarget(
+  target: ExporterTarget,
+  connect: Connect,
+): Promise<QueryResult<MessagesResponse>> {
+  const answer = await queryExporter(target, { path: MESSAGES_PATH, schema: messagesResponseSchema, connect });
   if (answer.failure) return answer;
   const { messages: reports, ...status } = answer.value;
   return { value: { target, status, reports } };

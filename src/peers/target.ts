@@ -37,7 +37,7 @@ export interface PeerAccess {
   readonly usesTls: () => Promise<boolean>;
 }
 
-type TargetRequest = Pick<HttpRequest, "method" | "timeoutMs" | "maxBytes"> & { readonly path: string };
+type TargetRequest = Pick<HttpRequest, "method" | "timeoutMs" | "maxBytes" | "connect"> & { readonly path: string };
 
 export interface TargetResponse extends HttpResponse {
   readonly login: "none" | "sent" | "withheld";

@@ -4,6 +4,7 @@ import { once } from "node:events";
 import { readFileSync } from "node:fs";
 import type { IncomingMessage } from "node:http";
 import { createServer, get } from "node:https";
+import { connect } from "node:net";
 import { text } from "node:stream/consumers";
 import { createSecureContext } from "node:tls";
 import type { KeyPair } from "../../lab/certificates.ts";
@@ -28,6 +29,12 @@ async function ask(path: string): Promise<string> {
   return text(response);
 }
 
+/** An exporter connects to all addresses of a node, and closes the connections that it did not need. */
+function connectWithoutAsking(): void {
+  const { hostname, port } = new URL(url);
+  const socket = connect(Number(port), hostname, () => socket.resetAndDestroy()).on("error", () => undefined);
+}
+
 const answers = new Map<string, object>();
 for (const path of QUESTIONS) answers.set(path, JSON.parse(await ask(path)) as object);
 
@@ -37,4 +44,6 @@ createServer({ cert, key }, ({ url: path = "", socket }, response) => {
   const nodeName = `node${nodeId}`;
   response.end(JSON.stringify({ ...answers.get(path), nodeId, nodeName }));
   ask(path).catch(() => undefined);
-}).listen(10064);
+})
+  .on("tlsClientError", connectWithoutAsking)
+  .listen(10064);
