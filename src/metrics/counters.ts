@@ -4,7 +4,8 @@ import type { MetricSection } from "./section.ts";
 
 export const countersSection: MetricSection = {
   title: "Changes",
-  absent: "Absent until the journal has been read, or reading it has failed. They survive restarts and reboots.",
+  absent:
+    "Absent until the journal has been read, or reading it has failed. They survive restarts and reboots. If the exporter ends without quorum, the next seconds count as time without quorum too, so that the counter does not fall: at most 18, with the default flags.",
   metrics: {
     votequorum_quorum_changes_total: {
       help: "How often quorum was gained or lost; starting without quorum is not a loss (quorum callback, votequorum_getinfo).",
