@@ -314,7 +314,8 @@ function allClearTitle(
     return headline(problems, removed, view);
   }
   const { past, again } = phrasesByProblemKind[kind];
-  const ofKind = listed.filter((problem) => problem.kind === kind);
+  // Nodes that vanished and nodes that were stopped were all "away", so the title has to count both.
+  const ofKind = listed.filter((problem) => phrasesByProblemKind[problem.kind].past.one === past.one);
   if (isLate) return `${headline(ofKind, past, view)} and ${singularOrPlural(again, ofKind)}`;
   const nodes = listed.filter(isNodeProblem);
   if (nodes.length === 0) return headline(ofKind, again, view);

@@ -292,6 +292,10 @@ const examples: Readonly<Record<string, Example>> = {
     history: historyOf(2, ["shut down", [1, 2], 60, 100], ["stop corosync", [1, 2], 70, 900]),
     says: /^(?![^]*no working corosync)/,
   },
+  "the title of a late all-clear names all nodes that were away, whether they vanished or were stopped": {
+    history: historyOf(5, ["refuses", [1], 5, 1_000], ["shut down", [4], 10, 800], ["power off", [5], 100, 800]),
+    says: /^prod: node4 and node5 were away and are back/m,
+  },
   "an exporter that starts while a node is back for a moment counts its next absence anew": {
     history: historyOf(
       3,
