@@ -23,8 +23,11 @@ import type { ConfiguredReceiver, ReceiverDeps, Recorder } from "./receiver.ts";
 
 /** Alertmanager has no rate limit, and a repeated alert notifies nobody, so every failure is retried soon. */
 const MAX_RETRY_DELAY_MS = 5_000;
-/** For how long a resolved alert is resent to an Alertmanager that was restarted. */
-const RESEND_RESOLVED_FOR_MS = 600_000;
+/**
+ * An Alertmanager that has answered this long after an alert resolved has sent its notification, by the default
+ * `group_interval`. Until it has done so, the alert is resent after a restart, however long that took.
+ */
+const RESOLVED_IS_PASSED_ON_MS = 300_000;
 /** A test alert lasts longer than the usual `group_wait` of tickets and of pages, so that a notification is sent. */
 const WARNING_TEST_DURATION_MS = 300_000;
 const CRITICAL_TEST_DURATION_MS = 60_000;
@@ -51,6 +54,8 @@ export function startAlertmanager(config: AlertmanagerConfig, deps: Alertmanager
   let { relabelRules = [] } = config;
   const api = createAlertmanagerApi(endpoint, deps, () => relabelRules);
   let recorded: AlertmanagerRecord = new Map();
+  /** When a request about each recorded alert last succeeded, on the wall clock. */
+  const answeredAtMs = new Map<string, number>();
   const dispatcher = startDispatcher(
     { due: () => dueAlerts(undropped(), now().realtimeMs), send, record, longestRetryMs: MAX_RETRY_DELAY_MS },
     endpoint,
@@ -80,7 +85,7 @@ export function startAlertmanager(config: AlertmanagerConfig, deps: Alertmanager
   }
 
   /** Whether Alertmanager may have notified somebody of an alert that is not firing now. */
-  async function mayHaveNotified({ version, accepted }: DueAlert): Promise<boolean> {
+  async function mayHaveNotified({ key, version, accepted }: DueAlert): Promise<boolean> {
     const { labels, isAwaited, endsAtMs = 0 } = version;
     // A previous exporter process may have sent the alert.
     if (await api.hasAlert(labels)) return true;
@@ -88,7 +93,7 @@ export function startAlertmanager(config: AlertmanagerConfig, deps: Alertmanager
     // Send "resolved" again if Alertmanager may have restarted. It then remembers whom it notified, but has lost the
     // alert that it needs for the "resolved" notification.
     if (accepted.kind === "resolved") {
-      if (now().realtimeMs - endsAtMs >= RESEND_RESOLVED_FOR_MS) return false;
+      if ((answeredAtMs.get(key) ?? 0) - endsAtMs >= RESOLVED_IS_PASSED_ON_MS) return false;
       const { processName } = accepted;
       if (processName !== undefined && processName === (await api.processName())) return false;
     }
@@ -112,7 +117,8 @@ export function startAlertmanager(config: AlertmanagerConfig, deps: Alertmanager
   }
 
   function record(alert: DueAlert, { accepted, reason }: AlertOutcome): void {
-    const endedAtMs = now().monotonicMs;
+    const { monotonicMs: endedAtMs, realtimeMs } = now();
+    if (reason === undefined) answeredAtMs.set(alert.key, realtimeMs);
     recorded = recordAttempt(recorded, alert, { accepted, error: reason, endedAtMs });
     endpoint.report(worstError(undropped()));
     if (accepted?.kind === "open") onAccepted(alert.key, alert.version.labels);

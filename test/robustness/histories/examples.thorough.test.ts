@@ -26,6 +26,12 @@ const examples: Readonly<Record<string, History>> = {
   ),
   "an exporter that restarts and cannot read corosync does not send an old page about a node that works again":
     historyOf(3, ["refuses", RECEIVERS, 5, 150], ["cut", [3], 10, 40], ["blind exporter", [3], 30, 300]),
+  "an Alertmanager that ends before it has passed on a recovery gets it again, however long it was down": historyOf(
+    3,
+    ["cut", [3], 10, 100],
+    ["refuses", ALERTMANAGER, 90, 300],
+    ["restarts", ALERTMANAGER, 305, 1_500],
+  ),
   "a corosync that crashes or hangs on all nodes pages": historyOf(
     3,
     ["kill corosync", [1, 2], 10, 300],
