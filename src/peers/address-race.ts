@@ -7,7 +7,7 @@ import { RequestError } from "../net/request-error.ts";
 import type { QueryResult } from "./ask.ts";
 import type { QueryFailure } from "./failure.ts";
 
-/** Asks at one address, and never rejects. It is held back only if it opens its connections with `connect`. */
+/** Asks at one address, with connections from `connect`. Never rejects. */
 export type AddressAttempt<Value> = (connect: Connect) => Promise<QueryResult<Value>>;
 
 /** The first answer, or else the failure of each attempt, in their order. */

@@ -21,7 +21,7 @@ interface ExporterRequest<Value> {
   readonly schema: GenericSchema<unknown, Value>;
   /** Default: 3 s, or `timeout` of the client file. */
   readonly timeoutMs?: number;
-  readonly connect?: Connect;
+  readonly connect?: Connect | undefined;
 }
 
 export type QueryResult<Value> =

@@ -2,6 +2,7 @@
 import * as v from "valibot";
 import { type ReceivedStatus, type StatusDocument, statusSchema } from "../api/status.ts";
 import { upgradeStatus } from "../api/upgrade-status.ts";
+import type { Connect } from "../net/connection.ts";
 import { type QueryResult, queryExporter, parseExporterResponse } from "./ask.ts";
 import { failureForTarget, portTarget, type ExporterTarget } from "./target.ts";
 
@@ -30,9 +31,12 @@ const MAX_JSON_DEPTH = 32;
 /** Tells a damaged status from the JSON of another program. */
 const minimalStatusSchema = v.object({ quorum: v.unknown() });
 
-export async function fetchExporterStatus(target: ExporterTarget): Promise<QueryResult<ReachedExporter>> {
+export async function fetchExporterStatus(
+  target: ExporterTarget,
+  connect?: Connect,
+): Promise<QueryResult<ReachedExporter>> {
   const startMs = performance.now();
-  const answer = await queryExporter(target, { path: "/api/v1/status", schema: v.unknown() });
+  const answer = await queryExporter(target, { path: "/api/v1/status", schema: v.unknown(), connect });
   const uncertaintyMs = (performance.now() - startMs) / 2;
   const middleMs = Date.now() - uncertaintyMs;
   if (answer.failure) return answer;

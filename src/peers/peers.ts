@@ -64,7 +64,7 @@ function withoutNetworkAdvice(answer: NodeStatusResult): NodeStatusResult {
   return { ...answer, failure: { ...answer.failure, fix: "" } };
 }
 
-/** Asks one node for its status. No address is held back, because the duration of the request measures its clock. */
+/** Asks one node for its status. */
 export function fetchPeerStatus(first: QueryingExporter, node: NamedNode): Promise<QueryResult<ReachedExporter>> {
   return queryPeer(first, node, fetchExporterStatus);
 }

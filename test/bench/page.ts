@@ -34,6 +34,19 @@ const GIVE_UP_MS = 16_000;
 const nodeIds = Array.from({ length: NODES }, (_, index) => index + 1);
 const login = { username: "prometheus", password: "s3cret" };
 
+interface Situation {
+  readonly name: string;
+  readonly isNameServerDead?: boolean;
+  /** Whether the failure comes as soon as the exporter has read corosync's configuration. */
+  readonly hasJustStarted?: boolean;
+}
+
+const situations: readonly Situation[] = [
+  { name: "ordinary" },
+  { name: "dead name server", isNameServerDead: true },
+  { name: "just after a start", hasJustStarted: true },
+];
+
 interface Run {
   /** Until the last receiver has the page. Infinity if one never gets it. */
   readonly delayMs: number;
@@ -55,7 +68,7 @@ export async function measurePage(otherLauncher?: string): Promise<Section> {
     title: "A page in the worst ordinary case",
     text: `From corosync's callback until the last of ${RECEIVERS.length} HTTPS receivers has the first page since the start, in ${RUNS} runs. The cluster has ${NODES} nodes with two links, TLS and a password, and the journal is full. Receivers have names, and all certificates are checked against the system's authorities. Two nodes run corosync, and the one with most votes loses power, so the page waits a second for its exporter. One process plays the other exporters, and answers each query by querying this one.`,
     table: [
-      ["", "name server", "median, ms", "longest, ms", "private memory before, MiB", "at most, MiB"],
+      ["", "situation", "median, ms", "longest, ms", "private memory before, MiB", "at most, MiB"],
       ...rows,
       ...others,
     ],
@@ -64,13 +77,13 @@ export async function measurePage(otherLauncher?: string): Promise<Section> {
 
 async function measureVersion(name: string, launch: LaunchOptions): Promise<readonly Row[]> {
   const rows: Row[] = [];
-  for (const isNameServerDead of [false, true]) {
+  for (const situation of situations) {
     const runs: Run[] = [];
-    while (runs.length < RUNS) runs.push(await measureRun(launch, isNameServerDead));
+    while (runs.length < RUNS) runs.push(await measureRun(launch, situation));
     const delaysMs = runs.map(({ delayMs }) => delayMs);
     rows.push([
       name,
-      isNameServerDead ? "dead" : "works",
+      situation.name,
       ...[quantile(delaysMs, 0.5), quantile(delaysMs, 1)].map((ms) => (ms === Infinity ? "no page" : ms)),
       Math.max(...runs.map(({ beforeMiB }) => beforeMiB)),
       Math.max(...runs.map(({ peakMiB }) => peakMiB)),
@@ -79,15 +92,23 @@ async function measureVersion(name: string, launch: LaunchOptions): Promise<read
   return rows;
 }
 
-async function measureRun(launch: LaunchOptions, isNameServerDead: boolean): Promise<Run> {
+async function measureRun(
+  launch: LaunchOptions,
+  { isNameServerDead = false, hasJustStarted = false }: Situation,
+): Promise<Run> {
   await using cluster = await startCluster({ nodes: 2, twoRings: true, start: false });
   using nameServer = await startNameServer(cluster);
   for (const name of RECEIVERS) nameServer.records.set(name, cluster.hostAddress);
   await bootWithLongNodeList(cluster);
   const authority = await createAuthority();
   using receivers = await startReceivers(cluster, authority);
-  const { service, get } = await startExporters(cluster, authority, receivers, launch);
-  await sleep(SETTLE_MS);
+  const exporter = await startExporters(cluster, authority, receivers, launch);
+  const { service, get } = exporter;
+  if (hasJustStarted) {
+    await service.stop();
+    await service.start();
+    await untilConfigured(exporter);
+  } else await sleep(SETTLE_MS);
 
   const beforeMiB = privateMiB(service);
   let peakMiB = beforeMiB;
