@@ -7,6 +7,7 @@ import type { ProcessAddon } from "../corosync/addon.ts";
 import { ListenError } from "./http/listen.ts";
 import { now } from "../runtime/clock.ts";
 import { createLog, type Log } from "../runtime/log.ts";
+import { optimizeOnlyHotCode } from "../runtime/optimizer.ts";
 import { notifySystemd } from "./systemd.ts";
 
 export interface Service {
@@ -31,6 +32,7 @@ export async function runService(
   deps: ServiceDeps,
   start: (log: Log) => Promise<Service>,
 ): Promise<number> {
+  optimizeOnlyHotCode();
   const { log, flush } = createLog(config);
   for (const warning of config.warnings) log.warn(warning);
   try {

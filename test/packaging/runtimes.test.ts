@@ -104,7 +104,7 @@ async function tryNodes(cluster: Cluster): Promise<void> {
       assert.equal((await exporter.get(path)).status, 200, path);
     }
     assert.equal(await exporter.service.stop(), 0);
-    assert.doesNotMatch(exporter.service.stderr, /Warning:|\n +at /);
+    assert.doesNotMatch(exporter.service.stderr, /Warning:|unrecognized flag|illegal value|\n +at /);
   }
 }
 
