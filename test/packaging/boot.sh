@@ -8,8 +8,10 @@ root=$1
 
 if [ "${2-}" != inside ]; then
   groups=$(awk '$3 == "cgroup2" { print $2; exit }' /proc/self/mounts)
-  # Of systems that have ended.
-  find "$groups" -depth -path "$groups/votequorum-exporter-*" -type d -exec rmdir {} + 2>/dev/null || true
+  # Only those of systems that have ended, because a running systemd has empty groups too.
+  for group in "$groups"/votequorum-exporter-*; do
+    [ -d "/proc/${group##*-}" ] || find "$group" -depth -type d -exec rmdir {} + 2>/dev/null || true
+  done
   mkdir "$groups/votequorum-exporter-$$"
   echo $$ >"$groups/votequorum-exporter-$$/cgroup.procs"
   exec unshare --mount --pid --fork --cgroup --kill-child sh "$0" "$root" inside

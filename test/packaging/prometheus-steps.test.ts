@@ -46,7 +46,7 @@ test("the manual's steps lead to a page through an existing Alertmanager, and ea
   const nodes: Debian[] = [];
   for (const node of cluster.nodes) {
     const debian = await bootDebian(node, undefined);
-    await run(`cat build/packages/*.deb | ${debian.enter().join(" ")} sh -c 'cat >/tmp/package.deb'`);
+    await debian.upload("build/packages/*.deb", "/tmp/package.deb");
     await debian.run(
       `printf '${hosts}${cluster.node(1).address} monitor1 am1\n' >>/etc/hosts; dpkg -i /tmp/package.deb`,
     );

@@ -1,7 +1,7 @@
 // Whatever was written against a release keeps working: each is built from its commit and runs beside this checkout.
 import assert from "node:assert/strict";
 import { spawnSync } from "node:child_process";
-import { test } from "node:test";
+import { describe, test } from "node:test";
 import { type ClusterNode, startCluster } from "../../lab/cluster.ts";
 import { type Exporter, startExporter } from "../../lab/exporter.ts";
 import { type LaunchOptions, runCommand } from "../../lab/launcher.ts";
@@ -34,55 +34,56 @@ const VOLATILE_FIELDS =
 /** null until the process has seen enough pings, which a new one cannot while the link is down. */
 const MEASURED_FIELDS = /\.(lossRatio|recentLatencySeconds)$/;
 
-for (const { commit, commands } of releases) {
-  const isMissing = spawnSync("git", ["cat-file", "-e", commit]).status !== 0;
-  const skip = isMissing && "this is not a full Git clone";
-  test(
-    `release ${commit} works beside this version, and an upgrade during an incident keeps metrics, events and the alert`,
-    { skip },
-    async () => {
-      const old = { launcher: await buildRelease(commit) };
-      await using cluster = await startCluster({ nodes: 3 });
-      const [asked, victim] = [cluster.node(1), cluster.node(3)];
-      const silent = { route: { receiver: "none" }, receivers: [{ name: "none" }] };
-      const alertmanager = await startAlertmanager(cluster, JSON.stringify(silent));
-      const flags = [`--alertmanager.url=${alertmanager.url}`];
-      const firing = async () =>
-        (await (await fetch(`${alertmanager.url}/api/v2/alerts`)).json()) as readonly {
-          labels: object;
-          startsAt: string;
-        }[];
-      await startExporter(asked, flags);
-      await startExporter(cluster.node(2), flags);
-      const before = await startExporter(victim, flags, old);
-      for (const command of commands) await answersAgree(asked, command, old);
+// Several at a time, because one can be built while the cluster of another waits for its timeouts.
+describe("releases", { concurrency: 3 }, () => {
+  for (const { commit, commands } of releases) {
+    const isMissing = spawnSync("git", ["cat-file", "-e", commit]).status !== 0;
+    test(
+      `release ${commit} works beside this version, and an upgrade during an incident keeps metrics, events and the alert`,
+      { skip: isMissing && "this is not a full Git clone" },
+      () => assertCompatible(commit, commands),
+    );
+  }
+});
 
-      await victim.cut();
-      const alert = await until("a page", async () => (await firing())[0]);
-      await before.shows("its links as down", (scrape) =>
-        scrape.all("corosync_knet_link_connected").every(({ value }) => value === 0),
-      );
-      for (const command of commands) await answersAgree(asked, command, old);
-      const scrape = await before.scrape();
-      const status = await json(before, "/api/v1/status");
-      const events = await eventsOf(before);
+async function assertCompatible(commit: string, commands: readonly string[]): Promise<void> {
+  const old = { launcher: await buildRelease(commit) };
+  await using cluster = await startCluster({ nodes: 3 });
+  const [asked, victim] = [cluster.node(1), cluster.node(3)];
+  const silent = { route: { receiver: "none" }, receivers: [{ name: "none" }] };
+  const alertmanager = await startAlertmanager(cluster, JSON.stringify(silent));
+  const flags = [`--alertmanager.url=${alertmanager.url}`];
+  const firing = async () =>
+    (await (await fetch(`${alertmanager.url}/api/v2/alerts`)).json()) as readonly {
+      labels: object;
+      startsAt: string;
+    }[];
+  await startExporter(asked, flags);
+  await startExporter(cluster.node(2), flags);
+  const before = await startExporter(victim, flags, old);
+  for (const command of commands) await answersAgree(asked, command, old);
 
-      await before.service.stop();
-      const after = await startExporter(victim, flags);
-      await after.shows(
-        "that it sent the alert again",
-        (each) => Number(each.value("votequorum_alerts_sent_total")) > 0,
-      );
-      // corosync is read in several steps, and each adds its metrics.
-      const upgraded = await after.shows("each metric of the release", (each) =>
-        scrape.samples.every(({ name }) => each.all(name).length > 0),
-      );
-      assertKeepsSeries(upgraded, scrape);
-      assertKeepsStatus(await json(after, "/api/v1/status"), status);
-      assert.deepEqual((await eventsOf(after)).slice(-events.length), events);
-      assertKeepsFields(await firing(), [{ labels: alert.labels, startsAt: alert.startsAt }]);
-    },
+  await victim.cut();
+  const alert = await until("a page", async () => (await firing())[0]);
+  await before.shows("its links as down", (scrape) =>
+    scrape.all("corosync_knet_link_connected").every(({ value }) => value === 0),
   );
+  for (const command of commands) await answersAgree(asked, command, old);
+  const scrape = await before.scrape();
+  const status = await json(before, "/api/v1/status");
+  const events = await eventsOf(before);
+
+  await before.service.stop();
+  const after = await startExporter(victim, flags);
+  await after.shows("that it sent the alert again", (each) => Number(each.value("votequorum_alerts_sent_total")) > 0);
+  // corosync is read in several steps, and each adds its metrics.
+  const upgraded = await after.shows("each metric of the release", (each) =>
+    scrape.samples.every(({ name }) => each.all(name).length > 0),
+  );
+  assertKeepsSeries(upgraded, scrape);
+  assertKeepsStatus(await json(after, "/api/v1/status"), status);
+  assert.deepEqual((await eventsOf(after)).slice(-events.length), events);
+  assertKeepsFields(await firing(), [{ labels: alert.labels, startsAt: alert.startsAt }]);
 }
 
 async function answersAgree(node: ClusterNode, command: string, old: LaunchOptions): Promise<void> {

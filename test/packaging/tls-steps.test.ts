@@ -9,7 +9,6 @@ import { marked } from "marked";
 import { parse, stringify } from "yaml";
 import { startCluster } from "../../lab/cluster.ts";
 import type { Machine } from "../../lab/machine.ts";
-import { run } from "../../lab/process.ts";
 import { createService } from "../../lab/service.ts";
 import { until } from "../../lab/until.ts";
 import { bootDebian } from "./debian.ts";
@@ -63,7 +62,7 @@ test("after the manual's steps for TLS and a password, Prometheus and the comman
   for (const node of nodes) {
     const debian = await bootDebian(node, process.env["DEBIAN"]);
     const enter = debian.enter().join(" ");
-    await run(`cat build/packages/*.deb | ${enter} sh -c 'cat >/tmp/package.deb'`);
+    await debian.upload("build/packages/*.deb", "/tmp/package.deb");
     await debian.run(`printf '${hosts}' >>/etc/hosts; apt-get install -y /tmp/package.deb`);
     logins.push(`${node.name}) exec ${enter} sh -c "cd; $*" ;;`);
   }
