@@ -1,32 +1,38 @@
-// bundle.ts ESBUILD TEST…: writes a bundle NAME.test.js beside each test. mutate.ts runs this in Stryker's sandbox,
-// because each change starts the tests anew, and a bundle starts in a third of the time that tsx needs.
+// Compiles each test file into one module with all that it imports from this repository. Such a bundle starts in a third
+// of the time that tsx needs, and starting is most of the time of a unit test.
 import { readFileSync } from "node:fs";
-import { createRequire } from "node:module";
+import { resolve } from "node:path";
 import { pathToFileURL } from "node:url";
-import type * as Esbuild from "esbuild";
+import { build, type Plugin } from "esbuild";
 
-const [esbuildFolder = "", ...tests] = process.argv.slice(2);
-const esbuild = createRequire(import.meta.url)(esbuildFolder) as typeof Esbuild;
+/** The path of each test file in the repository, by the absolute path of the file that Node.js runs for it. */
+export type TestPrograms = ReadonlyMap<string, string>;
 
 /** Modules find files relative to their own URL, which in a bundle would be that of the test. */
-const keepModuleUrls: Esbuild.Plugin = {
+const keepModuleUrls: Plugin = {
   name: "keep-module-urls",
-  setup(build) {
-    build.onLoad({ filter: /\.ts$/ }, ({ path }) => ({
+  setup(bundler) {
+    bundler.onLoad({ filter: /\.ts$/ }, ({ path }) => ({
       contents: readFileSync(path, "utf8").replaceAll("import.meta.url", JSON.stringify(pathToFileURL(path))),
       loader: "ts",
     }));
   },
 };
 
-await esbuild.build({
-  entryPoints: tests,
-  bundle: true,
-  packages: "external",
-  platform: "node",
-  target: "node20",
-  format: "esm",
-  outbase: "test",
-  outdir: "test",
-  plugins: [keepModuleUrls],
-});
+/** Writes FOLDER/test/NAME.test.js for test/NAME.test.ts. The folder has to be in the repository, for its packages. */
+export async function bundleTests(tests: readonly string[], folder: string): Promise<TestPrograms> {
+  await build({
+    entryPoints: [...tests],
+    bundle: true,
+    packages: "external",
+    platform: "node",
+    target: "node20",
+    format: "esm",
+    sourcemap: true,
+    sourcesContent: false,
+    outbase: ".",
+    outdir: folder,
+    plugins: [keepModuleUrls],
+  });
+  return new Map(tests.map((test) => [resolve(folder, test.replace(/\.ts$/, ".js")), test]));
+}

@@ -5,6 +5,7 @@ import { delimiter, resolve } from "node:path";
 import { run } from "node:test";
 import { lacks, PRIVILEGED } from "../../lab/lacks.ts";
 import { skipReason } from "../helpers/needs.ts";
+import { bundleTests } from "./bundle.ts";
 import { reportProgress } from "./progress.ts";
 import { hasShortWaits, needsOfFile, type Stage, type Suite, suites } from "./selection.ts";
 
@@ -21,6 +22,9 @@ interface Tally {
  * would be lost whenever this process is slow to read. Worker threads run this too, and cannot load TypeScript.
  */
 const BLOCKING_STDOUT = "process.stdout._handle?.setBlocking(true)";
+
+/** The option `forceExit` of run() would also end this process, before its last line. */
+const TEST_FLAGS = ["--test-force-exit", `--import=data:text/javascript,${encodeURIComponent(BLOCKING_STDOUT)}`];
 
 const [name = "", ...chosenFiles] = process.argv.slice(2);
 const suite = suites[name];
@@ -49,8 +53,6 @@ async function passes(suite: Suite): Promise<boolean> {
   const stages = isWhole ? suite.stages : [{ files: chosenFiles, concurrency: 1 }];
   const tally: Tally = { passed: 0, skippedTests: 0, skippedFiles: 0, failures: [], skipReasons: new Set() };
   if (suite.isUnit) process.env["TEST_UNIT"] = "1";
-  // The option `forceExit` would also end this process, before its last line.
-  process.execArgv.push("--test-force-exit", `--import=data:text/javascript,${encodeURIComponent(BLOCKING_STDOUT)}`);
 
   const checks = isWhole && suite.hasChecks ? runChecks(tally) : undefined;
   for (const stage of stages) await runStage(stage, suite.timeoutMs, tally);
@@ -73,7 +75,11 @@ function runChecks({ failures }: Tally): Promise<string> {
   });
 }
 
-async function runStage({ files, concurrency, prepare }: Stage, timeoutMs: number, tally: Tally): Promise<void> {
+async function runStage(
+  { files, concurrency, isBundled, prepare }: Stage,
+  timeoutMs: number,
+  tally: Tally,
+): Promise<void> {
   const runnable = files.filter((file) => {
     const reason = skipReason(needsOfFile(file));
     if (reason === undefined) return true;
@@ -84,11 +90,16 @@ async function runStage({ files, concurrency, prepare }: Stage, timeoutMs: numbe
   });
   if (runnable.length === 0) return;
 
-  // In Node.js 20, run() gives its processes no other environment than ours.
-  const ownEnvironment = process.env;
-  const shortWaits = runnable.filter(hasShortWaits).map((file) => resolve(file));
+  const programs = isBundled
+    ? await bundleTests(runnable, "build/bundles")
+    : new Map(runnable.map((file) => [resolve(file), file]));
+  const shortWaits = [...programs].filter(([, file]) => hasShortWaits(file)).map(([program]) => program);
+
+  // In Node.js 20, run() gives its processes no other environment and flags than ours.
+  const { env: ownEnvironment, execArgv: ownFlags } = process;
   process.env = { ...ownEnvironment, TEST_SHORT_WAITS: shortWaits.join(delimiter), ...prepare?.() };
-  const tests = run({ files: runnable, concurrency, timeout: timeoutMs });
+  process.execArgv = [...(isBundled ? ["--enable-source-maps"] : ownFlags), ...TEST_FLAGS];
+  const tests = run({ files: [...programs.keys()], concurrency, timeout: timeoutMs });
   tests.on("test:fail", ({ name, details }) => {
     tally.failures.push(`${name}\n  ${details.error.message}`);
   });
@@ -98,8 +109,9 @@ async function runStage({ files, concurrency, prepare }: Stage, timeoutMs: numbe
       tally.skipReasons.add(skip === true ? "no reason given" : skip);
     } else if (details.type !== "suite") tally.passed += 1;
   });
-  for await (const text of reportProgress(tests, runnable)) process.stdout.write(text);
+  for await (const text of reportProgress(tests, programs)) process.stdout.write(text);
   process.env = ownEnvironment;
+  process.execArgv = ownFlags;
 }
 
 function summary(tally: Tally, fileCount: number): string {

@@ -2,16 +2,15 @@
 // the changes that no test notices. Stryker is installed in build/, so that CI and other contributors do not need it.
 import { spawnSync } from "node:child_process";
 import { existsSync, mkdirSync, statSync, writeFileSync } from "node:fs";
-import { dirname, relative, resolve } from "node:path";
+import { dirname, relative } from "node:path";
 import { needsOfFile, testFiles } from "./selection.ts";
 
 /** Version 9 runs on Node.js 20. */
 const VERSION = "9.6.1";
-const ESBUILD_VERSION = "0.28.2";
 const TOOLS = `build/stryker-${VERSION}`;
 const STRYKER = `${TOOLS}/node_modules/.bin/stryker`;
 
-const BUNDLE = `node --import tsx test/runner/bundle.ts ${resolve(TOOLS)}/node_modules/esbuild`;
+const BUNDLE = "node --import tsx test/runner/bundle-main.ts";
 
 const USAGE = `Usage: npm run mutate -- FOLDER [TEST…] [--OPTION=VALUE…]
   FOLDER  a folder or file in src/, such as src/metrics
@@ -44,7 +43,7 @@ function testsIn(place: string): readonly string[] {
 
 function install(): number {
   const packages = ["core", "tap-runner"].map((name) => `@stryker-mutator/${name}@${VERSION}`);
-  return run("npm", "install", "--ignore-scripts", `--prefix=${TOOLS}`, ...packages, `esbuild@${ESBUILD_VERSION}`);
+  return run("npm", "install", "--ignore-scripts", `--prefix=${TOOLS}`, ...packages);
 }
 
 function strykerConfig(sources: string, tests: readonly string[], output: string): object {

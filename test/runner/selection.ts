@@ -5,6 +5,8 @@ import { type Environment, sanitizers, valgrind } from "./instruments.ts";
 
 /** Each file is in the first group that matches its path. */
 export const groupPatterns = {
+  /** These do not share the packages of packages.ts: they build what they install. */
+  builds: /^test\/packaging\/(install|npm|releases)\./,
   packaging: /^test\/packaging\//,
   incidents: /^test\/e2e\/all\/incidents\.test/,
   longClusters: /^test\/e2e\/all\//,
@@ -41,6 +43,8 @@ export const fileNeeds: readonly { files: RegExp; need: Need }[] = [
 export interface Stage {
   readonly files: readonly string[];
   readonly concurrency: number;
+  /** Whether the files run as bundles instead of through tsx, which pays where there are many short ones. */
+  readonly isBundled?: true;
   /** Builds what the stage needs, and returns the environment of its tests. */
   readonly prepare?: () => Environment;
 }
@@ -72,25 +76,32 @@ const platformFiles = filesOf("clusters", "realTime", "unit");
  */
 const isThorough = (path: string) => path.endsWith(".thorough.test.ts");
 
-const quickStages: readonly Stage[] = [{ files: platformFiles.filter((path) => !isThorough(path)), concurrency: 4 }];
+const quickStages: readonly Stage[] = [
+  { files: platformFiles.filter((path) => !isThorough(path)), concurrency: 4, isBundled: true },
+];
 
 const longStages: readonly Stage[] = [
-  { files: platformFiles.filter(isThorough), concurrency: 4 },
+  { files: platformFiles.filter(isThorough), concurrency: 4, isBundled: true },
   { files: filesOf("slow"), concurrency: 3 },
   { files: matching(/^test\/(native\/|corosync\/(watch|versions)\.)/), concurrency: 2, prepare: sanitizers },
   // Apart from the tests that keep the processors busy, because a late token changes what a cluster reports.
   { files: largestFirst(filesOf("longClusters")), concurrency: 3 },
   // Alone, because its rules allow a node only four seconds to boot.
   { files: filesOf("incidents"), concurrency: 1 },
-  // One after the other, because they build the same packages.
-  { files: filesOf("packaging"), concurrency: 1 },
+  // Apart from the next stage, because install.test.ts replaces the packages.
+  { files: largestFirst(filesOf("builds")), concurrency: 2 },
+  { files: filesOf("packaging"), concurrency: 2 },
 ];
 
 export const suites: Readonly<Record<string, Suite>> = {
-  unit: { timeoutMs: 5 * MINUTE_MS, isUnit: true, stages: [{ files: filesOf("unit"), concurrency: 4 }] },
+  unit: {
+    timeoutMs: 5 * MINUTE_MS,
+    isUnit: true,
+    stages: [{ files: filesOf("unit"), concurrency: 4, isBundled: true }],
+  },
   quick: { timeoutMs: 5 * MINUTE_MS, stages: quickStages },
   /** For another Debian or Node.js: all that needs no more programs than `npm test` does. */
-  platform: { timeoutMs: 5 * MINUTE_MS, stages: [{ files: platformFiles, concurrency: 4 }] },
+  platform: { timeoutMs: 5 * MINUTE_MS, stages: [{ files: platformFiles, concurrency: 4, isBundled: true }] },
   long: { timeoutMs: 20 * MINUTE_MS, hasChecks: true, stages: longStages },
   all: { timeoutMs: 20 * MINUTE_MS, hasChecks: true, stages: [...quickStages, ...longStages] },
   valgrind: {
