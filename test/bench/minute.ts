@@ -109,7 +109,7 @@ export async function measureLargeCluster(options: MinuteOptions): Promise<Secti
   const { from, to } = options.window;
   return {
     title: "A minute with 32 nodes",
-    text: `The mean of minutes ${from} to ${to} in a cluster with two links, which runs alone. The columns are those of the table above.`,
+    text: `The mean of minutes ${from} to ${to} in a cluster with two links, while no other cluster is measured. The columns are those of the table above.`,
     table: await measureSideBySide([{ name: "plain", nodes: 32 }], options),
   };
 }
