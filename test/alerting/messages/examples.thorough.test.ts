@@ -292,6 +292,14 @@ const examples: Readonly<Record<string, Example>> = {
     history: historyOf(2, ["shut down", [1, 2], 60, 100], ["stop corosync", [1, 2], 70, 900]),
     says: /^(?![^]*no working corosync)/,
   },
+  "if the quorum device moves to a cut-off node and back, its urgent message stays open until it has rejoined for good":
+    {
+      history: {
+        ...historyOf(3, ["cut", [1, 2], 15, 1_091], ["stop corosync", [1], 33, 455], ["cut", [1, 2], 1_145, 2_221]),
+        mode: "qdevice lms",
+      },
+      says: /node2 is back\n[^]*node2 has lost quorum\n.*\n.*\n(?:Run .*\n)?prod: all 3 nodes are back/,
+    },
   "the title of a late all-clear names all nodes that were away, whether they vanished or were stopped": {
     history: historyOf(5, ["refuses", [1], 5, 1_000], ["shut down", [4], 10, 800], ["power off", [5], 100, 800]),
     says: /^prod: node4 and node5 were away and are back/m,

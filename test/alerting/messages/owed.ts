@@ -1,6 +1,6 @@
 // The rows of the table in docs/alerting/alerts.md: wherever one occurs in a history, its message has to be there. The urgent
 // ones are a matter of the rules that all receivers share.
-import { isRepeatedSlowly, isWaitingForReceiver } from "../../robustness/histories/exceptions.ts";
+import { isClearedElsewhere, isRepeatedSlowly, isWaitingForReceiver } from "../../robustness/histories/exceptions.ts";
 import {
   canTell,
   during,
@@ -36,8 +36,7 @@ const ABSENT_MS = 13 * MINUTE;
 const rows: Readonly<Record<string, Row>> = {
   "a node vanishes": (played, phone, nodeId) =>
     unreported(played, phone, vanishings(played, phone, nodeId), TURN_MS, [absenceOf(nodeId), lossOf(nodeId)]),
-  "a node that vanished stays away": (played, phone, nodeId) =>
-    unreported(played, phone, vanishings(played, phone, nodeId), 3 * MINUTE, [absenceOf(nodeId)]),
+  "a node that vanished stays away": lastingVanishings,
   "a node is away for 10 minutes": (played, phone, nodeId) =>
     unreported(played, phone, absences(played, phone, nodeId), ABSENT_MS, [absenceOf(nodeId), lossOf(nodeId)]),
   "the quorum device is away for 10 minutes": deadQdevice,
@@ -93,6 +92,15 @@ function vanishings(played: Played, phone: Told, nodeId: number): readonly Sight
       )
     );
   });
+}
+
+function lastingVanishings(played: Played, phone: Told, nodeId: number): readonly number[] {
+  const withinMs = 3 * MINUTE;
+  const isExcused = ({ witness, fromMs }: Sighting) =>
+    played.route !== "management network" &&
+    isClearedElsewhere(played.recording, phone, { witness, nodeId }, fromMs + withinMs);
+  const seen = vanishings(played, phone, nodeId).filter((sighting) => !isExcused(sighting));
+  return unreported(played, phone, seen, withinMs, [absenceOf(nodeId)]);
 }
 
 /** @param ids any of these words has to be open once a sighting has lasted `withinMs` */

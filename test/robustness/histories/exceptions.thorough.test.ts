@@ -5,6 +5,7 @@ import {
   dropAfterHangMs,
   hasExpired,
   isBehindHangingPage,
+  isClearedElsewhere,
   isDownAfterMistakenReset,
   isFiredByClock,
   isForgotten,
@@ -219,4 +220,21 @@ test("the judge lets a page wait for another node's only on the phone, and only 
   assert.ok(!isBehindHangingPage(phone, 1, 24_000));
   assert.ok(!isBehindHangingPage(phone, 2, 30_000));
   assert.ok(!isBehindHangingPage({ ...phone, kind: "webhook" }, 2, 24_000));
+});
+
+test("the judge lets a node keep an absence to itself only after the other side's all-clear, and while a page is open", async () => {
+  const { recording } = await record(3, ["cut", [2], 10, 900]);
+  const reported = { ...pageOf(1, 20), id: "node2 CorosyncNodeLost" };
+  const clearedBy = (sender: number) => ({ ...reported, ms: 200_000, sender, isOpen: false });
+  const isExcused = (...words: readonly Word[]) =>
+    isClearedElsewhere(
+      recording,
+      { name: "phone", kind: "phone", words, lost: [] },
+      { witness: 1, nodeId: 2 },
+      800_000,
+    );
+  assert.ok(isExcused(reported, clearedBy(2), pageOf(2, 400)));
+  assert.ok(!isExcused(reported, clearedBy(3), pageOf(2, 400)));
+  assert.ok(!isExcused(reported, clearedBy(2)));
+  assert.ok(!isExcused(clearedBy(2), pageOf(2, 400)));
 });

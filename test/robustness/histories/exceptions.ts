@@ -74,6 +74,29 @@ export function isBehindHangingPage({ kind, lost }: Told, nodeId: number, ms: nu
   return kind === "phone" && lost.some((word) => word.isCritical && word.sender !== nodeId && isUnderWay(word));
 }
 
+/**
+ * A node that has reported an absence does not know that the other partition has sent an all-clear since, so it does not
+ * report it again in that incident. The page of the missing node has to be open instead.
+ */
+export function isClearedElsewhere(
+  recording: Recording,
+  { words }: Told,
+  { witness, nodeId }: { readonly witness: number; readonly nodeId: number },
+  ms: number,
+): boolean {
+  const fromMs = incidentStartMs(recording, ms);
+  const told = (name: string) =>
+    words.filter((word) => word.id === `node${nodeId} ${name}` && word.ms >= fromMs && word.ms <= ms);
+  const absence = told("CorosyncNodeLost");
+  const last = absence.at(-1);
+  return (
+    absence.findLast(({ sender }) => sender === witness)?.isOpen === true &&
+    last?.isOpen === false &&
+    !factsOf(momentAt(recording, last.ms), witness).members.includes(last.sender) &&
+    told("CorosyncQuorumLost").at(-1)?.isOpen === true
+  );
+}
+
 /** A resolved alert from a node whose clock is ahead ends in Alertmanager's future, so it fires until then. */
 export function isFiredByClock(recording: Recording, { kind }: Told, { sender, ms }: Word): boolean {
   return (
