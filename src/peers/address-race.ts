@@ -7,8 +7,12 @@ import { RequestError } from "../net/request-error.ts";
 import type { QueryResult } from "./ask.ts";
 import type { QueryFailure } from "./failure.ts";
 
-/** Asks at one address, with connections from `connect`. Never rejects. */
-export type AddressAttempt<Value> = (connect: Connect) => Promise<QueryResult<Value>>;
+export interface AddressAttempt<Value> {
+  /** Asks at one address, with connections from `connect`. Never rejects. */
+  readonly ask: (connect: Connect) => Promise<QueryResult<Value>>;
+  /** Such an attempt leaves the head start to the others. */
+  readonly isLikelyToFail: boolean;
+}
 
 /** The first answer, or else the failure of each attempt, in their order. */
 type RaceResult<Value> = { readonly value: Value } | { readonly failures: readonly QueryFailure[] };
@@ -28,7 +32,7 @@ export async function raceAddresses<Value>(
   function connectFor(attempt: AddressAttempt<Value>): Connect {
     return async (server, signal) => {
       const socket = await openConnection(server, lowPriorityLookup, signal);
-      leader ??= attempt;
+      if (!attempt.isLikelyToFail) leader ??= attempt;
       timer ??= setTimeout(endHeadStart, headStartMs);
       if (attempt !== leader) await headStart;
       if (!isDecided && !socket.destroyed) return socket;
@@ -39,7 +43,7 @@ export async function raceAddresses<Value>(
   }
 
   const answers = attempts.map(async (attempt, index) => {
-    const { value, failure } = await attempt(connectFor(attempt));
+    const { value, failure } = await attempt.ask(connectFor(attempt));
     if (failure === undefined) return { value };
     failures[index] = failure;
     if (attempt === leader) endHeadStart();

@@ -1,5 +1,5 @@
 // Finds the exporters of all nodes, and makes sure that each answer comes from the node that was meant.
-import { isIPv6 } from "node:net";
+import { isIP, isIPv6 } from "node:net";
 import { findNodesByName, type NamedNode, namedNodes, ownNodeId } from "../api/node-names.ts";
 import type { NodeIdentity } from "../api/identity.ts";
 import { cleanlyStoppedNodeIds } from "../api/verdict.ts";
@@ -27,7 +27,13 @@ export type NodeStatusResult = NamedNode &
 
 /** The exporter whose node list and settings are used to find the others. `target` is missing if it is this process. */
 export type QueryingExporter = Pick<EntryPointExporter, "status" | "isLocal" | "access"> &
-  Partial<Pick<EntryPointExporter, "target">>;
+  Partial<Pick<EntryPointExporter, "target">> & { readonly experience?: PeerExperience };
+
+/** What the service has learned from its earlier queries. */
+export interface PeerExperience {
+  /** Whether the last certificate at an IP address was not valid for it. Those of a cluster tend to be alike. */
+  certificatesLackAddresses: boolean;
+}
 
 /** An answer that says where it came from. */
 export interface IdentifiedAnswer {
@@ -76,11 +82,24 @@ export async function queryPeer<Value extends IdentifiedAnswer>(
   query: (target: ExporterTarget, connect: Connect) => Promise<QueryResult<Value>>,
 ): Promise<QueryResult<Value>> {
   const peers = peerAddresses(first, node);
-  const attemptsAt = (base: ExporterAddress): readonly AddressAttempt<Value>[] =>
-    peers.map((peer) => (connect) => queryPeerAddress(first, node, base, peer, (target) => query(target, connect)));
+  const { experience = { certificatesLackAddresses: false } } = first;
+
+  function attemptAt(base: ExporterAddress, peer: PeerAddress): AddressAttempt<Value> {
+    const isAddress = isIP(peer.host) !== 0;
+    return {
+      isLikelyToFail: isAddress && experience.certificatesLackAddresses,
+      async ask(connect) {
+        const answer = await queryPeerAddress(first, node, base, peer, (target) => query(target, connect));
+        const isUncertified = answer.failure?.code === "wrong-name";
+        if (isAddress && (isUncertified || !answer.failure)) experience.certificatesLackAddresses = isUncertified;
+        return answer;
+      },
+    };
+  }
+
   const [likely = DEFAULT_LOCAL_ADDRESS, ...others] = likelySchemesAndPorts(first);
   const hasPort = peers.some(({ port }) => port !== undefined);
-  const attempts = [likely, ...(hasPort ? [] : others)].flatMap(attemptsAt);
+  const attempts = [likely, ...(hasPort ? [] : others)].flatMap((base) => peers.map((peer) => attemptAt(base, peer)));
   const result = await raceAddresses(attempts, HEAD_START_PER_NODE_MS * (first.status.config?.nodes.length ?? 0));
   if ("value" in result) return result;
   // Only failures on the most likely port are reported, because the other ports are expected to be closed.

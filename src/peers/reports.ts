@@ -13,7 +13,13 @@ import type { Connect } from "../net/connection.ts";
 import type { Network } from "../net/network.ts";
 import { errorText } from "../text.ts";
 import { type QueryResult, queryExporter } from "./ask.ts";
-import { type QueryingExporter, type IdentifiedAnswer, queryPeer, fetchPeerStatus } from "./peers.ts";
+import {
+  type QueryingExporter,
+  type IdentifiedAnswer,
+  type PeerExperience,
+  queryPeer,
+  fetchPeerStatus,
+} from "./peers.ts";
 import { batchPeerRequests } from "./rounds.ts";
 import type { ExporterTarget } from "./target.ts";
 
@@ -65,6 +71,7 @@ export function createPeerClient({
   /** The last valid client file. */
   let file: ClientFile | undefined;
   let whyNoFile = "the client file has not been read yet";
+  const experience: PeerExperience = { certificatesLackAddresses: false };
 
   const reloadFile = withBoundedWait(CLIENT_FILE_TIMEOUT_MS, async () => {
     try {
@@ -77,7 +84,7 @@ export function createPeerClient({
   async function readAsker(): Promise<QueryingExporter> {
     await reloadFile();
     if (file === undefined) throw new Error(whyNoFile);
-    return toQueryingExporter(status(), file, network);
+    return { ...toQueryingExporter(status(), file, network), experience };
   }
 
   const askInRound = batchPeerRequests(() => {
@@ -110,7 +117,7 @@ export function createPeerClient({
 
   /**
    * Queries this exporter once, because loading the TLS settings and checking a password for the first time would take
-   * much of the time that peers wait.
+   * much of the time that peers wait. That also shows whether certificates are valid for the ring addresses.
    */
   async function askItself(): Promise<void> {
     const { nodeId } = status();

@@ -39,12 +39,15 @@ interface Situation {
   readonly isNameServerDead?: boolean;
   /** Whether the failure comes as soon as the exporter has read corosync's configuration. */
   readonly hasJustStarted?: boolean;
+  /** Whether the certificates of the nodes lack their addresses, as those of the manual do. */
+  readonly hasNamesOnly?: boolean;
 }
 
 const situations: readonly Situation[] = [
   { name: "ordinary" },
   { name: "dead name server", isNameServerDead: true },
   { name: "just after a start", hasJustStarted: true },
+  { name: "certificates for names only", hasNamesOnly: true },
 ];
 
 interface Run {
@@ -94,7 +97,7 @@ async function measureVersion(name: string, launch: LaunchOptions): Promise<read
 
 async function measureRun(
   launch: LaunchOptions,
-  { isNameServerDead = false, hasJustStarted = false }: Situation,
+  { isNameServerDead = false, hasJustStarted = false, hasNamesOnly = false }: Situation,
 ): Promise<Run> {
   await using cluster = await startCluster({ nodes: 2, twoRings: true, start: false });
   using nameServer = await startNameServer(cluster);
@@ -102,7 +105,7 @@ async function measureRun(
   await bootWithLongNodeList(cluster);
   const authority = await createAuthority();
   using receivers = await startReceivers(cluster, authority);
-  const exporter = await startExporters(cluster, authority, receivers, launch);
+  const exporter = await startExporters(cluster, authority, receivers, launch, hasNamesOnly);
   const { service, get } = exporter;
   if (hasJustStarted) {
     await service.stop();
@@ -179,10 +182,13 @@ async function startExporters(
   { ca, issue }: Authority,
   { urls }: Receivers,
   launch: LaunchOptions,
+  hasNamesOnly: boolean,
 ): Promise<Exporter> {
+  // The lab reaches the exporter at its address in the management network, which peers know only by name.
+  const certified: readonly NetworkName[] = hasNamesOnly ? ["management"] : NETWORKS;
   const altNames = nodeIds.flatMap((nodeId) => [
     `DNS:node${nodeId}`,
-    ...NETWORKS.map((network) => `IP:${addressOf(cluster, network, nodeId)}`),
+    ...certified.map((network) => `IP:${addressOf(cluster, network, nodeId)}`),
   ]);
   const keyPair = await issue("nodes", altNames);
   const users = { [login.username]: hashSync(login.password, 10) };
