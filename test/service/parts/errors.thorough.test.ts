@@ -38,7 +38,11 @@ async function assertReported(service: InProcessService, part: string, code: str
   );
   assert.doesNotMatch(JSON.stringify(findings), /injected/);
   assert.equal(service.errors.filter((line) => line.includes("injected")).length, 1, "it is logged once");
-  assert.match(service.errors.join(), /"stack":"TypeError: injected\\n +at .*errors\.test\.ts/, "the log says where");
+  assert.match(
+    service.errors.join(),
+    /"stack":"TypeError: injected\\n +at .*errors\.thorough\.test\.ts/,
+    "the log says where",
+  );
 }
 
 const throwsEverywhere: Required<Omit<Part, "guard">> = {
