@@ -1,6 +1,7 @@
 // Tracks which alerts one Alertmanager has accepted, and which are due to be sent, in pure functions. Alertmanager
 // deduplicates alerts but forgets them in a restart, so each alert is resent at intervals.
 import { isDeepStrictEqual } from "node:util";
+import type { Instant } from "../../instant.ts";
 import { type Alert, alertKey, type Labels, type Notification } from "../rules/alert.ts";
 import { routeOfAlert, type AlertRoutes } from "../rules/routes.ts";
 import { heldOpenAlertText } from "../rules/text.ts";
@@ -32,6 +33,8 @@ interface RecordedAlert {
   readonly accepted: AcceptedState;
   /** When Alertmanager was last found up to date with `version`, on the monotonic clock. */
   readonly upToDateAtMs: number | undefined;
+  /** When a request about any version last succeeded, on the wall clock. */
+  readonly answeredAtMs: number | undefined;
   /** The error of the last attempt. */
   readonly error: string | undefined;
 }
@@ -70,6 +73,7 @@ export function updateAlertmanagerRecord(
       // A request with "resolved" may have arrived without an answer, so ask Alertmanager before the first renewal.
       accepted: isHeld && isNew ? { kind: "nothing" } : carryOverAcceptedState(known, version),
       upToDateAtMs: isNew ? undefined : known.upToDateAtMs,
+      answeredAtMs: known?.answeredAtMs,
       error: known?.error,
     });
   }
@@ -116,22 +120,24 @@ interface SendAttempt {
   /** undefined if Alertmanager has accepted nothing in this attempt. */
   readonly accepted: AcceptedState | undefined;
   readonly error: string | undefined;
-  readonly endedAtMs: number;
+  readonly endedAt: Instant;
 }
 
 export function recordAttempt(
   recorded: AlertmanagerRecord,
   { key, version }: DueAlert,
-  { accepted, error, endedAtMs }: SendAttempt,
+  { accepted, error, endedAt }: SendAttempt,
 ): AlertmanagerRecord {
   const known = recorded.get(key);
   if (known === undefined) return recorded;
+  const answeredAt = error === undefined ? endedAt : undefined;
+  const answeredAtMs = answeredAt?.realtimeMs ?? known.answeredAtMs;
   // If the alert changed during this request, the old version may have arrived last, so the new one is sent again.
   const outcome =
     known.version === version
-      ? { accepted: accepted ?? known.accepted, upToDateAtMs: error === undefined ? endedAtMs : undefined, error }
+      ? { accepted: accepted ?? known.accepted, upToDateAtMs: answeredAt?.monotonicMs, error }
       : { accepted: accepted?.kind === "open" ? accepted : known.accepted, upToDateAtMs: undefined };
-  return new Map(recorded).set(key, { ...known, ...outcome });
+  return new Map(recorded).set(key, { ...known, ...outcome, answeredAtMs });
 }
 
 /**

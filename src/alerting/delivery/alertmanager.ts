@@ -54,8 +54,6 @@ export function startAlertmanager(config: AlertmanagerConfig, deps: Alertmanager
   let { relabelRules = [] } = config;
   const api = createAlertmanagerApi(endpoint, deps, () => relabelRules);
   let recorded: AlertmanagerRecord = new Map();
-  /** When a request about each recorded alert last succeeded, on the wall clock. */
-  const answeredAtMs = new Map<string, number>();
   const dispatcher = startDispatcher(
     { due: () => dueAlerts(undropped(), now().realtimeMs), send, record, longestRetryMs: MAX_RETRY_DELAY_MS },
     endpoint,
@@ -85,7 +83,7 @@ export function startAlertmanager(config: AlertmanagerConfig, deps: Alertmanager
   }
 
   /** Whether Alertmanager may have notified somebody of an alert that is not firing now. */
-  async function mayHaveNotified({ key, version, accepted }: DueAlert): Promise<boolean> {
+  async function mayHaveNotified({ version, accepted, answeredAtMs = 0 }: DueAlert): Promise<boolean> {
     const { labels, isAwaited, endsAtMs = 0 } = version;
     // A previous exporter process may have sent the alert.
     if (await api.hasAlert(labels)) return true;
@@ -93,7 +91,7 @@ export function startAlertmanager(config: AlertmanagerConfig, deps: Alertmanager
     // Send "resolved" again if Alertmanager may have restarted. It then remembers whom it notified, but has lost the
     // alert that it needs for the "resolved" notification.
     if (accepted.kind === "resolved") {
-      if ((answeredAtMs.get(key) ?? 0) - endsAtMs >= RESOLVED_IS_PASSED_ON_MS) return false;
+      if (answeredAtMs - endsAtMs >= RESOLVED_IS_PASSED_ON_MS) return false;
       const { processName } = accepted;
       if (processName !== undefined && processName === (await api.processName())) return false;
     }
@@ -117,9 +115,7 @@ export function startAlertmanager(config: AlertmanagerConfig, deps: Alertmanager
   }
 
   function record(alert: DueAlert, { accepted, reason }: AlertOutcome): void {
-    const { monotonicMs: endedAtMs, realtimeMs } = now();
-    if (reason === undefined) answeredAtMs.set(alert.key, realtimeMs);
-    recorded = recordAttempt(recorded, alert, { accepted, error: reason, endedAtMs });
+    recorded = recordAttempt(recorded, alert, { accepted, error: reason, endedAt: now() });
     endpoint.report(worstError(undropped()));
     if (accepted?.kind === "open") onAccepted(alert.key, alert.version.labels);
   }
