@@ -484,8 +484,9 @@ test("purging the package removes its files, its user, and that user's access to
     rm ${FOLDER}/node.key ${FOLDER}/web.yml
     rmdir ${FOLDER}
     rm /etc/apt/*/votequorum-exporter.*
-    # This may be a copy of a host that has built the image.
-    find /etc /run /usr /var -regex '/var/lib/\\(containers\\|containerd\\|docker\\)' -prune \\
+    # This may be a copy of a host that has built the image, and that has this checkout under /var or /usr.
+    find /etc /run /usr /var -path '${process.cwd()}' -prune \\
+      -o -regex '/var/lib/\\(containers\\|containerd\\|docker\\)' -prune \\
       -o -name '*votequorum-exporter*' -not -path '/var/*/apt/*' -print
     getent passwd votequorum-exporter || true
     corosync-cmapctl | grep ^uidgid || true`);
