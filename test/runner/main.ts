@@ -7,7 +7,7 @@ import { lacks, PRIVILEGED } from "../../lab/lacks.ts";
 import { skipReason } from "../helpers/needs.ts";
 import { bundleTests } from "./bundle.ts";
 import { reportProgress } from "./progress.ts";
-import { hasShortWaits, needsOfFile, type Stage, type Suite, suites } from "./selection.ts";
+import { hasShortWaits, LONG_TIMEOUT_MS, needsOfFile, type Stage, type Suite, suites } from "./selection.ts";
 
 interface Tally {
   passed: number;
@@ -51,11 +51,13 @@ function rerunInUserNamespace(): number {
 async function passes(suite: Suite): Promise<boolean> {
   const isWhole = chosenFiles.length === 0;
   const stages = isWhole ? suite.stages : [{ files: chosenFiles, concurrency: 1 }];
+  // `npm test -- FILE` also runs the files of the long suite.
+  const timeoutMs = isWhole ? suite.timeoutMs : Math.max(suite.timeoutMs, LONG_TIMEOUT_MS);
   const tally: Tally = { passed: 0, skippedTests: 0, skippedFiles: 0, failures: [], skipReasons: new Set() };
   if (suite.isUnit) process.env["TEST_UNIT"] = "1";
 
   const checks = isWhole && suite.hasChecks ? runChecks(tally) : undefined;
-  for (const stage of stages) await runStage(stage, suite.timeoutMs, tally);
+  for (const stage of stages) await runStage(stage, timeoutMs, tally);
   if (checks !== undefined) process.stdout.write(await checks);
 
   const isIncomplete = tally.skipReasons.size > 0 && process.env["TEST_STRICT"] === "1";

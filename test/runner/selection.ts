@@ -60,6 +60,7 @@ export interface Suite {
 }
 
 const MINUTE_MS = 60_000;
+export const LONG_TIMEOUT_MS = 20 * MINUTE_MS;
 
 export const testFiles = readdirSync("test", { recursive: true, encoding: "utf8" })
   .filter((path) => path.endsWith(".test.ts"))
@@ -102,8 +103,8 @@ export const suites: Readonly<Record<string, Suite>> = {
   quick: { timeoutMs: 5 * MINUTE_MS, stages: quickStages },
   /** For another Debian or Node.js: all that needs no more programs than `npm test` does. */
   platform: { timeoutMs: 5 * MINUTE_MS, stages: [{ files: platformFiles, concurrency: 4, isBundled: true }] },
-  long: { timeoutMs: 20 * MINUTE_MS, hasChecks: true, stages: longStages },
-  all: { timeoutMs: 20 * MINUTE_MS, hasChecks: true, stages: [...quickStages, ...longStages] },
+  long: { timeoutMs: LONG_TIMEOUT_MS, hasChecks: true, stages: longStages },
+  all: { timeoutMs: LONG_TIMEOUT_MS, hasChecks: true, stages: [...quickStages, ...longStages] },
   valgrind: {
     timeoutMs: 60 * MINUTE_MS,
     stages: [{ files: matching(/^test\/native\/lifecycle\./), concurrency: 1, prepare: valgrind }],
