@@ -56,7 +56,9 @@ function assertPromtoolPasses(yaml: string): void {
   const path = join(directory, "test.yml");
   try {
     writeFileSync(path, yaml);
-    const { status, stdout, stderr } = spawnSync("promtool", ["test", "rules", path], { encoding: "utf8" });
+    // The heap of promtool is small, so by default Go collects it very often.
+    const env = { ...process.env, GOGC: "800" };
+    const { status, stdout, stderr } = spawnSync("promtool", ["test", "rules", path], { encoding: "utf8", env });
     assert.equal(status, 0, `${stdout}${stderr}`);
   } finally {
     rmSync(directory, { recursive: true });
