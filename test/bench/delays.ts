@@ -29,7 +29,7 @@ export async function measureDelays(cluster: Cluster, otherLauncher?: string): P
   }
   return {
     title: "Delay after a quorum loss",
-    text: `Measured from the callback of a minimal C program (\`test/bench/listener.c\`), with ${LOSSES} losses. Visible: a client of the event stream has received it, and scrapes show it. Alert: Alertmanager has received the alert.`,
+    text: `Measured from the callback of a minimal C program (\`test/bench/listener.c\`), with ${LOSSES} losses, each just after a start of the exporter. Visible: a client of the event stream has received it, and scrapes show it. Alert: Alertmanager has received the alert.`,
     table: [
       ["ms", "median", "90 %", "longest"],
       ...rowsOf(own, ""),

@@ -5,21 +5,41 @@ import { until } from "../../lab/until.ts";
 import { startStandin } from "../native/standin.ts";
 import { quantile, type Row, scrapeTimes, type Section, serviceFlags } from "./measure.ts";
 
+const SIZES = [2, 8, 32, 128, 384];
+const ROUNDS = 3;
 const SCRAPES = 1_000;
 const ADDRESS = "127.0.0.1:20064";
 const JOURNAL = "build/sizes.jsonl";
 
+interface ScrapeCost {
+  readonly medianMs: number;
+  readonly series: number;
+  readonly bytes: number;
+}
+
 export async function measureSizes(): Promise<Section> {
-  const rows: Row[] = [];
-  for (const nodes of [2, 8, 32, 128, 384]) rows.push(await measureSize(nodes));
+  const bestBySize = new Map<number, ScrapeCost>();
+  // The sizes take turns, because the speed of a shared host varies by more than the small sizes differ.
+  for (let round = 0; round < ROUNDS; round += 1) {
+    for (const nodes of SIZES) {
+      const cost = await measureSize(nodes);
+      if (cost.medianMs < (bestBySize.get(nodes)?.medianMs ?? Infinity)) bestBySize.set(nodes, cost);
+    }
+  }
+  const rows = [...bestBySize].map(([nodes, { medianMs, series, bytes }]): Row => [
+    nodes,
+    medianMs,
+    series,
+    bytes / 1024,
+  ]);
   return {
     title: "2 to 384 nodes",
-    text: `With a simulated corosync without link metrics. ${SCRAPES} scrapes in a row.`,
+    text: `With a simulated corosync without link metrics. ${SCRAPES} scrapes in a row, best of ${ROUNDS} runs.`,
     table: [["nodes", "scrape, median ms", "series", "KiB"], ...rows],
   };
 }
 
-async function measureSize(nodes: number): Promise<Row> {
+async function measureSize(nodes: number): Promise<ScrapeCost> {
   await using standin = await startStandin();
   const ids = Array.from({ length: nodes }, (_, index) => index + 1);
   standin.answers["votequorum_trackstart"] = () => {
@@ -46,5 +66,5 @@ async function measureSize(nodes: number): Promise<Row> {
   // Warm up, so that V8 compiles the code.
   await scrapeTimes(url, SCRAPES);
   const times = await scrapeTimes(url, SCRAPES);
-  return [nodes, quantile(times, 0.5), samples.length, text.length / 1024];
+  return { medianMs: quantile(times, 0.5), series: samples.length, bytes: text.length };
 }
