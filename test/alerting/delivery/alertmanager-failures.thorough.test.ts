@@ -10,6 +10,7 @@ import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { text } from "node:stream/consumers";
 import { after, test, type TestContext } from "node:test";
+import { setImmediate as nextTurn } from "node:timers/promises";
 import { isDeepStrictEqual } from "node:util";
 import { until } from "../../../lab/until.ts";
 import { alertmanagerFromUrl, readReceiversFile } from "../../../src/config/receivers/receivers-file.ts";
@@ -192,6 +193,44 @@ test(
     );
   },
 );
+
+test("a resolved alert is no longer resent once Alertmanager has answered a group_interval after its end", async (t) => {
+  let minute = 0;
+  const now = () => at(minute * 60_000);
+  const requests: { readonly method: string; readonly minute: number }[] = [];
+  const sender = startAlertmanager(alertmanagerFromUrl("http://am1:9093") ?? assert.fail(), {
+    ...realDeps,
+    now,
+    // This Alertmanager has no name, like one without clustering, so it may have restarted at any time.
+    createClient:
+      () =>
+      ({ method }) => {
+        requests.push({ method, minute });
+        return Promise.resolve({
+          status: 200,
+          text: "[]",
+          contentType: "application/json",
+          date: undefined,
+          retryAfterMs: undefined,
+        });
+      },
+  });
+  t.after(() => sender.close());
+  const fired = firingAlert("CorosyncQuorumLost");
+  const alert = resolved(
+    { ...fired, beganAt: now(), acceptedLabels: fired.text?.labels ?? assert.fail() },
+    now().realtimeMs,
+  );
+  for (minute of [0, 1, 6, 12, 18]) {
+    sender.update([alert], toAll());
+    // Every answer comes at once, so an attempt is over by the next turn of the event loop.
+    await nextTurn();
+  }
+  const minutesOf = (method: string) =>
+    new Set(requests.filter((each) => each.method === method).map((each) => each.minute));
+  assert.deepEqual(minutesOf("GET"), new Set([0, 1, 6, 12, 18]));
+  assert.deepEqual(minutesOf("POST"), new Set([0, 1, 6]));
+});
 
 test("a clock difference of more than a minute to Alertmanager is logged once and not corrected", async (t) => {
   const bodies: string[] = [];
