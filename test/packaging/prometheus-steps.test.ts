@@ -150,6 +150,21 @@ test("the manual's steps lead to a page through an existing Alertmanager, and ea
     await passes("nodes", 3);
   });
 
+  await t.test("a node that cannot reach its Alertmanager fails the check of the nodes", async () => {
+    const working = await third.run(`cat ${NODE_CONFIG}`);
+    async function configure(text: string): Promise<void> {
+      await write(third, NODE_CONFIG, text);
+      await third.run("systemctl reload votequorum-exporter");
+    }
+    await configure(working.replaceAll("am1:9093", "am1:1"));
+    await until("Prometheus has seen the other Alertmanager of that node", () =>
+      monitor.run("promtool query instant http://localhost:9090 votequorum_alerts_pending | grep am1:1"),
+    );
+    await assert.rejects(check("nodes"));
+    await configure(working);
+    await passes("nodes", 3);
+  });
+
   await t.test("the test alert reaches the pager, with the site's labels", async () => {
     await check("page");
     const { receiver, alerts } = await until("Alertmanager has sent something", () => webhook.notifications[0]);
