@@ -21,6 +21,7 @@ import { makeCertificate } from "../../helpers/serve.ts";
 import { needs } from "../../helpers/needs.ts";
 import { at, cmap, healthy, membership, run } from "../../helpers/events.ts";
 import { firingAlert, realDeps, resolved, toAll } from "../../helpers/receivers.ts";
+import { respond } from "../../robustness/histories/receivers.ts";
 
 const folder = mkdtempSync(join(tmpdir(), "votequorum-pager-"));
 after(() => rmSync(folder, { recursive: true }));
@@ -206,13 +207,7 @@ test("a resolved alert is no longer resent once Alertmanager has answered a grou
       () =>
       ({ method }) => {
         requests.push({ method, minute });
-        return Promise.resolve({
-          status: 200,
-          text: "[]",
-          contentType: "application/json",
-          date: undefined,
-          retryAfterMs: undefined,
-        });
+        return respond({ text: "[]", contentType: "application/json" });
       },
   });
   t.after(() => sender.close());
