@@ -55,6 +55,6 @@ groups:
         for: 10m
         labels: { severity: warning }
         annotations:
-          summary: A cluster is no longer connected to its quorum device.
+          summary: "Cluster {{ $labels.cluster_name }} is no longer connected to its quorum device."
           description: "No node of cluster {{ $labels.cluster_name }} is connected to the quorum device at {{ $labels.instance }}."
           runbook_url: https://github.com/votequorum-exporter/votequorum-exporter/blob/main/docs/runbooks/CorosyncQnetdClusterDisconnected.md

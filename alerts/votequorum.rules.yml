@@ -225,7 +225,7 @@ groups:
         for: 90s
         labels: { severity: critical }
         annotations:
-          summary: A whole cluster is down, or Prometheus cannot reach it.
+          summary: "Cluster {{ $labels.cluster_name }} is down, or Prometheus cannot reach it."
           # The last text has to be true in every case, because `query` returns nothing in Grafana-managed alerting.
           description: |-
             {{ $cluster := printf "{cluster_name=%q}" $labels.cluster_name -}}
@@ -259,6 +259,7 @@ groups:
           )
         labels: { severity: critical }
         annotations:
+          # This page always has several clusters, so a summary that named one would be missing from its common annotations.
           summary: Many clusters are down at once, or Prometheus cannot reach them.
           description: "Cluster {{ $labels.cluster_name }} is one of five or more that stopped reporting quorum at the same time."
           runbook_url: https://github.com/votequorum-exporter/votequorum-exporter/blob/main/docs/runbooks/CorosyncManyClustersDown.md
@@ -283,7 +284,7 @@ groups:
         for: 1m
         labels: { severity: critical, source: rules }
         annotations:
-          summary: A cluster node has no quorum.
+          summary: "A node of cluster {{ $labels.cluster_name }} has no quorum."
           description: "Node {{ $labels.node_name }} of cluster {{ $labels.cluster_name }} has no quorum: its services are blocked, and it may be fenced. Run 'votequorum-exporter status --cluster' on a node to see the current state."
           runbook_url: https://github.com/votequorum-exporter/votequorum-exporter/blob/main/docs/runbooks/CorosyncQuorumLost.md
 
@@ -292,7 +293,7 @@ groups:
         expr: max by (cluster_name, node_name) (last_over_time(instance:votequorum_sync_blocked_seconds:live[3m]) > 0)
         labels: { severity: critical, source: rules }
         annotations:
-          summary: Cluster membership is stuck.
+          summary: "The membership of cluster {{ $labels.cluster_name }} is stuck."
           description: "Membership has been stuck for {{ humanizeDuration $value }} on node {{ $labels.node_name }} of cluster {{ $labels.cluster_name }}. Everything that depends on the cluster is blocked, even if corosync reports quorum, and nodes may be reset. Run 'votequorum-exporter status --cluster' on a node to see the current state."
           runbook_url: https://github.com/votequorum-exporter/votequorum-exporter/blob/main/docs/runbooks/CorosyncMembershipStuck.md
 
@@ -320,7 +321,7 @@ groups:
         for: 90s
         labels: { severity: critical }
         annotations:
-          summary: A cluster is one failure away from losing quorum.
+          summary: "Cluster {{ $labels.cluster_name }} is one failure away from losing quorum."
           description: "Cluster {{ $labels.cluster_name }} has quorum, but {{ $value }} of its voters (nodes or the quorum device) are missing. One more failure stops the cluster. Run 'votequorum-exporter status --cluster' on a node to see the current state."
           runbook_url: https://github.com/votequorum-exporter/votequorum-exporter/blob/main/docs/runbooks/CorosyncQuorumAtRisk.md
 
@@ -336,7 +337,7 @@ groups:
         for: 1m
         labels: { severity: critical }
         annotations:
-          summary: Two partitions of one cluster have quorum.
+          summary: "Two partitions of cluster {{ $labels.cluster_name }} have quorum."
           description: "Do not reconnect the partitions yet. Two partitions of cluster {{ $labels.cluster_name }} have quorum at the same time. Both may be running the same services and writing to the same data. With two_node, fencing may have settled it since. First run 'votequorum-exporter status --cluster' on each side to see whether both still have quorum."
           runbook_url: https://github.com/votequorum-exporter/votequorum-exporter/blob/main/docs/runbooks/CorosyncSplitBrain.md
 
@@ -366,7 +367,7 @@ groups:
         for: 10m
         labels: { severity: warning }
         annotations:
-          summary: A cluster node is down.
+          summary: "A node of cluster {{ $labels.cluster_name }} is down."
           description: "Node {{ $labels.peer_name }} of cluster {{ $labels.cluster_name }} is down or cut off, or corosync is not running on it."
           runbook_url: https://github.com/votequorum-exporter/votequorum-exporter/blob/main/docs/runbooks/CorosyncNodeLost.md
 
@@ -387,7 +388,7 @@ groups:
             last_over_time(ALERTS{alertname=~"CorosyncNodeLost|CorosyncQuorumLost", alertstate="firing"}[1h])
         labels: { severity: warning }
         annotations:
-          summary: A cluster node lost quorum and could not send an alert in time.
+          summary: "A node of cluster {{ $labels.cluster_name }} lost quorum and could not send an alert in time."
           description: "Node {{ $labels.node_name }} of cluster {{ $labels.cluster_name }} lost quorum in the last hour, and regained it before any Alertmanager accepted its alert."
           runbook_url: https://github.com/votequorum-exporter/votequorum-exporter/blob/main/docs/runbooks/CorosyncQuorumLostUnnoticed.md
 
@@ -406,7 +407,7 @@ groups:
         for: 10m
         labels: { severity: warning }
         annotations:
-          summary: A cluster's quorum device is not voting.
+          summary: "The quorum device of cluster {{ $labels.cluster_name }} is not voting."
           description: "The quorum device of cluster {{ $labels.cluster_name }} is not voting for {{ $value }} of its nodes."
           runbook_url: https://github.com/votequorum-exporter/votequorum-exporter/blob/main/docs/runbooks/CorosyncQdeviceNotVoting.md
 
@@ -426,7 +427,7 @@ groups:
         for: 10m
         labels: { severity: warning }
         annotations:
-          summary: A link to a cluster node is down.
+          summary: "A link to a node of cluster {{ $labels.cluster_name }} is down."
           description: "No other node can reach node {{ $labels.peer_name }} of cluster {{ $labels.cluster_name }} over link {{ $labels.link }}."
           runbook_url: https://github.com/votequorum-exporter/votequorum-exporter/blob/main/docs/runbooks/CorosyncLinkDown.md
 
@@ -441,7 +442,7 @@ groups:
         for: 10m
         labels: { severity: warning }
         annotations:
-          summary: A link is down between some nodes of a cluster.
+          summary: "A link is down between some nodes of cluster {{ $labels.cluster_name }}."
           description: "Node {{ $labels.node_name }} of cluster {{ $labels.cluster_name }} cannot reach another member over a link that works between other nodes."
           runbook_url: https://github.com/votequorum-exporter/votequorum-exporter/blob/main/docs/runbooks/CorosyncPathDown.md
 
@@ -451,7 +452,7 @@ groups:
         for: 10m
         labels: { severity: warning }
         annotations:
-          summary: A redundant ring of a cluster is faulty.
+          summary: "A redundant ring of cluster {{ $labels.cluster_name }} is faulty."
           description: "Corosync has marked ring {{ $labels.ring }} of cluster {{ $labels.cluster_name }} as faulty. The cluster now depends on its other ring."
           runbook_url: https://github.com/votequorum-exporter/votequorum-exporter/blob/main/docs/runbooks/CorosyncRingFaulty.md
 
@@ -473,7 +474,7 @@ groups:
         for: 2m
         labels: { severity: warning }
         annotations:
-          summary: A link to a cluster node is flapping.
+          summary: "A link to a node of cluster {{ $labels.cluster_name }} is flapping."
           description: "Link {{ $labels.link }} of node {{ $labels.peer_name }} of cluster {{ $labels.cluster_name }} went down at least 5 times in 15 minutes, as seen by {{ $value }} of its peers."
           runbook_url: https://github.com/votequorum-exporter/votequorum-exporter/blob/main/docs/runbooks/CorosyncLinkFlapping.md
 
@@ -499,7 +500,7 @@ groups:
         for: 10m
         labels: { severity: warning }
         annotations:
-          summary: The nodes of a cluster are running with different configurations.
+          summary: "The nodes of cluster {{ $labels.cluster_name }} are running with different configurations."
           description: "The nodes of cluster {{ $labels.cluster_name }} differ in config_version, node list or expected votes, so they may disagree about quorum. Or two clusters share the name, so that one can hide a fault of the other."
           runbook_url: https://github.com/votequorum-exporter/votequorum-exporter/blob/main/docs/runbooks/CorosyncConfigMismatch.md
 
@@ -508,7 +509,7 @@ groups:
         for: 10m
         labels: { severity: warning }
         annotations:
-          summary: A cluster node rejected its new configuration.
+          summary: "A node of cluster {{ $labels.cluster_name }} rejected its new configuration."
           description: "Node {{ $labels.node_name }} of cluster {{ $labels.cluster_name }} is still running with its old configuration, and corosync may fail to start with the new one."
           runbook_url: https://github.com/votequorum-exporter/votequorum-exporter/blob/main/docs/runbooks/CorosyncReloadFailed.md
 
@@ -521,7 +522,7 @@ groups:
           )
         labels: { severity: warning }
         annotations:
-          summary: Corosync is repeatedly starved of CPU time.
+          summary: "Corosync is repeatedly starved of CPU time on a node of cluster {{ $labels.cluster_name }}."
           description: |-
             Corosync on node {{ $labels.node_name }} of cluster {{ $labels.cluster_name }} got no CPU time for most of a token timeout, several times in the last hour.
             {{- with query (printf "round(100 * max_over_time(cluster:corosync_totem_token_gap:max_ratio{cluster_name=%q}[1h])) > 0" $labels.cluster_name) }} The cluster's longest stall took {{ . | first | value }}% of the timeout.{{ end }}
@@ -582,7 +583,7 @@ groups:
           )
         labels: { severity: warning }
         annotations:
-          summary: A link to a cluster node is losing packets or is slow.
+          summary: "A link to a node of cluster {{ $labels.cluster_name }} is losing packets or is slow."
           description: |-
             {{ $link := printf "{cluster_name=%q,peer_name=%q,link=%q}" $labels.cluster_name $labels.peer_name $labels.link -}}
             Link {{ $labels.link }} of node {{ $labels.peer_name }} of cluster {{ $labels.cluster_name }} has been degraded for 10 minutes or more.
@@ -618,7 +619,7 @@ groups:
           )
         labels: { severity: warning }
         annotations:
-          summary: A cluster is constantly retransmitting messages.
+          summary: "Cluster {{ $labels.cluster_name }} is constantly retransmitting messages."
           description: "Cluster {{ $labels.cluster_name }} has been retransmitting up to {{ humanizePercentage $value }} of its messages for 10 minutes or more. Packets between its nodes are being lost."
           runbook_url: https://github.com/votequorum-exporter/votequorum-exporter/blob/main/docs/runbooks/CorosyncRetransmitting.md
 
@@ -656,7 +657,7 @@ groups:
         for: 10m
         labels: { severity: warning }
         annotations:
-          summary: A cluster stalled and came close to losing a node.
+          summary: "Cluster {{ $labels.cluster_name }} stalled and came close to losing a node."
           description: |-
             {{ if ge $value 100.0 -}}
             Cluster {{ $labels.cluster_name }} lost its token in the last hour, and re-formed with the same members.
@@ -678,7 +679,7 @@ groups:
         for: 10m
         labels: { severity: warning }
         annotations:
-          summary: A cluster's quorum was forced by hand.
+          summary: "The quorum of cluster {{ $labels.cluster_name }} was forced by hand."
           description: "The votes or expected votes of cluster {{ $labels.cluster_name }} were changed by hand, so a minority can have quorum. If the missing nodes run without a connection to the others, both sides can run the services. Run 'votequorum-exporter status --cluster' on a node to see the current state."
           runbook_url: https://github.com/votequorum-exporter/votequorum-exporter/blob/main/docs/runbooks/CorosyncQuorumForced.md
 
@@ -700,7 +701,7 @@ groups:
         for: 10m
         labels: { severity: warning }
         annotations:
-          summary: A cluster expects more votes than its nodes have.
+          summary: "Cluster {{ $labels.cluster_name }} expects more votes than its nodes have."
           description: "Cluster {{ $labels.cluster_name }} expects votes that belong to none of its known nodes, so it can lose quorum sooner than it should, possibly with the next reboot."
           runbook_url: https://github.com/votequorum-exporter/votequorum-exporter/blob/main/docs/runbooks/CorosyncExpectedVotesTooHigh.md
 
@@ -712,7 +713,7 @@ groups:
         for: 10m
         labels: { severity: warning }
         annotations:
-          summary: A cluster's configuration allows a split brain.
+          summary: "The configuration of cluster {{ $labels.cluster_name }} allows a split brain."
           description: |-
             In corosync.conf of cluster {{ $labels.cluster_name }},
             {{- if eq $labels.code "two-node-misused" }} two_node is set for more than two nodes.
@@ -732,7 +733,7 @@ groups:
         for: 20m
         labels: { severity: warning }
         annotations:
-          summary: A cluster is scraped too rarely for its alerts to work.
+          summary: "Cluster {{ $labels.cluster_name }} is scraped too rarely for its alerts to work."
           description: "The nodes of cluster {{ $labels.cluster_name }} are scraped less than once a minute, so the rules can page falsely or miss a quorum loss. Set scrape_interval to 60s or less."
           runbook_url: https://github.com/votequorum-exporter/votequorum-exporter/blob/main/docs/runbooks/VotequorumScrapesTooRare.md
 
@@ -747,7 +748,7 @@ groups:
         for: 10m
         labels: { severity: warning }
         annotations:
-          summary: A cluster node is not monitored.
+          summary: "A node of cluster {{ $labels.cluster_name }} is not monitored."
           description: "Node {{ $labels.node_name }} of cluster {{ $labels.cluster_name }} is running, but there is no data from its exporter. A quorum loss there may go unnoticed."
           runbook_url: https://github.com/votequorum-exporter/votequorum-exporter/blob/main/docs/runbooks/VotequorumExporterDown.md
 
@@ -773,7 +774,7 @@ groups:
         for: 10m
         labels: { severity: warning }
         annotations:
-          summary: A cluster node cannot reach an Alertmanager.
+          summary: "A node of cluster {{ $labels.cluster_name }} cannot reach an Alertmanager."
           description: "Node {{ $labels.node_name }} of cluster {{ $labels.cluster_name }} cannot send alerts to {{ $labels.alertmanager }}. A quorum loss may not page anyone."
           runbook_url: https://github.com/votequorum-exporter/votequorum-exporter/blob/main/docs/runbooks/VotequorumAlertsNotDelivered.md
 
@@ -784,7 +785,7 @@ groups:
         for: 10m
         labels: { severity: warning }
         annotations:
-          summary: A cluster node cannot reach a webhook or heartbeat URL.
+          summary: "A node of cluster {{ $labels.cluster_name }} cannot reach a webhook or heartbeat URL."
           description: "The last request from node {{ $labels.node_name }} of cluster {{ $labels.cluster_name }} to the {{ $labels.kind }} URL at {{ $labels.receiver }} failed."
           runbook_url: https://github.com/votequorum-exporter/votequorum-exporter/blob/main/docs/runbooks/VotequorumWebhookFailing.md
 
@@ -793,7 +794,7 @@ groups:
         for: 10m
         labels: { severity: warning }
         annotations:
-          summary: An exporter cannot write its journal.
+          summary: "An exporter in cluster {{ $labels.cluster_name }} cannot write its journal."
           description: "The exporter on node {{ $labels.node_name }} of cluster {{ $labels.cluster_name }} cannot write its journal. Counters and firing alerts would not survive a restart."
           runbook_url: https://github.com/votequorum-exporter/votequorum-exporter/blob/main/docs/runbooks/VotequorumJournalFailing.md
 
@@ -806,7 +807,7 @@ groups:
         for: 10m
         labels: { severity: warning }
         annotations:
-          summary: An exporter cannot load its configuration.
+          summary: "An exporter in cluster {{ $labels.cluster_name }} cannot load its configuration."
           description: "A configuration file of the exporter on node {{ $labels.node_name }} of cluster {{ $labels.cluster_name }} is invalid or unreadable. The exporter runs on an older one, or lacks receivers."
           runbook_url: https://github.com/votequorum-exporter/votequorum-exporter/blob/main/docs/runbooks/VotequorumConfigInvalid.md
 
@@ -816,7 +817,7 @@ groups:
         for: 10m
         labels: { severity: warning }
         annotations:
-          summary: An exporter's alerting keeps failing.
+          summary: "The alerting of an exporter in cluster {{ $labels.cluster_name }} keeps failing."
           description: "Alerting in the exporter on node {{ $labels.node_name }} of cluster {{ $labels.cluster_name }} keeps failing with an internal error. The node may not report a quorum loss itself."
           runbook_url: https://github.com/votequorum-exporter/votequorum-exporter/blob/main/docs/runbooks/VotequorumAlertingFailing.md
 
@@ -826,7 +827,7 @@ groups:
         for: 10m
         labels: { severity: warning }
         annotations:
-          summary: An exporter cannot listen on one of its addresses.
+          summary: "An exporter in cluster {{ $labels.cluster_name }} cannot listen on one of its addresses."
           description: "The exporter on node {{ $labels.node_name }} of cluster {{ $labels.cluster_name }} is configured to listen on an address that the host does not have."
           runbook_url: https://github.com/votequorum-exporter/votequorum-exporter/blob/main/docs/runbooks/VotequorumListenAddressMissing.md
 
@@ -847,7 +848,7 @@ groups:
         for: 10m
         labels: { severity: warning }
         annotations:
-          summary: A certificate of an exporter needs to be renewed.
+          summary: "A certificate of an exporter in cluster {{ $labels.cluster_name }} needs to be renewed."
           description: "The {{ $labels.certificate }} on node {{ $labels.node_name }} of cluster {{ $labels.cluster_name }} expires within two weeks, or has expired."
           runbook_url: https://github.com/votequorum-exporter/votequorum-exporter/blob/main/docs/runbooks/VotequorumCertificateExpiring.md
 

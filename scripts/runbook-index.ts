@@ -97,6 +97,12 @@ function alertsIn(path: string): readonly IndexedAlert[] {
     .map(({ alert, labels, annotations }) => ({
       name: alert,
       severity: labels.severity,
-      summary: annotations.summary,
+      summary: aboutAnyCluster(annotations.summary),
     }));
+}
+
+function aboutAnyCluster(summary: string): string {
+  return summary
+    .replace("Cluster {{ $labels.cluster_name }}", "A cluster")
+    .replace("cluster {{ $labels.cluster_name }}", "a cluster");
 }

@@ -121,7 +121,7 @@ tests:
               instance: d1
               cluster_name: cut
             exp_annotations:
-              summary: A cluster is no longer connected to its quorum device.
+              summary: Cluster cut is no longer connected to its quorum device.
               description: "No node of cluster cut is connected to the quorum device at d1."
               runbook_url: CorosyncQnetdClusterDisconnected.md
       - { eval_time: 20m, alertname: CorosyncQnetdDown, exp_alerts: [] }
@@ -131,12 +131,12 @@ tests:
         exp_alerts:
           - exp_labels: { severity: warning, cluster_name: half }
             exp_annotations:
-              summary: A cluster's quorum device is not voting.
+              summary: The quorum device of cluster half is not voting.
               description: "The quorum device of cluster half is not voting for 1 of its nodes."
               runbook_url: CorosyncQdeviceNotVoting.md
           - exp_labels: { severity: warning, cluster_name: moved }
             exp_annotations:
-              summary: A cluster's quorum device is not voting.
+              summary: The quorum device of cluster moved is not voting.
               description: "The quorum device of cluster moved is not voting for 1 of its nodes."
               runbook_url: CorosyncQdeviceNotVoting.md
 

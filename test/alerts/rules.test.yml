@@ -34,14 +34,14 @@ tests:
               severity: critical
               cluster_name: "off"
             exp_annotations:
-              summary: A whole cluster is down, or Prometheus cannot reach it.
+              summary: Cluster off is down, or Prometheus cannot reach it.
               description: "No node of cluster off reports quorum. Either the cluster has lost power, its network or its quorum, or only its connection to Prometheus is down. Run 'votequorum-exporter status --cluster' on a node to see the current state."
               runbook_url: CorosyncClusterDown.md
           - exp_labels:
               severity: critical
               cluster_name: cut
             exp_annotations:
-              summary: A whole cluster is down, or Prometheus cannot reach it.
+              summary: Cluster cut is down, or Prometheus cannot reach it.
               description: "No reachable node of cluster cut reports quorum. Any node that Prometheus cannot reach may still have it. Check corosync and the network between the nodes. Run 'votequorum-exporter status --cluster' on a node to see the current state."
               runbook_url: CorosyncClusterDown.md
       - { <<: *clusterDown, eval_time: 20m }
@@ -84,7 +84,7 @@ tests:
               cluster_name: c
               node_name: alone
             exp_annotations:
-              summary: A cluster node has no quorum.
+              summary: A node of cluster c has no quorum.
               description: "Node alone of cluster c has no quorum: its services are blocked, and it may be fenced. Run 'votequorum-exporter status --cluster' on a node to see the current state."
               runbook_url: CorosyncQuorumLost.md
 
@@ -118,7 +118,7 @@ tests:
               severity: critical
               cluster_name: five
             exp_annotations:
-              summary: A cluster is one failure away from losing quorum.
+              summary: Cluster five is one failure away from losing quorum.
               description: "Cluster five has quorum, but 2 of its voters (nodes or the quorum device) are missing. One more failure stops the cluster. Run 'votequorum-exporter status --cluster' on a node to see the current state."
               runbook_url: CorosyncQuorumAtRisk.md
 
@@ -176,7 +176,7 @@ tests:
               severity: critical
               cluster_name: split
             exp_annotations:
-              summary: Two partitions of one cluster have quorum.
+              summary: Two partitions of cluster split have quorum.
               description: "Do not reconnect the partitions yet. Two partitions of cluster split have quorum at the same time. Both may be running the same services and writing to the same data. With two_node, fencing may have settled it since. First run 'votequorum-exporter status --cluster' on each side to see whether both still have quorum."
               runbook_url: CorosyncSplitBrain.md
 
@@ -198,7 +198,7 @@ tests:
               cluster_name: c
               node_name: n1
             exp_annotations:
-              summary: Cluster membership is stuck.
+              summary: The membership of cluster c is stuck.
               description: "Membership has been stuck for 45s on node n1 of cluster c. Everything that depends on the cluster is blocked, even if corosync reports quorum, and nodes may be reset. Run 'votequorum-exporter status --cluster' on a node to see the current state."
               runbook_url: CorosyncMembershipStuck.md
 
@@ -226,7 +226,7 @@ tests:
               node_name: n2
               peer_name: n2
             exp_annotations:
-              summary: A cluster node is down.
+              summary: A node of cluster c is down.
               description: "Node n2 of cluster c is down or cut off, or corosync is not running on it."
               runbook_url: CorosyncNodeLost.md
 
@@ -254,7 +254,7 @@ tests:
               cluster_name: c
               node_name: n1
             exp_annotations:
-              summary: A cluster node lost quorum and could not send an alert in time.
+              summary: A node of cluster c lost quorum and could not send an alert in time.
               description: "Node n1 of cluster c lost quorum in the last hour, and regained it before any Alertmanager accepted its alert."
               runbook_url: CorosyncQuorumLostUnnoticed.md
       - { <<: *unnoticed, eval_time: 20m }
@@ -290,7 +290,7 @@ tests:
               severity: warning
               cluster_name: c
             exp_annotations:
-              summary: A cluster's quorum device is not voting.
+              summary: The quorum device of cluster c is not voting.
               description: "The quorum device of cluster c is not voting for 2 of its nodes."
               runbook_url: CorosyncQdeviceNotVoting.md
 
@@ -344,7 +344,7 @@ tests:
               peer_name: n2
               link: "1"
             exp_annotations:
-              summary: A link to a cluster node is down.
+              summary: A link to a node of cluster c is down.
               description: "No other node can reach node n2 of cluster c over link 1."
               runbook_url: CorosyncLinkDown.md
 
@@ -375,7 +375,7 @@ tests:
               peer_name: n2
               link: "0"
             exp_annotations:
-              summary: A link to a cluster node is flapping.
+              summary: A link to a node of cluster c is flapping.
               description: "Link 0 of node n2 of cluster c went down at least 5 times in 15 minutes, as seen by 2 of its peers."
               runbook_url: CorosyncLinkFlapping.md
 
@@ -399,7 +399,7 @@ tests:
               severity: warning
               cluster_name: c
             exp_annotations:
-              summary: The nodes of a cluster are running with different configurations.
+              summary: The nodes of cluster c are running with different configurations.
               description: "The nodes of cluster c differ in config_version, node list or expected votes, so they may disagree about quorum. Or two clusters share the name, so that one can hide a fault of the other."
               runbook_url: CorosyncConfigMismatch.md
 
@@ -420,7 +420,7 @@ tests:
               cluster_name: c
               node_name: n1
             exp_annotations:
-              summary: A cluster node rejected its new configuration.
+              summary: A node of cluster c rejected its new configuration.
               description: "Node n1 of cluster c is still running with its old configuration, and corosync may fail to start with the new one."
               runbook_url: CorosyncReloadFailed.md
 
@@ -441,7 +441,7 @@ tests:
               cluster_name: c
               node_name: n1
             exp_annotations:
-              summary: Corosync is repeatedly starved of CPU time.
+              summary: Corosync is repeatedly starved of CPU time on a node of cluster c.
               description: "Corosync on node n1 of cluster c got no CPU time for most of a token timeout, several times in the last hour."
               runbook_url: CorosyncNotScheduled.md
 
@@ -471,7 +471,7 @@ tests:
               node_name: refused
               peer_name: refused
             exp_annotations:
-              summary: A cluster node is not monitored.
+              summary: A node of cluster c is not monitored.
               description: "Node refused of cluster c is running, but there is no data from its exporter. A quorum loss there may go unnoticed."
               runbook_url: VotequorumExporterDown.md
           - exp_labels:
@@ -480,7 +480,7 @@ tests:
               node_name: without
               peer_name: without
             exp_annotations:
-              summary: A cluster node is not monitored.
+              summary: A node of cluster c is not monitored.
               description: "Node without of cluster c is running, but there is no data from its exporter. A quorum loss there may go unnoticed."
               runbook_url: VotequorumExporterDown.md
 
@@ -563,7 +563,7 @@ tests:
               node_name: n1
               alertmanager: "http://am1:9093"
             exp_annotations:
-              summary: A cluster node cannot reach an Alertmanager.
+              summary: A node of cluster c cannot reach an Alertmanager.
               description: "Node n1 of cluster c cannot send alerts to http://am1:9093. A quorum loss may not page anyone."
               runbook_url: VotequorumAlertsNotDelivered.md
 
@@ -584,7 +584,7 @@ tests:
               cluster_name: c
               node_name: n1
             exp_annotations:
-              summary: An exporter cannot write its journal.
+              summary: An exporter in cluster c cannot write its journal.
               description: "The exporter on node n1 of cluster c cannot write its journal. Counters and firing alerts would not survive a restart."
               runbook_url: VotequorumJournalFailing.md
 
@@ -611,7 +611,7 @@ tests:
               peer_name: n2
               link: "0"
             exp_annotations:
-              summary: A link to a cluster node is losing packets or is slow.
+              summary: A link to a node of cluster c is losing packets or is slow.
               description: "Link 0 of node n2 of cluster c has been degraded for 10 minutes or more. It lost up to 10% of its pings."
               runbook_url: CorosyncLinkDegraded.md
           - exp_labels:
@@ -621,7 +621,7 @@ tests:
               peer_name: n2
               link: "1"
             exp_annotations:
-              summary: A link to a cluster node is losing packets or is slow.
+              summary: A link to a node of cluster c is losing packets or is slow.
               description: "Link 1 of node n2 of cluster c has been degraded for 10 minutes or more. Its round-trip time rose to 20 ms."
               runbook_url: CorosyncLinkDegraded.md
 
@@ -643,7 +643,7 @@ tests:
               severity: warning
               cluster_name: c
             exp_annotations:
-              summary: A cluster is constantly retransmitting messages.
+              summary: Cluster c is constantly retransmitting messages.
               description: "Cluster c has been retransmitting up to 10% of its messages for 10 minutes or more. Packets between its nodes are being lost."
               runbook_url: CorosyncRetransmitting.md
 
@@ -671,14 +671,14 @@ tests:
               severity: warning
               cluster_name: late
             exp_annotations:
-              summary: A cluster stalled and came close to losing a node.
+              summary: Cluster late stalled and came close to losing a node.
               description: "The token of cluster late was late several times in the last hour. The longest stall took 75% of the token timeout. A longer one can get a node fenced."
               runbook_url: CorosyncTokenLate.md
           - exp_labels:
               severity: warning
               cluster_name: lost
             exp_annotations:
-              summary: A cluster stalled and came close to losing a node.
+              summary: Cluster lost stalled and came close to losing a node.
               description: "Cluster lost lost its token in the last hour, and re-formed with the same members. The longest stall took 125% of the token timeout. A longer one can get a node fenced."
               runbook_url: CorosyncTokenLate.md
 
@@ -701,7 +701,7 @@ tests:
               cluster_name: c
               ring: "1"
             exp_annotations:
-              summary: A redundant ring of a cluster is faulty.
+              summary: A redundant ring of cluster c is faulty.
               description: "Corosync has marked ring 1 of cluster c as faulty. The cluster now depends on its other ring."
               runbook_url: CorosyncRingFaulty.md
 
@@ -726,7 +726,7 @@ tests:
               kind: webhook
               receiver: "https://ntfy"
             exp_annotations:
-              summary: A cluster node cannot reach a webhook or heartbeat URL.
+              summary: A node of cluster c cannot reach a webhook or heartbeat URL.
               description: "The last request from node n1 of cluster c to the webhook URL at https://ntfy failed."
               runbook_url: VotequorumWebhookFailing.md
 
@@ -746,7 +746,7 @@ tests:
               severity: warning
               cluster_name: rare
             exp_annotations:
-              summary: A cluster is scraped too rarely for its alerts to work.
+              summary: Cluster rare is scraped too rarely for its alerts to work.
               description: "The nodes of cluster rare are scraped less than once a minute, so the rules can page falsely or miss a quorum loss. Set scrape_interval to 60s or less."
               runbook_url: VotequorumScrapesTooRare.md
 
@@ -771,7 +771,7 @@ tests:
               cluster_name: c
               node_name: n1
             exp_annotations:
-              summary: An exporter cannot load its configuration.
+              summary: An exporter in cluster c cannot load its configuration.
               description: "A configuration file of the exporter on node n1 of cluster c is invalid or unreadable. The exporter runs on an older one, or lacks receivers."
               runbook_url: VotequorumConfigInvalid.md
           - exp_labels:
@@ -779,7 +779,7 @@ tests:
               cluster_name: c
               node_name: n2
             exp_annotations:
-              summary: An exporter cannot load its configuration.
+              summary: An exporter in cluster c cannot load its configuration.
               description: "A configuration file of the exporter on node n2 of cluster c is invalid or unreadable. The exporter runs on an older one, or lacks receivers."
               runbook_url: VotequorumConfigInvalid.md
 
@@ -813,7 +813,7 @@ tests:
               node_name: n1
               certificate: server certificate
             exp_annotations:
-              summary: A certificate of an exporter needs to be renewed.
+              summary: A certificate of an exporter in cluster c needs to be renewed.
               description: "The server certificate on node n1 of cluster c expires within two weeks, or has expired."
               runbook_url: VotequorumCertificateExpiring.md
           - exp_labels:
@@ -822,7 +822,7 @@ tests:
               node_name: n3
               certificate: server certificate
             exp_annotations:
-              summary: A certificate of an exporter needs to be renewed.
+              summary: A certificate of an exporter in cluster c needs to be renewed.
               description: "The server certificate on node n3 of cluster c expires within two weeks, or has expired."
               runbook_url: VotequorumCertificateExpiring.md
 
@@ -842,7 +842,7 @@ tests:
         exp_alerts:
           - exp_labels: { severity: warning, cluster_name: c }
             exp_annotations:
-              summary: A cluster's quorum was forced by hand.
+              summary: The quorum of cluster c was forced by hand.
               description: "The votes or expected votes of cluster c were changed by hand, so a minority can have quorum. If the missing nodes run without a connection to the others, both sides can run the services. Run 'votequorum-exporter status --cluster' on a node to see the current state."
               runbook_url: CorosyncQuorumForced.md
 
@@ -862,7 +862,7 @@ tests:
         exp_alerts:
           - exp_labels: { severity: warning, cluster_name: c }
             exp_annotations:
-              summary: A cluster expects more votes than its nodes have.
+              summary: Cluster c expects more votes than its nodes have.
               description: "Cluster c expects votes that belong to none of its known nodes, so it can lose quorum sooner than it should, possibly with the next reboot."
               runbook_url: CorosyncExpectedVotesTooHigh.md
 
@@ -882,12 +882,12 @@ tests:
         exp_alerts:
           - exp_labels: { severity: warning, cluster_name: low, code: expected-votes-overridden }
             exp_annotations:
-              summary: A cluster's configuration allows a split brain.
+              summary: The configuration of cluster low allows a split brain.
               description: "In corosync.conf of cluster low, expected_votes is too low for the node list. Two partitions can have quorum at the same time."
               runbook_url: CorosyncSplitBrainPossible.md
           - exp_labels: { severity: warning, cluster_name: grown, code: two-node-misused }
             exp_annotations:
-              summary: A cluster's configuration allows a split brain.
+              summary: The configuration of cluster grown allows a split brain.
               description: "In corosync.conf of cluster grown, two_node is set for more than two nodes. Two partitions can have quorum at the same time."
               runbook_url: CorosyncSplitBrainPossible.md
 
@@ -905,7 +905,7 @@ tests:
         exp_alerts:
           - exp_labels: { severity: warning, cluster_name: c, node_name: n1 }
             exp_annotations:
-              summary: A link is down between some nodes of a cluster.
+              summary: A link is down between some nodes of cluster c.
               description: "Node n1 of cluster c cannot reach another member over a link that works between other nodes."
               runbook_url: CorosyncPathDown.md
 
@@ -923,7 +923,7 @@ tests:
         exp_alerts:
           - exp_labels: { severity: warning, cluster_name: c, node_name: n1 }
             exp_annotations:
-              summary: An exporter's alerting keeps failing.
+              summary: The alerting of an exporter in cluster c keeps failing.
               description: "Alerting in the exporter on node n1 of cluster c keeps failing with an internal error. The node may not report a quorum loss itself."
               runbook_url: VotequorumAlertingFailing.md
 
@@ -941,7 +941,7 @@ tests:
         exp_alerts:
           - exp_labels: { severity: warning, cluster_name: c, node_name: n1 }
             exp_annotations:
-              summary: An exporter cannot listen on one of its addresses.
+              summary: An exporter in cluster c cannot listen on one of its addresses.
               description: "The exporter on node n1 of cluster c is configured to listen on an address that the host does not have."
               runbook_url: VotequorumListenAddressMissing.md
 

@@ -34,8 +34,11 @@ export interface AlertFacts {
 
 interface AlertTemplate {
   readonly severity: Severity;
-  /** The summary names no node, so that it appears in the common annotations when Alertmanager groups alerts. */
-  readonly summary: string;
+  /**
+   * Many templates show only the annotations that all alerts of a group have in common. So the summary names the cluster
+   * but no node, and has the words of Prometheus' rule of the same name.
+   */
+  readonly summarize: (cluster: string) => string;
   readonly describe: (alert: Alert, names: DescriptionNames, facts: AlertFacts) => string;
 }
 
@@ -49,28 +52,32 @@ interface DescriptionNames {
 const alertTemplates: Readonly<Record<AlertName, AlertTemplate>> = {
   CorosyncQuorumLost: {
     severity: "critical",
-    summary: "A cluster node has lost quorum.",
+    summarize: (cluster) => `A node of cluster ${cluster} has no quorum.`,
     describe: describeQuorumLoss,
   },
   CorosyncMembershipStuck: {
     severity: "critical",
-    summary: "Cluster membership is stuck.",
+    summarize: (cluster) => `The membership of cluster ${cluster} is stuck.`,
     describe: describeStuckMembership,
   },
   CorosyncNodeReset: {
     severity: "warning",
-    summary: "A cluster node was reset.",
+    summarize: (cluster) => `A node of cluster ${cluster} was reset.`,
     describe: ({ details = "was reset." }, { self }) => `${self} ${details}`,
   },
   CorosyncPeerVanished: {
     severity: "warning",
-    summary: "A node left the cluster without a clean stop.",
+    summarize: (cluster) => `A node left cluster ${cluster} without a clean stop.`,
     describe: describeVanishedPeers,
   },
-  CorosyncNodeLost: { severity: "warning", summary: "A cluster node is down.", describe: describeAbsentPeers },
+  CorosyncNodeLost: {
+    severity: "warning",
+    summarize: (cluster) => `A node of cluster ${cluster} is down.`,
+    describe: describeAbsentPeers,
+  },
   CorosyncQdeviceNotVoting: {
     severity: "warning",
-    summary: "The quorum device is not voting.",
+    summarize: (cluster) => `The quorum device of cluster ${cluster} is not voting.`,
     describe: describeQdevice,
   },
 };
@@ -115,7 +122,7 @@ export function alertText(alert: Alert, facts: AlertFacts): Alert["text"] {
     ),
   };
   const annotations = {
-    summary: alertTemplates[name].summary,
+    summary: alertSummary(name, labels),
     description: alertTemplates[name].describe(alert, names, facts),
     runbook_url: `${RUNBOOKS_URL}/${name}.md`,
     ...(facts.exporterUrl && { local_runbook_url: `${facts.exporterUrl}runbooks/${name}` }),
@@ -126,7 +133,7 @@ export function alertText(alert: Alert, facts: AlertFacts): Alert["text"] {
 /** The text of an alert that was over, but could not be reported as resolved before the node failed again. */
 export function heldOpenAlertText(name: AlertName, labels: Labels): NonNullable<Alert["text"]> {
   const description = `${ownNodePhrase(labels)} had recovered from this, but is not known to work now. The alert resolves once it does.`;
-  const annotations = { summary: alertTemplates[name].summary, description, runbook_url: `${RUNBOOKS_URL}/${name}.md` };
+  const annotations = { summary: alertSummary(name, labels), description, runbook_url: `${RUNBOOKS_URL}/${name}.md` };
   return { labels, annotations };
 }
 
@@ -135,7 +142,7 @@ export function testAlertText(labels: Labels, severity: Severity): NonNullable<A
   return {
     labels: { ...labels, alertname: "CorosyncTestAlert", severity },
     annotations: {
-      summary: "This is a test.",
+      summary: `This is a test from cluster ${labels["cluster_name"]}.`,
       description: `${ownNodePhrase(labels)} can send alerts here. No action is needed.`,
     },
   };
@@ -156,6 +163,10 @@ function alertLabels({ name, peers }: Alert, { state, externalLabels }: AlertFac
     severity: alertTemplates[name].severity,
     ...(peers.length > 0 && { peer_name: peerNames }),
   };
+}
+
+function alertSummary(name: AlertName, labels: Labels): string {
+  return alertTemplates[name].summarize(labels["cluster_name"] ?? "");
 }
 
 function ownNodePhrase(labels: Labels): string {
