@@ -4,8 +4,11 @@ import type { Environment } from "../../config/flags/command-line.ts";
 import type { CommandDeps } from "../../runtime/command.ts";
 import { wrapMarkdown } from "./wrap-markdown.ts";
 
-/** -X leaves the steps on the screen when the reader quits to type one of them. */
-const DEFAULT_PAGER = "if command -v less >/dev/null; then exec less -X; else exec more 2>/dev/null; fi";
+/**
+ * -X leaves the steps on the screen when the reader quits to type one of them. `more` reads its keys from standard error,
+ * so that must not be redirected.
+ */
+const DEFAULT_PAGER = "command -v less >/dev/null && exec less -X; command -v more >/dev/null && exec more";
 
 /** Under sudo, the pager runs as root, and should offer no shell. */
 const WITHOUT_SHELL = { LESSSECURE: "1", MORESECURE: "1" };

@@ -1,12 +1,13 @@
 // A runbook in a terminal of 80 by 24.
 import assert from "node:assert/strict";
-import { readFileSync } from "node:fs";
+import { chmodSync, readFileSync } from "node:fs";
 import { test } from "node:test";
 import type { ManualPage } from "../../../src/commands/help/manual.ts";
 import { showMarkdown } from "../../../src/commands/help/pager.ts";
 import { wrapMarkdown } from "../../../src/commands/help/wrap-markdown.ts";
 import type { Environment } from "../../../src/config/flags/command-line.ts";
 import type { Terminal } from "../../../src/runtime/command.ts";
+import { folderOf } from "../../helpers/folder.ts";
 
 const SCREEN: Terminal = { columns: 80, rows: 24, hasKeyboard: true };
 const pages = JSON.parse(readFileSync("dist/manual.json", "utf8")) as readonly ManualPage[];
@@ -56,4 +57,13 @@ test("without a pager that works, or without a keyboard, the text is still print
     assert.deepEqual(await printed(LONG, SCREEN, env), wrapped);
   }
   assert.deepEqual(await printed(LONG, { ...SCREEN, hasKeyboard: false }, { PAGER }), wrapped);
+});
+
+test("less or more gets the text, and keeps standard error, from which more reads its keys", async (t) => {
+  const script = `#!/bin/sh\n[ /proc/self/fd/2 -ef /proc/${process.pid}/fd/2 ] && /bin/${PAGER}\n`;
+  for (const name of ["less", "more"]) {
+    const folder = folderOf(t, { [name]: script });
+    chmodSync(`${folder}/${name}`, 0o755);
+    assert.deepEqual(await printed(LONG, SCREEN, { PATH: folder }), [], name);
+  }
 });
