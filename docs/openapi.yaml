@@ -383,6 +383,11 @@ components:
                   - type: number
                   - type: "null"
                 description: Positive if its clock is ahead; null below one minute
+              answerAgeSeconds:
+                anyOf:
+                  - type: number
+                  - type: "null"
+                description: The time since it last accepted a request; null before the first
             required:
               - url
               - pending

@@ -121,8 +121,17 @@ export function runbookFor(
   const firstFound = (links: readonly CodeWithLink[]) => links.find(([code]) => found.has(code))?.[1];
   const worst = firstFound(rankedLinks);
   if (worst !== undefined && linksBeforeCauses.includes(worst)) return worst;
+  // All kinds of receivers share one finding, but Alertmanager has a runbook of its own.
+  const link =
+    worst === "VotequorumWebhookFailing.md" && statuses.some(hasFailingAlertmanager)
+      ? "VotequorumAlertsNotDelivered.md"
+      : worst;
   const leadsToStart = worst?.startsWith("CorosyncNodeLost.md") === true;
-  return firstFound(Object.entries({ ...linksByCause, ...(leadsToStart && linksBeforeStart) })) ?? worst;
+  return firstFound(Object.entries({ ...linksByCause, ...(leadsToStart && linksBeforeStart) })) ?? link;
+}
+
+function hasFailingAlertmanager({ alertmanagers }: StatusDocument): boolean {
+  return alertmanagers.some(({ error }) => error !== null);
 }
 
 function codesOf({ quorum, downReason = "error", findings }: StatusDocument): readonly string[] {

@@ -142,6 +142,9 @@ const alertmanagerSchema = v.looseObject({
   url: v.string(),
   ...deliveryFields,
   clockSkewSeconds: described("Positive if its clock is ahead; null below one minute", v.nullable(v.number())),
+  answerAgeSeconds: v.exactOptional(
+    described("The time since it last accepted a request; null before the first", v.nullable(v.number())),
+  ),
 });
 
 const receiverSchema = v.looseObject({

@@ -4,6 +4,15 @@ import { execFile, type ExecFileException } from "node:child_process";
 const MAX_OUTPUT_BYTES = 8 * 1024 * 1024;
 
 /**
+ * The deadline kills this shell in place of the program; the last command keeps the shell from replacing itself with it.
+ * The program inherits the ignored signals, so it also survives Ctrl-C and the closing of its output.
+ */
+const SHIELD_SCRIPT = 'trap "" HUP INT PIPE; "$0" "$@"; exit $?';
+/** A shell reports these failures of a program as exit codes. */
+const SHELL_CANNOT_EXECUTE = 126;
+const SHELL_NOT_FOUND = 127;
+
+/**
  * "failed" means an exit code that reports failure, and "aborted" that the program could not be started or was ended by a
  * signal.
  */
@@ -16,8 +25,13 @@ interface ToolResult {
   readonly failure: ToolFailure | undefined;
 }
 
+export interface ToolOptions {
+  /** For a program that cleans up only if it ends by itself. The wait ends at the deadline, but the program goes on. */
+  readonly mustFinish?: boolean;
+}
+
 /** Runs a program, and never rejects. */
-export type RunTool = (name: string, args: readonly string[]) => Promise<ToolResult>;
+export type RunTool = (name: string, args: readonly string[], options?: ToolOptions) => Promise<ToolResult>;
 
 /** Creates a function that runs programs. All its calls share one deadline, `timeoutMs` from now. */
 export function createToolRunner(env: NodeJS.ProcessEnv, timeoutMs: number): RunTool {
@@ -28,16 +42,24 @@ export function createToolRunner(env: NodeJS.ProcessEnv, timeoutMs: number): Run
     killSignal: "SIGKILL",
   } as const;
   const deadlineMs = performance.now() + timeoutMs;
-  return (name, args) =>
+  return (name, args, { mustFinish = false } = {}) =>
     new Promise((resolve) => {
       const remainingMs = Math.max(0, Math.ceil(deadlineMs - performance.now()));
       const signal = AbortSignal.timeout(remainingMs);
-      const child = execFile(name, args, { ...options, signal }, (error, stdout, stderr) => {
+      const [file, words] = mustFinish ? ["/bin/sh", ["-c", SHIELD_SCRIPT, name, ...args]] : [name, args];
+      const classify = mustFinish ? classifyShellError : classifyExecError;
+      const child = execFile(file, words, { ...options, signal }, (error, stdout, stderr) => {
         // A process that waits for a broken disk cannot be killed, and must not keep this one alive.
         child.unref();
-        resolve({ stdout, stderr, failure: error === null ? undefined : classifyExecError(error) });
+        resolve({ stdout, stderr, failure: error === null ? undefined : classify(error) });
       });
     });
+}
+
+function classifyShellError(error: ExecFileException): ToolFailure {
+  if (error.code === SHELL_NOT_FOUND) return "not-installed";
+  // The codes above these two stand for signals.
+  return typeof error.code === "number" && error.code >= SHELL_CANNOT_EXECUTE ? "aborted" : classifyExecError(error);
 }
 
 function classifyExecError({ code }: ExecFileException): ToolFailure {

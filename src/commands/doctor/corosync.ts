@@ -6,7 +6,7 @@ import { listNames } from "../../text.ts";
 import { type NodeStatus, type NodeView, availableNodeViews } from "../cluster/compare.ts";
 import { type CheckResult, failed, passed, warning } from "./check.ts";
 import { parseCorosyncConf } from "./corosync-conf.ts";
-import type { HostAccess } from "./host.ts";
+import type { HostAccess, ProgramResult } from "./host.ts";
 import { readOnlyProxmoxConfFailure } from "./proxmox.ts";
 
 const COROSYNC_PID_FILE = "/run/corosync.pid";
@@ -59,7 +59,7 @@ export async function checkConfigVersion(
 }
 
 async function testConfiguration(host: HostAccess): Promise<readonly CheckResult[]> {
-  const result = await host.run("corosync", ["-t"]);
+  const result = await runCorosyncTest(host);
   switch (result.state) {
     case "succeeded":
       return [];
@@ -87,7 +87,7 @@ export async function checkCorosyncRestart(
   // The test adds a line to corosync's log, so it is left out for the file with which corosync has started.
   const changed = await host.run("find", ["-L", COROSYNC_CONF, "-cnewer", COROSYNC_PID_FILE]);
   if (changed.state === "succeeded" && changed.output === "") return [];
-  const result = await host.run("corosync", ["-t"]);
+  const result = await runCorosyncTest(host);
   // Only root can open the key and the log file, so that error says nothing about the configuration.
   if (result.state !== "failed" || result.error.includes("Permission denied")) return [];
   return [
@@ -96,6 +96,14 @@ export async function checkCorosyncRestart(
       `corosync runs, but could not start again, because it refuses ${COROSYNC_CONF}: ${firstErrorIn(result.error)}`,
     ),
   ];
+}
+
+/**
+ * `corosync -t` can wait long for a name server. If it were killed then, its blackbox of 8 MB would stay in /dev/shm,
+ * which the running corosync needs for its clients.
+ */
+function runCorosyncTest(host: HostAccess): Promise<ProgramResult> {
+  return host.run("corosync", ["-t"], { mustFinish: true });
 }
 
 /** Extracts the first error from corosync's output, and skips the warnings before it. */

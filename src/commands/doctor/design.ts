@@ -70,8 +70,9 @@ function checkEvenSplit(
   );
 }
 
-function checkLoneStart({ flags }: StatusQuorum): CheckResult | undefined {
-  if (!flags.includes("two_node") || flags.includes("wait_for_all")) return undefined;
+function checkLoneStart({ flags, nodes, unknownVotes = 0 }: StatusQuorum): CheckResult | undefined {
+  const hasPeer = nodes.length > 1 || unknownVotes > 0;
+  if (!hasPeer || !flags.includes("two_node") || flags.includes("wait_for_all")) return undefined;
   return warning(
     "no-wait-for-all",
     "two_node is set and wait_for_all is off, so a node has quorum when it starts alone. If it cannot reach its peer then, it can fence that peer, or both can run the services.",

@@ -110,14 +110,25 @@ export function checkReceivers({ alertmanagers, receivers, findings }: StatusDoc
   return checks;
 }
 
-function checkAlertmanager({ url, error, clockSkewSeconds }: AlertmanagerStatus): CheckResult {
+function checkAlertmanager({ url, error, clockSkewSeconds, answerAgeSeconds }: AlertmanagerStatus): CheckResult {
   const title = `Alertmanager ${url}`;
   if (error !== null) return failed("receiver", `${title}: ${error}`);
-  if (clockSkewSeconds === null) return passed("receiver", title);
+  if (clockSkewSeconds === null)
+    return passed(
+      "receiver",
+      `${title} ${lastAnswerText(answerAgeSeconds)}; "votequorum-exporter test-alert" tests it now`,
+    );
   return failed(
     "receiver",
     `${title}: its clock differs by ${Math.abs(clockSkewSeconds)} s. Enable NTP on both hosts.`,
   );
+}
+
+/** A quiet exporter asks its Alertmanagers only every 5 minutes, so one without an error may have died since. */
+function lastAnswerText(ageSeconds: AlertmanagerStatus["answerAgeSeconds"]): string {
+  // Exporters before 0.11.0 do not report the age.
+  if (ageSeconds === undefined) return "was last checked up to 5 minutes ago";
+  return ageSeconds === null ? "has not answered yet" : `last answered ${durationText(ageSeconds * 1e3)} ago`;
 }
 
 function checkReceiver({ kind, name, error, warning: doubt, sent }: ReceiverStatus): CheckResult {

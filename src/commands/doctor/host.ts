@@ -6,7 +6,7 @@ import { hostname, networkInterfaces } from "node:os";
 import type { Environment } from "../../config/flags/command-line.ts";
 import { PROXMOX_CONF, readInstallation } from "../../corosync/installation.ts";
 import type { Installation } from "../../state/quorum/corosync-event.ts";
-import { createToolRunner } from "../subprocess.ts";
+import { createToolRunner, type ToolOptions } from "../subprocess.ts";
 import { errorCodeOf } from "../../text.ts";
 import type { ClusterManager } from "../../why/text/wording.ts";
 import { installedClusterManager } from "./cluster-manager.ts";
@@ -15,7 +15,7 @@ export interface HostAccess {
   readonly env: Environment;
   readonly name: string;
   readonly read: (path: string) => Promise<FileContent>;
-  readonly run: (program: string, args: readonly string[]) => Promise<ProgramResult>;
+  readonly run: (program: string, args: readonly string[], options?: ToolOptions) => Promise<ProgramResult>;
   /** The free space for ordinary users, on the file system of `path`. undefined if unknown. */
   readonly freeBytes: (path: string) => Promise<number | undefined>;
   /** The IP addresses of a host name, or the IP address itself. Empty if there are none. */
@@ -33,7 +33,7 @@ export interface FileContent {
   readonly text: string;
 }
 
-type ProgramResult =
+export type ProgramResult =
   | { readonly state: "succeeded"; readonly output: string }
   /** "not-run" means that the program is not installed, or did not finish. */
   | { readonly state: "failed" | "not-run"; readonly error: string };
@@ -55,7 +55,7 @@ export function createHostAccess(env: Environment, fallbackFolders = SYSTEM_FOLD
     env,
     name: hostname(),
     read: (path) => withFallback(readHostFile(path), { state: "timeout", text: "" }),
-    run: (program, args) => runProgram(program, args, { ...env, PATH }),
+    run: (program, args, options) => runProgram(program, args, { ...env, PATH }, options),
     freeBytes: (path) => withFallback(freeBytes(path), undefined),
     resolve: (name) => withFallback(resolveHostName(name), []),
     addresses: localIpAddresses,
@@ -81,9 +81,14 @@ async function readHostFile(path: string): Promise<FileContent> {
   }
 }
 
-async function runProgram(program: string, args: readonly string[], env: Environment): Promise<ProgramResult> {
+async function runProgram(
+  program: string,
+  args: readonly string[],
+  env: Environment,
+  options?: ToolOptions,
+): Promise<ProgramResult> {
   const runTool = createToolRunner(env, RUN_TIMEOUT_MS);
-  const { stdout, stderr, failure } = await runTool(program, args);
+  const { stdout, stderr, failure } = await runTool(program, args, options);
   switch (failure) {
     case undefined:
       return { state: "succeeded", output: stdout.trim() };

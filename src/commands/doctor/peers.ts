@@ -6,9 +6,9 @@ import { compareSettings } from "../cluster/compare-settings.ts";
 import { detectMembershipMismatch } from "../cluster/compare-views.ts";
 import { conclusionText, explainUnreadableCorosync, availableNodeViews } from "../cluster/compare.ts";
 import { explainFailures, type FailureCode } from "../../peers/failure.ts";
-import { formatFindingNotes } from "../cluster/findings.ts";
+import { collectNodeFindings, formatFindingNotes, type NodeFinding } from "../cluster/findings.ts";
 import { detectBrokenPaths } from "../cluster/paths.ts";
-import { isAboutExporter } from "../../state/health/table.ts";
+import { isAboutExporter, needsAttention } from "../../state/health/table.ts";
 import { listNames } from "../../text.ts";
 import type { NodeStatusResult } from "../../peers/peers.ts";
 import { type CheckResult, failed, passed, warning } from "./check.ts";
@@ -40,10 +40,19 @@ export function checkPeers(status: StatusDocument, nodes: readonly NodeStatusRes
   );
   return [
     ...checkConnections(peers),
+    ...formatFindingNotes(findingsOnlyOnPeers(status, nodes)).map((text) => warning("peer-finding", text)),
     ...formatFindingNotes(aboutExporters).map((text) => warning("peer-exporter", text)),
     ...explainUnreadableCorosync(peers).map((text) => warning("peer-corosync", text)),
     ...differences.map((difference) => report(difference.code, conclusionText(difference))),
   ];
+}
+
+/** The runbook is chosen from the findings of all nodes, so the reader must also see those that this node lacks. */
+function findingsOnlyOnPeers(status: StatusDocument, nodes: readonly NodeStatusResult[]): readonly NodeFinding[] {
+  const ownCodes = status.findings.filter(needsAttention).map(({ code }) => code);
+  return collectNodeFindings(availableNodeViews(nodes), nodes).filter(
+    (finding) => needsAttention(finding) && !isAboutExporter(finding) && !ownCodes.includes(finding.code),
+  );
 }
 
 function checkConnections(peers: readonly NodeStatusResult[]): readonly CheckResult[] {

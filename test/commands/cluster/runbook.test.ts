@@ -44,6 +44,17 @@ test("the worst finding decides, unless a cause of it has a repair of its own", 
   assert.equal(runbook("no-quorum", "bound-to-loopback"), "CorosyncNodeLost.md#if-the-node-does-not-join");
 });
 
+test("a failing Alertmanager leads to its own runbook, and any other receiver to that of webhooks", () => {
+  const alertmanager = { url: "http://am1", pending: 0, sent: 0, failed: 0, clockSkewSeconds: null };
+  const runbook = (error: string | null) =>
+    runbookFor([
+      quorate,
+      { ...withFindings(quorate, "receiver-failing"), alertmanagers: [{ ...alertmanager, error }] },
+    ]);
+  assert.equal(runbook("connection refused"), "VotequorumAlertsNotDelivered.md");
+  assert.equal(runbook(null), "VotequorumWebhookFailing.md");
+});
+
 test("no lesser finding displaces an outage, on the same node or on another", () => {
   const codes = Object.keys(healthTable) as readonly FindingCode[];
   const isOutage = (code: FindingCode) => ["conflict", "outage"].includes(healthTable[code].effect);

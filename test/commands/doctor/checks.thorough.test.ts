@@ -15,16 +15,19 @@ import {
 import { checkClusterDesign } from "../../../src/commands/doctor/design.ts";
 import { checkExporter, checkQuorum, checkReceivers } from "../../../src/commands/doctor/exporter.ts";
 import { type HostAccess, createHostAccess } from "../../../src/commands/doctor/host.ts";
+import { checkPeers } from "../../../src/commands/doctor/peers.ts";
 import { checkProxmoxConf } from "../../../src/commands/doctor/proxmox.ts";
 import { checkQnetdRoute } from "../../../src/commands/doctor/qnetd-route.ts";
 import { checkChangedAddresses, checkRingAddresses } from "../../../src/commands/doctor/ring-addresses.ts";
 import { checkServiceFiles, checkServiceStart } from "../../../src/commands/doctor/service.ts";
 import { checkWatchdogs } from "../../../src/commands/doctor/watchdogs.ts";
 import { COROSYNC_CONF } from "../../../src/corosync/installation.ts";
+import type { NodeStatusResult } from "../../../src/peers/peers.ts";
+import type { Severity } from "../../../src/state/health/finding.ts";
 import { configFindings } from "../../../src/state/health/exporter-findings.ts";
 import { RELOAD_REFUSED_MESSAGE } from "../../../src/state/health/quorum-findings.ts";
 import { folderOf } from "../../helpers/folder.ts";
-import { clusterOf, nodeList, seenBy, TOTEM, withConfig, withQuorum } from "../../helpers/views.ts";
+import { clusterOf, findingOf, nodeList, seenBy, TOTEM, withConfig, withQuorum } from "../../helpers/views.ts";
 
 type Texts = Readonly<Record<string, string>>;
 
@@ -107,6 +110,48 @@ test("each receiver's health is shown, and a node that can notify nobody is warn
   assert.equal(checked({ ...webhook, error: "HTTP 403" }), "failed: Webhook ntfy: HTTP 403");
   assert.equal(checked({ ...webhook, warning: "a web page" }), "warning: Webhook ntfy: a web page");
   assert.match(checked({ ...webhook, kind: "heartbeat" }), /^passed: Heartbeat ntfy\nwarning: /);
+});
+
+test("an Alertmanager without an error is shown with the age of its last answer", () => {
+  const alertmanager = { url: "http://am1", pending: 0, error: null, sent: 0, failed: 0, clockSkewSeconds: null };
+  const checked = (age: { answerAgeSeconds?: number | null }) =>
+    textOf(checkReceivers({ ...seenBy(1), alertmanagers: [{ ...alertmanager, ...age }] }));
+  assert.match(checked({ answerAgeSeconds: 25 }), /^passed: .* last answered 25 s ago; .*test-alert/);
+  assert.match(checked({ answerAgeSeconds: null }), /has not answered yet/);
+  assert.match(checked({}), /up to 5 minutes ago/);
+});
+
+test("doctor shows a warning that only another node has, because its runbook can be the one that doctor leads to", () => {
+  function checked(own: Severity, ofPeer: Severity): string {
+    const nodes = clusterOf((id) => ({
+      ...seenBy(id),
+      findings: id > 2 ? [] : [findingOf("token-late", id === 1 ? own : ofPeer)],
+    })).map((node) => ({ ...node, failure: null }) as NodeStatusResult);
+    return textOf(checkPeers(nodes[0]?.status ?? assert.fail(), nodes));
+  }
+  assert.match(checked("info", "warning"), /^warning: On pve2: Any wording/m);
+  assert.doesNotMatch(checked("info", "info") + checked("warning", "warning"), /Any wording/);
+});
+
+test("doctor never kills corosync -t, which would leave its blackbox in /dev/shm", async () => {
+  const mustFinish: unknown[] = [];
+  const plain = hostWith(confWith());
+  const host: HostAccess = {
+    ...plain,
+    run(program, args, options) {
+      if (program === "corosync") mustFinish.push(options?.mustFinish);
+      return plain.run(program, args);
+    },
+  };
+  await checkCorosyncStart(host, "stopped");
+  await checkCorosyncRestart(host, seenBy(1));
+  assert.deepEqual(mustFinish, [true, true]);
+});
+
+test("a cluster of one node gets no warning about a peer", () => {
+  const alone = withQuorum(seenBy(1), { flags: ["two_node"], nodes: seenBy(1).quorum?.nodes.slice(0, 1) ?? [] });
+  assert.doesNotMatch(textOf(checkClusterDesign(alone)), /peer/);
+  assert.match(textOf(checkClusterDesign(withQuorum(alone, { unknownVotes: 1 }))), /that peer/);
 });
 
 test("token + consensus is checked against the watchdog on Proxmox VE only", async () => {
