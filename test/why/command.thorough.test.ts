@@ -197,6 +197,20 @@ test("the 'Other incidents' section lists every fault of an incident", async () 
   assert.match(prose, /Other incidents .* n2 left as if .* Contact with n3 was lost/);
 });
 
+test("the 'Other incidents' section tells a node that was reset from a cut that healed", async () => {
+  async function otherIncidents(boot: Lines): Promise<string> {
+    const left = merged(absence(100, "n3"), absence(900, "n3"));
+    const n3 = merged(cutOff(100, "n1", "n2"), boot, cutOff(900, "n1", "n2"));
+    const { prose } = await why([left, left, n3].map((lines) => ({ events: recorded(lines), totem: totemOf(3) })));
+    return /Other incidents .*/.exec(prose)?.[0] ?? assert.fail(prose);
+  }
+  assert.match(
+    await otherIncidents([[150, "host-booted", { since: 110, wasStopped: false }]]),
+    /n3 was cut off .* n3 was reset/,
+  );
+  assert.doesNotMatch(await otherIncidents([]), /reset/);
+});
+
 test("without incidents, why says that none are recorded since the time at which the journals begin", async () => {
   const { prose } = await why([current([[7140, "exporter-started"]])]);
   assert.match(prose, /^No incidents are recorded since 2026-01-31 13:59:00 UTC, when the journals begin/);

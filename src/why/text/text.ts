@@ -199,11 +199,19 @@ export function explainFault(
     cause,
     startMs,
     endMs,
-    summary: wording.summary,
+    summary: wording.summary + laterResetClause(fault, subject),
     message: sentences.join(" "),
     nextSteps,
     quotes: [...new Set(facts.flatMap(({ quotes }) => quotes))],
   };
+}
+
+/** Lists of incidents show only the summary. Without this clause, a fenced node would read like a cut that healed. */
+function laterResetClause(fault: Fault, subject: (nodes: readonly NodeId[]) => FaultTextParams): string {
+  const resets = fault.boots.filter(({ kind }) => kind === "reset");
+  if (resets.length === 0) return "";
+  const { nodes, was } = subject(nodesOf(resets));
+  return `, and ${nodes} ${was} reset`;
 }
 
 /** The boots and the forcing of quorum that followed a fault, in the order in which they happened. */
