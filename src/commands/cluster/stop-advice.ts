@@ -1,5 +1,6 @@
-// What `ok-to-stop` says is lacking when too few votes would remain. The return of each node or vote is simulated, and
-// is not named if the answer would still be NO.
+// When `ok-to-stop` answers NO because too few votes would remain, it adds a line on what would make the stop possible,
+// such as the return of a missing node. This file counts the votes again for each such remedy, and names the first one
+// that would leave enough of them.
 import { majorityOf } from "../../state/health/quorum-findings.ts";
 import { hasCode } from "../../state/health/table.ts";
 import { flagsExcludingQdevice } from "../../state/quorum/flags.ts";

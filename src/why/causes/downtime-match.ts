@@ -103,8 +103,9 @@ export function isPartOfShutdown(downtime: Downtime, timeline: Timeline): boolea
   if (kind !== "ended") return kind === "shut-down";
   const shutdown = shutdownAfter(timeline, downtime);
   if (shutdown === undefined) return false;
-  // If it is unknown whether corosync crashed, accept only a shutdown right after the exit. An exporter that ran on for
-  // longer would have seen a clean stop remove the PID file.
+  // The exporter tells a clean stop from a crash by whether corosync's PID file disappears. In a shutdown of the host, the
+  // exporter can be stopped before it has seen that, which leaves `hasCrashed` unknown. Such an exit therefore belongs
+  // to the shutdown only if the shutdown followed at once. An earlier one may have been a crash.
   return hasCrashed === undefined ? shutdown.startMs < startMs + EXPORTER_STOP_DELAY_MS : !hasCrashed;
 }
 
