@@ -214,6 +214,16 @@ test("with lms, a missing node makes the answer UNKNOWN because qnetd may vote f
   assert.match(ask("2", stopped, { 3: { members: [3], quorum: {} } }), /^unknown:/);
 });
 
+test("with lms, a node that is known to be stopped is not named among those that qnetd may vote for", () => {
+  const lms = {
+    size: 4,
+    members: [1, 2],
+    quorum: { quorate: true, qdevice: { votes: 3, voting: true } },
+    config: { quorum: { "quorum.device.net.algorithm": "lms" } },
+  };
+  assert.match(ask("2", withNode(lms, 3, { stopped: true }), { 3: null, 4: null }), /^unknown: .*may vote for #4\./);
+});
+
 test("ok-to-stop uses the two_node setting of the node that remains", () => {
   const twoNode = { 1: { quorum: { flags: ["two_node"], quorumVotes: 1 } } };
   assert.match(ask("1", { size: 2 }, twoNode), /^no:/);
