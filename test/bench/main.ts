@@ -13,16 +13,13 @@ import { measureFleet } from "./fleet.ts";
 import type { Section } from "./measure.ts";
 import { measureLargeCluster, measureSmallClusters, type Window } from "./minute.ts";
 import { measurePage } from "./page.ts";
+import { fullSection, manualHead, manualSection } from "./report.ts";
 import { measureScrapes } from "./scrapes.ts";
 import { measureSizes } from "./sizes.ts";
 import { measureStart } from "./start.ts";
 import { measureWhy } from "./why.ts";
 
 const PAGE = "docs/reference/performance.md";
-const HEAD = `# Performance
-
-\`npm run bench\` writes this page. The exporter has the settings of the packages, the other programs are Debian's, and the nodes are network namespaces of one host. Times depend on the machine.
-`;
 
 /** Earlier minutes are not typical, because V8 optimizes code that runs once a second only after many minutes. */
 const USUAL_MINUTES = "15-30";
@@ -58,20 +55,22 @@ const parts: Readonly<Record<string, () => Promise<Section>>> = {
 const chosen = (names.length > 0 ? names : Object.keys(parts)).map((name) => {
   const part = parts[name];
   if (part === undefined) throw new Error(`There is no part ${name}: expected ${Object.keys(parts).join(", ")}`);
-  return part;
+  return { name, part };
 });
 const circumstances = describeCircumstances();
+process.stdout.write(`${circumstances} Load before the run: ${loadavg()[0]?.toFixed(1)}.\n`);
 // A whole run keeps nothing of the old page.
-const sections = names.length > 0 ? readSections() : new Map<string, string>();
-for (const part of chosen) {
+const { head, sections } = splitPage(names.length > 0 ? readFileSync(PAGE, "utf8") : manualHead(circumstances));
+for (const { name, part } of chosen) {
   const section = await part();
-  // Each section has its own, because it may be renewed without the others.
-  const text = `${show(section)}\n${circumstances}\n`;
-  process.stdout.write(text);
-  sections.set(section.title, text);
+  process.stdout.write(fullSection(section));
+  const text = manualSection(name, section);
+  // A table that is renewed with another version or machine than the rest of the page has to say so.
+  const isException = text.includes("\n|") && !head.includes(circumstances);
+  sections.set(section.title, isException ? `${text}\n${circumstances}\n` : text);
   // After each part, so that a failure of a later one does not lose it.
   if (output !== undefined)
-    writeFileSync(output, await format([HEAD, ...sections.values()].join(""), { parser: "markdown" }));
+    writeFileSync(output, await format([head, ...sections.values()].join(""), { parser: "markdown" }));
 }
 process.exit();
 
@@ -81,34 +80,20 @@ function parseWindow(text: string): Window {
   throw new Error(`--minutes=${text}: expected two rising numbers from 1 on, like ${USUAL_MINUTES}`);
 }
 
-/** By title, in the order of the page. */
-function readSections(): Map<string, string> {
-  const texts = readFileSync(PAGE, "utf8").split(/^## /m).slice(1);
-  return new Map(texts.map((text) => [text.slice(0, text.indexOf("\n")), `\n## ${text}`]));
+/** The sections are keyed by title, in the order of the page. */
+function splitPage(page: string): { readonly head: string; readonly sections: Map<string, string> } {
+  const [head = "", ...texts] = page.split(/^## /m);
+  return { head, sections: new Map(texts.map((text) => [text.slice(0, text.indexOf("\n")), `\n## ${text}`])) };
 }
 
 function describeCircumstances(): string {
   const own = JSON.parse(readFileSync("package.json", "utf8")) as { readonly version: string };
   const programs = `Node.js ${process.versions.node}, corosync ${version("corosync")}, ha_cluster_exporter ${version("prometheus-hacluster-exporter")} and Prometheus ${version("prometheus")}`;
   const machine = `${cpus()[0]?.model}, ${cpus().length} processors, ${Math.round(totalmem() / 2 ** 30)} GiB, Linux ${release().replace(/-.*/, "")}`;
-  return `Version ${own.version} with ${programs}. Machine: ${machine}; load before the run ${loadavg()[0]?.toFixed(1)}.`;
+  return `Version ${own.version} with ${programs}. Machine: ${machine}.`;
 }
 
 function version(debianPackage: string): string {
   const args = ["-Wf", "${source:Upstream-Version}", debianPackage];
   return execFileSync("dpkg-query", args, { encoding: "utf8" });
-}
-
-function show({ title, text, table }: Section): string {
-  const [head = [], ...rows] = table;
-  const lines = [head, head.map(() => "---"), ...rows].map((row) => {
-    return `| ${row.map(figure).join(" | ")} |\n`;
-  });
-  return `\n## ${title}\n\n${text}\n\n${lines.join("")}`;
-}
-
-/** Rounds to three significant digits. */
-function figure(cell: string | number): string {
-  if (typeof cell === "string" || Number.isInteger(cell)) return String(cell);
-  return String(Number(cell.toPrecision(3)));
 }

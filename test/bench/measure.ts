@@ -11,6 +11,8 @@ export const serviceFlags: readonly string[] = readFileSync("packaging/start.sh"
 export interface Section {
   readonly title: string;
   readonly text: string;
+  /** More about the method, which is printed but left out of the manual. */
+  readonly details?: string;
   /** The first row is the head. */
   readonly table: readonly Row[];
 }

@@ -97,9 +97,11 @@ export async function measureSmallClusters(options: MinuteOptions): Promise<Sect
   ];
   return {
     title: "A minute",
-    text: `CPU time in a quiet minute, as the mean of minutes ${from} to ${to} after the start, with 3 nodes, one link, default timeouts and a scrape every 15 s. 600 ms are 1% of a core. The receivers are ntfy and a heartbeat over HTTPS, and an Alertmanager. With TLS, all exporters also have a password. The three clusters run side by side, and no two exporters are scraped at once.
+    text: `The total is the CPU time of a quiet minute in the exporter and its child processes, plus what they cause in corosync's main thread; 600 ms are 1% of a core. It is the mean of minutes ${from} to ${to} after the start, with 3 nodes, default timeouts and a scrape every 15 s. The receivers are ntfy, a heartbeat and an Alertmanager. Resident memory, which \`top\` shows, includes the shared code of Node.js.
 
-Each exporter runs on a node of its own, and is measured with all its threads and child processes. corosync's time is what its main thread uses more than after the exporter has ended, or 0 if that is lost in the noise. Requests count on lasting connections only. Private memory belongs to the process alone. Resident memory, which \`top\` shows, also counts the code of Node.js, which all Node.js processes of a host share.`,
+The ratio varies. On another processor, over minutes 15 to 70 and with all of corosync's threads, version 0.10.0 took 1.18 times as much as ha_cluster_exporter under Node.js 20, and 1.08 times under 24.`,
+    details:
+      "The three clusters have one link and run side by side. Each exporter has a node of its own, and no two are scraped at once. ntfy and the heartbeat use HTTPS. With TLS, all exporters also have a password. corosync's time is what its main thread uses more than after the exporter has ended, or 0 if that is lost in the noise. Requests count on lasting connections only.",
     table: await measureSideBySide(setups, options),
   };
 }
@@ -109,7 +111,7 @@ export async function measureLargeCluster(options: MinuteOptions): Promise<Secti
   const { from, to } = options.window;
   return {
     title: "A minute with 32 nodes",
-    text: `The mean of minutes ${from} to ${to} in a cluster with two links, while no other cluster is measured. The columns are those of the table above.`,
+    text: `The mean of minutes ${from} to ${to} in a cluster with two links.`,
     table: await measureSideBySide([{ name: "plain", nodes: 32 }], options),
   };
 }

@@ -69,9 +69,11 @@ export async function measurePage(otherLauncher?: string): Promise<Section> {
   const others = otherLauncher === undefined ? [] : await measureVersion("other version", { launcher: otherLauncher });
   return {
     title: "A page in the worst ordinary case",
-    text: `From corosync's callback until the last of ${RECEIVERS.length} HTTPS receivers has the first page since the start, in ${RUNS} runs. The cluster has ${NODES} nodes with two links, TLS and a password, and the journal is full. Receivers have names, and all certificates are checked against the system's authorities. Two nodes run corosync, and the one with most votes loses power, so the page waits a second for its exporter. One process plays the other exporters, and answers each query by querying this one.`,
+    text: `A node loses quorum because another one loses power. The time runs from corosync's decision until ${RECEIVERS.length} HTTPS receivers have the urgent message, in ${RUNS} runs. One second of it is spent asking the dead node whether it has already sent that message. The cluster has ${NODES} nodes with TLS and a password, all but two of them simulated.`,
+    details:
+      "It has two links, the journal is full, and the message is the first since the start. Receivers have names, and all certificates are checked against the system's authorities. The node that dies holds most of the votes. One process plays the simulated exporters, and causes realistic load by querying the measured exporter whenever it is queried.",
     table: [
-      ["", "situation", "median, ms", "longest, ms", "private memory before, MiB", "at most, MiB"],
+      ["", "situation", "median, ms", "longest, ms", "private memory before, MiB", "peak private MiB"],
       ...rows,
       ...others,
     ],

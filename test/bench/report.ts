@@ -1,0 +1,49 @@
+// Turns measurements into Markdown: all of them for the terminal, and for the manual those that a user chooses or sizes by.
+import type { Section } from "./measure.ts";
+
+/** These parts keep only their heading in the manual, because released pages can link to it. */
+const DETAIL_PARTS = ["start", "scrapes", "sizes", "why"];
+/** The manual leaves out the columns and rows with these names. */
+const DETAILS: readonly (string | number | undefined)[] = [
+  "exporter, ms",
+  "corosync, ms",
+  "wake-ups",
+  "requests/s",
+  "scrape, ms",
+  "private memory before, MiB",
+  "group of the pages, median s",
+  "all other groups, median s",
+  "all evaluations of a minute, s",
+  "failed evaluations",
+  "firing alerts",
+];
+
+export function manualHead(circumstances: string): string {
+  return `# Performance
+
+\`npm run bench\` writes this page, and prints further figures. The exporter has the settings of the packages, and the nodes are network namespaces of one host.
+
+${circumstances}
+`;
+}
+
+export function manualSection(part: string, { title, text, table }: Section): string {
+  if (DETAIL_PARTS.includes(part)) return `\n## ${title}\n\nRun \`npm run bench -- ${part}\`.\n`;
+  const [head = []] = table;
+  const kept = table
+    .filter(([name]) => !DETAILS.includes(name))
+    .map((row) => row.filter((_, column) => !DETAILS.includes(head[column])));
+  return fullSection({ title, text, table: kept });
+}
+
+export function fullSection({ title, text, details, table }: Section): string {
+  const [head = [], ...rows] = table;
+  const lines = [head, head.map(() => "---"), ...rows].map((row) => `| ${row.map(figure).join(" | ")} |\n`);
+  return `\n## ${title}\n\n${text}${details === undefined ? "" : ` ${details}`}\n\n${lines.join("")}`;
+}
+
+/** Rounds to three significant digits. */
+function figure(cell: string | number): string {
+  if (typeof cell === "string" || Number.isInteger(cell)) return String(cell);
+  return String(Number(cell.toPrecision(3)));
+}
