@@ -14,7 +14,7 @@ export function referencePage(): string {
     "",
     "Write a flag as `--name=value` or `--name value`. Unless it is repeatable, the last value wins. These work with every command:",
     "",
-    ...flagRows(generalFlags),
+    ...flagRows(generalFlags, flagDescription),
     ...commandSection("The exporter", "exporter"),
     ...commandNames.flatMap((name) => commandSection(name, name)),
   ].join("\n");
@@ -32,7 +32,7 @@ function commandSection(title: string, mode: ProgramMode): readonly string[] {
     "",
     `${description} See [${page}](../${page}).`,
     "",
-    ...flagRows(flagTable[mode].flags),
+    ...flagRows(flagTable[mode].flags, (flag) => descriptionOrLink(flag, mode)),
     "",
     "| Exit code | Meaning |",
     "| --- | --- |",
@@ -46,11 +46,20 @@ function commandSection(title: string, mode: ProgramMode): readonly string[] {
   ];
 }
 
-function flagRows(flags: readonly Flag[]): readonly string[] {
+/** A flag that several commands share is described once, for the first of them. */
+function descriptionOrLink(flag: Flag, mode: ProgramMode): string {
+  const isSame = (other: Flag) =>
+    flagSyntax(other) === flagSyntax(flag) && flagDescription(other) === flagDescription(flag);
+  const first = (["exporter", ...commandNames] as const).find((each) => flagTable[each].flags.some(isSame)) ?? mode;
+  if (first === mode) return flagDescription(flag);
+  return first === "exporter" ? "See [the exporter](#the-exporter)." : `See [\`${first}\`](#${first}).`;
+}
+
+function flagRows(flags: readonly Flag[], describe: (flag: Flag) => string): readonly string[] {
   if (flags.length === 0) return [];
   return [
     "| Flag | Meaning |",
     "| --- | --- |",
-    ...flags.map((flag) => `| \`${flagSyntax(flag)}\` | ${flagDescription(flag)} |`),
+    ...flags.map((flag) => `| \`${flagSyntax(flag)}\` | ${describe(flag)} |`),
   ];
 }
