@@ -4,8 +4,11 @@ import type { Instant } from "../../instant.ts";
 import type { State } from "../../state/quorum/state.ts";
 import { FLAP_WINDOW_MS, isFlapping } from "./flapping.ts";
 
-/** A corosync that is exiting cleanly looks as if it had crashed, so a failure counts only after this time. */
-export const LONGEST_CLEAN_EXIT_MS = 10_000;
+/**
+ * A corosync that is starting or exiting cleanly has a PID file but no socket, as after a crash. So a failure counts only
+ * after this time.
+ */
+const LONGEST_CLEAN_EXIT_MS = 10_000;
 
 /** Times are on the monotonic clock. */
 export interface CorosyncFailures {

@@ -1,8 +1,7 @@
 // Decides to which kinds of receivers this node sends each alert. Whoever was told that an alert fires has to be told
 // that it is resolved, so receivers are added during an incident, but never removed.
 import { hasFlag } from "../../state/quorum/flags.ts";
-import { type Alert, hasLasted, isOpen, alertKey } from "./alert.ts";
-import { LONGEST_CLEAN_EXIT_MS, hasCorosyncFailed } from "./corosync-failures.ts";
+import { type Alert, isOpen, alertKey } from "./alert.ts";
 import { haveReportersVanished, isWebhookReporter } from "./reporters.ts";
 import { findPreviousAlert, isHostReset, type RuleInput } from "./rules.ts";
 import { isCriticalAlert } from "./text.ts";
@@ -77,9 +76,9 @@ function isForAlertmanagers(alert: Alert, isInIncident: boolean, input: RuleInpu
 }
 
 /** Whether membership is stuck, or corosync has crashed or hangs. */
-function isStuckOrFailed({ state, quorum, now }: RuleInput): boolean {
+function isStuckOrFailed({ quorum, availability }: RuleInput): boolean {
   if (quorum !== undefined) return quorum.blockedSince !== undefined;
-  return hasCorosyncFailed(state) && hasLasted({ since: state.countedUntil }, LONGEST_CLEAN_EXIT_MS, now);
+  return availability.failures.present?.isCounted === true;
 }
 
 function reportsToWebhooks({ name, phase }: Alert, hasBegun: boolean, { state }: RuleInput): boolean {

@@ -1,7 +1,7 @@
 // Labels and annotations of the alerts. Like messages, they never order a step that can stop a service.
 import type { Change } from "../../state/quorum/change.ts";
 import type { Instant } from "../../instant.ts";
-import type { CurrentQuorum } from "../../state/quorum/current.ts";
+import { type CurrentQuorum, lastExit } from "../../state/quorum/current.ts";
 import { isDownSinceReset } from "../../state/health/down-reason.ts";
 import { findingsAboutQuorum, nonMemberNames, quorumSummaryText } from "../../state/health/explain.ts";
 import type { Severity } from "../../state/health/finding.ts";
@@ -190,7 +190,9 @@ function describeQuorumLoss(
 ): string {
   if (isDownSinceReset(state)) return `${self} ${DOWN_SINCE_RESET_TEXT}`;
   if (hasCorosyncFailed(state)) {
-    const failure = state.connection.kind === "timeout" ? "does not answer" : "has crashed";
+    // A corosync that is starting has its PID file before its socket.
+    const mayBeStarting = lastExit(state) === undefined && corosyncFailures === 0;
+    const failure = state.connection.kind === "timeout" || mayBeStarting ? "does not answer" : "has crashed";
     return [
       `${self}: corosync ${failure}. Its services are blocked, and it may be fenced.`,
       ...corosyncFlappingSentences(corosyncFailures),

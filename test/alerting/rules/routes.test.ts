@@ -3,6 +3,7 @@ import assert from "node:assert/strict";
 import { test } from "node:test";
 import { flagBits } from "../../../src/state/quorum/flags.ts";
 import type { AlertRoute } from "../../../src/alerting/rules/routes.ts";
+import { disconnected } from "../../helpers/events.ts";
 import { ABSENT, ALL, LOSS, RESET, scriptedNode, STUCK, VANISHED } from "./scripted-node.ts";
 
 function kindsOf({ toAlertmanagers, toWebhooks }: AlertRoute): string {
@@ -39,6 +40,20 @@ test("a start without quorum does go to Alertmanager once membership is stuck or
     node.wait(20);
     assert.equal(node.route(LOSS).toAlertmanagers, fault !== "stopped", fault);
   }
+});
+
+test("a corosync that starts long after a reset has not crashed, unless it has only a PID file for 10 s", () => {
+  const node = scriptedNode();
+  node.bootAfter("reset");
+  const installation = { conf: "present", hasProgram: true, isContainer: false } as const;
+  for (const ms of [0, 130_000]) node.play([{ ...disconnected(ms), hasPidFile: false, installation }]);
+  node.setCorosync("crashed");
+  node.wait(4);
+  assert.equal(kindsOf(node.route(LOSS)), "webhook");
+  assert.match(node.description(LOSS), /corosync does not answer/);
+  node.wait(8);
+  assert.equal(kindsOf(node.route(LOSS)), "both");
+  assert.match(node.description(LOSS), /corosync has crashed/);
 });
 
 test("a healthy node routes resolved alerts to Alertmanager, in case an earlier process left them firing, but not to webhooks", () => {
