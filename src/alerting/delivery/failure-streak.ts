@@ -1,6 +1,7 @@
 // Decides whether a delivery error is outdated. When a receiver comes back, one node delivers the pending messages, and
 // the others still show their last error. That error has to stay only if this node alone cannot reach the receiver.
-import type { SentMessage } from "../../api/messages.ts";
+import type { MessageLog, SentMessage } from "../../api/messages.ts";
+import type { ClusterView } from "../messages/view.ts";
 import type { DeliveryOutcome } from "./endpoint.ts";
 
 /** If only this node cannot reach the receiver, a peer delivers the message within this time. */
@@ -12,7 +13,10 @@ const MAX_ATTEMPT_GAP_MS = 90_000;
 export interface FailureStreak {
   readonly firstMs: number;
   readonly lastMs: number;
-  readonly hasReachedReceiver: boolean;
+  /** Whether the last request was sent, and got no answer. */
+  readonly isUnanswered: boolean;
+  /** Whether it has turned out since that request that the other nodes got no answer either. */
+  readonly haveAllTried: boolean;
 }
 
 export function extendFailureStreak(
@@ -24,15 +28,34 @@ export function extendFailureStreak(
   return {
     firstMs: isContinued ? before.firstMs : startedMs,
     lastMs: startedMs,
-    hasReachedReceiver: kind === "unconfirmed",
+    isUnanswered: kind === "unconfirmed",
+    haveAllTried: false,
   };
 }
 
-/** Whether the fault lay with the receiver, and a peer has delivered something since. */
+/**
+ * The nodes take turns at a message that gets no answer (turns.ts). So if there were as many such attempts as nodes, the
+ * receiver has answered none of them.
+ * @param unconfirmed only the attempts at messages that this node did not have to repeat alone
+ */
+export function noteAttemptsInTurn(
+  streak: FailureStreak,
+  unconfirmed: MessageLog["unconfirmed"],
+  { nodes }: ClusterView,
+): FailureStreak {
+  const haveAllTried = unconfirmed.some(({ attempts }) => attempts >= nodes.length);
+  return haveAllTried ? { ...streak, haveAllTried } : streak;
+}
+
+/**
+ * Whether the fault lay with the receiver, and a peer has delivered something since. After a request without an answer, the
+ * peers wait before they repeat it, so their delay proves nothing then.
+ */
 export function hasReceiverRecovered(
-  { firstMs, lastMs, hasReachedReceiver }: FailureStreak,
+  { firstMs, lastMs, isUnanswered, haveAllTried }: FailureStreak,
   sentByPeers: readonly SentMessage[],
 ): boolean {
   const since = sentByPeers.filter(({ atMs }) => atMs > lastMs);
-  return since.length > 0 && (hasReachedReceiver || since.every(({ atMs }) => atMs - firstMs >= PEER_TAKEOVER_MS));
+  if (since.length === 0) return false;
+  return isUnanswered ? haveAllTried : since.every(({ atMs }) => atMs - firstMs >= PEER_TAKEOVER_MS);
 }

@@ -1,5 +1,6 @@
 // Delivers to one `--notify.url` the messages that messages/due.ts finds due, unless another node does.
 import {
+  type MessageLog,
   type PeriodApart,
   type TrackedProblem,
   type ReceiverReport,
@@ -10,6 +11,7 @@ import type { NotifierConfig } from "../../config/receivers/notify-config.ts";
 import { addRestoredPeriods, noPeriodsApart, shiftPeriods, updatePeriodsApart } from "../messages/apart.ts";
 import { type DueMessage, dueMessage, isMessageStillAccurate, mayHaveMessage } from "../messages/due.ts";
 import {
+  attemptsAtFiringProblems,
   countUnconfirmed,
   mergeRestoredLog,
   emptyMessageLog,
@@ -26,7 +28,7 @@ import { restoreMessageLog, restorePeriodsApart, saveMessageLog } from "../messa
 import type { ClusterView } from "../messages/view.ts";
 import type { Warning } from "../messages/warnings.ts";
 import { type DueRequest, startDispatcher } from "./dispatcher.ts";
-import { extendFailureStreak, type FailureStreak, hasReceiverRecovered } from "./failure-streak.ts";
+import { extendFailureStreak, type FailureStreak, hasReceiverRecovered, noteAttemptsInTurn } from "./failure-streak.ts";
 import { createNotifyTransport, type SendOptions, type SendOutcome } from "./notify-transport.ts";
 import type { ConfiguredReceiver, ReceiverDeps, Recorder } from "./receiver.ts";
 import { type PeerReportsFetcher, createSendLock } from "./send-lock.ts";
@@ -59,6 +61,7 @@ export interface NotifyDeps extends ReceiverDeps {
 interface PeerAnswer {
   readonly askedAtMs: number;
   readonly problems: readonly TrackedProblem[];
+  readonly attempts: MessageLog["unconfirmed"];
   readonly periodsApart: readonly PeriodApart[];
   readonly sending: readonly string[];
 }
@@ -164,8 +167,15 @@ export function startNotifyReceiver(config: NotifierConfig, deps: NotifyDeps): N
     const theirs = importMessageLog(report ?? emptyMessageLog, askedAtMs);
     const sending = report?.sending ?? [];
     const periodsApart = shiftPeriods(report?.periodsApart ?? [], askedAtMs);
+    const attempts = attemptsAtFiringProblems(theirs);
     if (report === undefined) answers.delete(nodeId);
-    else answers.set(nodeId, { askedAtMs, problems: theirs.problems, periodsApart, sending });
+    else answers.set(nodeId, { askedAtMs, problems: theirs.problems, attempts, periodsApart, sending });
+    if (streak !== undefined && view !== undefined) {
+      const shared = [...log.unconfirmed, ...theirs.unconfirmed].filter(
+        ({ topic }) => failedAttempts.get(topic)?.hasStandIn,
+      );
+      streak = noteAttemptsInTurn(streak, shared, view);
+    }
     log = mergeMessageLog(log, theirs, nowMs());
     if (streak !== undefined && hasReceiverRecovered(streak, theirs.sent)) {
       streak = undefined;
@@ -183,6 +193,7 @@ export function startNotifyReceiver(config: NotifierConfig, deps: NotifyDeps): N
     if (message === undefined) return { kind: "accepted" };
     const startedMs = nowMs();
     const hasStandIn = recentAnswers().some(({ problems }) => mayHaveMessage(topic, problems));
+    const attemptsOfPeers = recentAnswers().flatMap(({ attempts }) => attempts);
     const outcome = await post(message, { onSent });
     streak = outcome.kind === "accepted" ? undefined : extendFailureStreak(streak, outcome, startedMs);
     if (outcome.kind === "accepted" || outcome.kind === "unconfirmed") {
@@ -194,7 +205,7 @@ export function startNotifyReceiver(config: NotifierConfig, deps: NotifyDeps): N
         defer(topic, { message, recipients: outcome.deferred ?? [], count: 1 });
         break;
       case "unconfirmed":
-        log = recordUnconfirmed(log, message.entries, nowMs());
+        log = recordUnconfirmed(log, message.entries, nowMs(), attemptsOfPeers);
         break;
       case "failed":
       case "rejected":

@@ -88,6 +88,11 @@ export function staggeredSendDelayMs(topic: MessageTopic, { self, nodes }: Clust
   return groupWaitMs + stepMs * Math.min(ahead.length, maxSteps);
 }
 
+/** The delay that puts this node ahead of all others, even if their polls make a message due a second earlier. */
+export function firstSendDelayMs(topic: MessageTopic): number {
+  return timingForTopic(topic).groupWaitMs / 2;
+}
+
 /** The delay that puts this node behind all others, whatever their IDs. */
 export function lastSendDelayMs(topic: MessageTopic, { nodes }: ClusterView): number {
   const { groupWaitMs, stepMs, maxSteps } = timingForTopic(topic);

@@ -55,7 +55,7 @@ export function createWebhookStandIn(
   { askStatus, lowerMemberIds, onError }: WebhookStandInDeps,
   nowMs: () => number,
 ): WebhookStandIn {
-  /** It is undefined while no page is left to other nodes. */
+  /** Exists while a page fires that this node expects members with lower IDs to send, and is dropped with that page. */
   let current: Watch | undefined;
 
   async function findSenders(nodeIds: readonly number[]): Promise<readonly Sender[]> {

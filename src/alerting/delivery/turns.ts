@@ -3,8 +3,9 @@
 // only waits for a moment here, so it goes on trying if no other takes over.
 import type { MessageTopic } from "../../api/messages.ts";
 import type { DueMessage } from "../messages/due.ts";
+import { isOutageOrFaultTopic } from "../messages/log.ts";
 import type { ClusterView } from "../messages/view.ts";
-import { handoverMs, lastSendDelayMs, staggeredSendDelayMs } from "./send-lock.ts";
+import { firstSendDelayMs, handoverMs, lastSendDelayMs, staggeredSendDelayMs } from "./send-lock.ts";
 
 /** Versions up to 0.9.0 do not wait after their own failure, so a node without one has to start ahead of them. */
 const HEAD_START_MS = 500;
@@ -31,12 +32,13 @@ interface Turn {
 /**
  * How long a new message waits before this node tries to send it. After a plain error, the node keeps its place unless
  * the message is urgent. That costs the others little time, and only another attempt shows whether the error lasts and
- * needs a warning.
+ * needs a warning. After a request without an answer it goes last with bad news. It goes first with an all-clear or a
+ * warning, which can wait for its timeout, because it would otherwise never find out whether it can deliver again.
  */
 export function firstAttemptDelayMs(topic: MessageTopic, view: ClusterView, failed: readonly FailedAttempt[]): number {
-  const goesLast = failed.some(
-    ({ hasStandIn, unconfirmedCount }) => hasStandIn && (topic === "outage" || unconfirmedCount > 0),
-  );
+  const isUnanswered = ({ unconfirmedCount }: FailedAttempt) => unconfirmedCount > 0;
+  if (!isOutageOrFaultTopic(topic) && failed.some(isUnanswered)) return firstSendDelayMs(topic);
+  const goesLast = failed.some((attempt) => attempt.hasStandIn && (topic === "outage" || isUnanswered(attempt)));
   return goesLast ? lastSendDelayMs(topic, view) : staggeredSendDelayMs(topic, view);
 }
 

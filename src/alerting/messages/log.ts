@@ -56,19 +56,28 @@ export function recordDelivered(log: MessageLog, entries: readonly SentMessage[]
 /**
  * Records an attempt that got no answer, but may have arrived. All nodes share the count of attempts, so that the retries
  * do not multiply with the number of nodes.
+ * @param ofPeers the attempts that the peers list. A message also covers problems that only they have, and this node's
+ * log keeps the attempts at those for less time than lies between two repetitions.
  */
-export function recordUnconfirmed(log: MessageLog, entries: readonly SentMessage[], nowMs: number): MessageLog {
+export function recordUnconfirmed(
+  log: MessageLog,
+  entries: readonly SentMessage[],
+  nowMs: number,
+  ofPeers: MessageLog["unconfirmed"] = [],
+): MessageLog {
+  const earlier = latestPerSubjectAndTopic([...log.unconfirmed, ...ofPeers]);
   return entries.reduce((result, entry) => {
     const { subject, topic } = entry;
-    const doubt = addUnconfirmedAttempt(
-      findLogEntry(log.unconfirmed, subject, topic),
-      { isUrgent: topic === "outage" },
-      nowMs,
-    );
+    const doubt = addUnconfirmedAttempt(findLogEntry(earlier, subject, topic), { isUrgent: topic === "outage" }, nowMs);
     return doubt === undefined
       ? recordDelivered(result, [entry], nowMs)
       : mergeMessageLog(result, { unconfirmed: [{ subject, topic, ...doubt }] }, nowMs);
   }, log);
+}
+
+/** The attempts to announce the problems that are firing on the node of this log. */
+export function attemptsAtFiringProblems(log: MessageLog): MessageLog["unconfirmed"] {
+  return log.unconfirmed.filter(({ subject, topic }) => isOutageOrFaultTopic(topic) && hasFiringProblem(subject, log));
 }
 
 /** How many attempts at a message with these entries have got no answer. */

@@ -119,6 +119,30 @@ test("if one node cannot reach the --notify.url, another node sends a warning ab
   assert.match(cluster.deliveries.at(-1)?.body ?? "", /^On node1: .*no route/);
 });
 
+for (const hanging of [[1], [1, 2]]) {
+  test(`${hanging.length} of five nodes whose requests hang are announced, although the others deliver in their place`, async () => {
+    using cluster = startPhoneCluster(5);
+    await cluster.pass(1);
+    await cluster.pass(2, { "requests hang": hanging, "power off": [5] });
+    await cluster.pass(28, { "requests hang": hanging });
+    assert.deepEqual(cluster.titles().slice(2), ["prod: notifications are failing"]);
+    assert.deepEqual(
+      [1, 2, 3, 4, 5].filter((nodeId) => cluster.pager(nodeId).findings().length > 0),
+      hanging,
+    );
+  });
+}
+
+test("a single request without an answer is no warning, because its node tries again with the all-clear", async () => {
+  using cluster = startPhoneCluster(3);
+  await cluster.pass(1);
+  await cluster.pass(1, { "requests hang": [2], "power off": [1] });
+  assert.notDeepEqual(cluster.pager(2).findings(), []);
+  await cluster.pass(30);
+  assert.deepEqual(cluster.titles().slice(2), []);
+  assert.deepEqual(cluster.pager(2).findings(), []);
+});
+
 for (const outage of ["refuses", "hangs", "answers 401"] as const) {
   test(`a --notify.url that ${outage} during a whole incident gets one message afterwards, and all nodes clear its error`, async () => {
     using cluster = startPhoneCluster(3);

@@ -168,3 +168,21 @@ test("the judge allows an all-clear during planned work only if it ends somethin
   const withoutTicket = drop(({ title }) => title.endsWith("has not come back"));
   assert.match(await objections(history, withoutTicket), /planned work is silent/);
 });
+
+test("an urgent message without an answer comes 9 times in an hour, and the judge rejects as many from each node", async () => {
+  const everyTwentySeconds = Array.from({ length: 180 }, (_, index) => 20 * (index + 1));
+  for (const nodeIds of [
+    [1, 2, 3],
+    [1, 2, 3, 4, 5],
+  ]) {
+    const history = historyOf(nodeIds.length, ["swallows", [1], 90, 4_000], ["cut", nodeIds, 100, 3_700]);
+    const real = await playMessages(history, "management network", everyTwentySeconds);
+    assert.deepEqual(judgeMessages(real), []);
+    // Four within three minutes, and then one every 10 minutes.
+    assert.equal(real.messages.filter(({ priority, ms }) => priority === URGENT && ms < 3_700_000).length, 4 + 5);
+    const messages = real.messages.flatMap((each) =>
+      each.priority === URGENT ? nodeIds.map((sender) => ({ ...each, sender })) : each,
+    );
+    assert.match(judgeMessages({ ...real, messages }).join("\n"), /no flood, with the copies of all nodes/);
+  }
+});

@@ -4,7 +4,7 @@ import {
   isPageRepeatedSlowly,
   isWaitingForReceiver,
 } from "../../robustness/histories/exceptions.ts";
-import { judge, TOLD_WITHIN_MS } from "../../robustness/histories/judge.ts";
+import { floods, judge, TOLD_WITHIN_MS } from "../../robustness/histories/judge.ts";
 import { canTell, during, factsOf, lossesOf, nodeIdsOf, periods } from "../../robustness/histories/periods.ts";
 import type { Moment, Recording, Told, Word } from "../../robustness/histories/recording.ts";
 import { absenceOf, lossOf, missingMessages, QDEVICE, SPLIT_BRAIN } from "./owed.ts";
@@ -51,8 +51,19 @@ export function judgeMessages(played: Played): readonly string[] {
     ...falseStatements(played),
     ...missingMessages(played, phone),
     ...repeatedNews(played),
+    ...sharedFloods(played, phone),
     ...nodeIds.flatMap((nodeId) => missedTurns(played, phone, nodeId)),
   ];
+}
+
+/** Exporters that can query each other all the time share the repetitions of an urgent message. */
+function sharedFloods({ route, recording }: Played, phone: Told): readonly string[] {
+  if (route !== "management network") return [];
+  const words = phone.words.filter(
+    ({ isCritical, ms }) =>
+      isCritical && during(recording, ms, ms).every(({ nodes }) => nodes.every(({ isUnplugged }) => !isUnplugged)),
+  );
+  return floods(recording, { ...phone, words }, true).map((text) => `no flood, with the copies of all nodes: ${text}`);
 }
 
 /** Another node has made two attempts in vain at the page about this one, which could have sent it all the time. */

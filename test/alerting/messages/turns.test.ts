@@ -29,9 +29,19 @@ test("after an all-clear has got no answer, another node sends it", async () => 
   assert.deepEqual(senders, { lost: [1], arrived: [2] });
 });
 
-test("a node whose last attempt failed goes last with the next message too", async () => {
+test("a node whose last attempt failed goes last with the next urgent message too", async () => {
+  const senders = await sendersOf(isUrgent, 3, ["requests hang", [1], 5, 600], deadSwitch, [
+    "cut",
+    [1, 2, 3],
+    400,
+    500,
+  ]);
+  assert.deepEqual(senders, { lost: [1], arrived: [2, 2] });
+});
+
+test("a node whose last attempt got no answer tries the all-clear once, and then leaves it to another", async () => {
   const senders = await sendersOf(isAllClear, 3, ["requests hang", [1], 5, 500], deadSwitch);
-  assert.deepEqual(senders, { lost: [], arrived: [2] });
+  assert.deepEqual(senders, { lost: [1], arrived: [2] });
 });
 
 test("two nodes whose requests hang leave the third attempt to the third node", async () => {

@@ -55,6 +55,8 @@ const SAME_OUTAGE_WITHIN_MS = 13_000;
 const MAX_COPIES = 6;
 /** A page that the receiver does not confirm goes on at this pace. */
 const PAGE_REPEATS_MS = 10 * MINUTE;
+/** A node that takes over a repetition starts a little ahead of the one that has failed. */
+const HEAD_START_MS = 1_000;
 
 type Rule = (recording: Recording, receiver: Told) => readonly string[];
 
@@ -289,17 +291,21 @@ function falsePages(recording: Recording, receiver: Told): readonly string[] {
     .map(({ id, ms, text }) => `${id} ${at(ms)}: ${text}`);
 }
 
-/** Counts what one exporter says again and again while nothing changes on the nodes. */
-function floods(recording: Recording, { name, words }: Told): readonly string[] {
+/**
+ * Counts what one exporter says again and again while nothing changes on the nodes.
+ * @param areCopiesShared counts those of all exporters together
+ */
+export function floods(recording: Recording, { name, words }: Told, areCopiesShared = false): readonly string[] {
   const copies = new Map<string, number>();
   const lastMs = new Map<string, number>();
   return words.flatMap((word) => {
     const { id, isOpen, sender, ms } = word;
-    const key = [id, isOpen, sender, unchangedSinceMs(recording, ms)].join();
+    const key = [id, isOpen, areCopiesShared || sender, unchangedSinceMs(recording, ms)].join();
     const previousMs = lastMs.get(key) ?? ms;
     lastMs.set(key, ms);
     const wasUnconfirmed = during(recording, previousMs, previousMs).some(({ failing }) => failing.includes(name));
-    if (isPage(word) && wasUnconfirmed && ms - previousMs >= PAGE_REPEATS_MS) return [];
+    const repeatsMs = PAGE_REPEATS_MS - (areCopiesShared ? HEAD_START_MS : 0);
+    if (isPage(word) && wasUnconfirmed && ms - previousMs >= repeatsMs) return [];
     copies.set(key, (copies.get(key) ?? 0) + 1);
     return copies.get(key) === MAX_COPIES + 1 ? `node${sender} has sent ${id} ${MAX_COPIES + 1} times ${at(ms)}` : [];
   });
