@@ -13,7 +13,9 @@ route:
       # Nodes are scraped at different times, so their alerts for one fault can begin an evaluation apart, which is 70s.
       group_wait: 80s
       group_interval: 5m
-      repeat_interval: 4d
+      # Alertmanager sends no "resolved" for an alert that ends under a silence. It then takes the next such alert for the
+      # old one, and sends it only when a repeat is due. So this interval is the longest time for which one can be hidden.
+      repeat_interval: 1d
       routes:
         # Send one page per cluster and alert, for any number of nodes. Different alerts are separate pages, because an
         # update of an acknowledged page alerts nobody.
@@ -22,6 +24,7 @@ route:
           group_by: [cluster_name, alertname, source]
           group_wait: 15s
           group_interval: 1m
+          repeat_interval: 1h
           routes:
             # A fault that hides many clusters at once is one page. They are scraped at different times, so a second
             # notification can add the rest.
@@ -64,10 +67,6 @@ inhibit_rules:
   - source_matchers: ['alertname="CorosyncQuorumLost"', 'source="node"']
     target_matchers: ['alertname="CorosyncMembershipStuck"', 'source="rules"']
     equal: [cluster_name, node_name, severity]
-  # Single nodes do not page while the whole cluster is down or booting.
-  - source_matchers: ['alertname="CorosyncClusterDown"']
-    target_matchers: ['alertname=~"CorosyncQuorumLost|CorosyncQuorumAtRisk"', 'source!="node"']
-    equal: [cluster_name, severity]
   # Clusters that went down together are on one page.
   - source_matchers: ['alertname="CorosyncManyClustersDown"']
     target_matchers: ['alertname="CorosyncClusterDown"']

@@ -182,7 +182,8 @@ spec:
               (
                 ALERTS_FOR_STATE{alertname="CorosyncClusterDown"} > time() - 180
                 and on () count(
-                  time() - ALERTS_FOR_STATE{alertname="CorosyncClusterDown"} > 65 < 180
+                  (ALERTS_FOR_STATE{alertname="CorosyncClusterDown"} == ALERTS_FOR_STATE{alertname="CorosyncClusterDown"} offset 65s)
+                  > time() - 180
                   unless on (cluster_name) ALERTS{alertname="CorosyncClusterDown", alertstate="firing"} offset 3m
                 ) >= 5
               )
@@ -197,17 +198,21 @@ spec:
         - alert: CorosyncQuorumLost
           expr: |
             max by (cluster_name, node_name) (
-              instance:votequorum_quorate:live == 0
+              (
+                instance:votequorum_quorate:live == 0
+                unless on (cluster_name) ALERTS{alertname="CorosyncClusterDown", alertstate="firing"}
+              )
               or (
-                last_over_time(instance:votequorum_quorate:live[3m]) == 0
+                (
+                  last_over_time(instance:votequorum_quorate:live[3m])
+                  or on (cluster_name, node_name) 0 * (
+                    ALERTS{alertname="CorosyncQuorumLost", alertstate="firing"} and on (cluster_name) ALERTS{alertname="CorosyncClusterDown"}
+                  )
+                ) == 0
                 and on (cluster_name, node_name) ALERTS{alertname="CorosyncQuorumLost", alertstate="firing"}
               )
             )
             unless on (cluster_name) cluster:votequorum_just_healed:group
-            unless on (cluster_name) (
-              ALERTS{alertname="CorosyncClusterDown", alertstate="firing"}
-              unless on (cluster_name) ALERTS{alertname="CorosyncQuorumLost", alertstate="firing"}
-            )
           for: 1m
           labels:
             severity: critical
@@ -228,26 +233,43 @@ spec:
         - alert: CorosyncQuorumAtRisk
           expr: |
             (
-              min by (cluster_name) (instance:votequorum_missing_voters:live)
-              or max by (cluster_name) (
-                (last_over_time(instance:votequorum_missing_voters:live[3m]) unless on (cluster_name) votequorum_missing_voters == 0)
-                and on (cluster_name) ALERTS{alertname="CorosyncQuorumAtRisk", alertstate="firing"}
+              0 * group by (cluster_name) (
+                ALERTS{alertname="CorosyncQuorumAtRisk", alertstate="firing"}
+                and on (cluster_name) (ALERTS{alertname="CorosyncClusterDown"} unless on (cluster_name) cluster:votequorum_namesakes_down:count)
               )
-            ) >= 2
+              or (
+                min by (cluster_name) (
+                  instance:votequorum_missing_voters:live
+                  unless on (instance, cluster_name, node_name) instance:votequorum_quorate:live == 0
+                )
+                or max by (cluster_name) (
+                  (last_over_time(instance:votequorum_missing_voters:live[3m]) unless on (cluster_name) votequorum_missing_voters == 0)
+                  and on (cluster_name) ALERTS{alertname="CorosyncQuorumAtRisk", alertstate="firing"}
+                )
+              ) >= 2
+            )
             unless on (cluster_name) instance:votequorum_node_failures_tolerated:live > 0
             unless on (cluster_name) (
-              votequorum_finding{code="expected-votes-lowered"}
+              (
+                votequorum_finding{code="expected-votes-lowered"}
+                or count by (cluster_name) (ALERTS{alertname="CorosyncQuorumLost"})
+                  >= min by (cluster_name) (instance:votequorum_missing_voters:live)
+                or cluster:votequorum_split_brain_pairs:count
+                or count_over_time(ALERTS{alertname="CorosyncClusterDown", alertstate="firing"}[5m]) > 1
+              )
               unless on (cluster_name) ALERTS{alertname="CorosyncQuorumAtRisk", alertstate="firing"}
             )
-            unless on (cluster_name) instance:votequorum_quorate:live == 0
-            unless on (cluster_name) cluster:votequorum_split_brain_pairs:count
-            unless on (cluster_name) last_over_time(ALERTS{alertname="CorosyncClusterDown", alertstate="firing"}[5m])
           for: 90s
           labels:
             severity: critical
           annotations:
             summary: Cluster {{ $labels.cluster_name }} is one failure away from losing quorum.
-            description: Cluster {{ $labels.cluster_name }} has quorum, but {{ $value }} of its voters (nodes or the quorum device) are missing. One more failure stops the cluster. Run 'votequorum-exporter status --cluster' on a node to see the current state.
+            description: |-
+              {{ if gt $value 0.0 -}}
+              Cluster {{ $labels.cluster_name }} has quorum, but {{ $value }} of its voters (nodes or the quorum device) are missing. One more failure stops the cluster.
+              {{- else -}}
+              Cluster {{ $labels.cluster_name }} was one failure away from losing quorum, and then no node reported quorum any more.
+              {{- end }} Run 'votequorum-exporter status --cluster' on a node to see the current state.
             runbook_url: https://github.com/votequorum-exporter/votequorum-exporter/blob/main/docs/runbooks/CorosyncQuorumAtRisk.md
         - alert: CorosyncSplitBrain
           expr: |
@@ -297,8 +319,6 @@ spec:
               increase(votequorum_alerts_missed_total[1h]) > 0
               and max_over_time(votequorum_alerts_missed_total[1h]) > min_over_time(votequorum_alerts_missed_total[1h])
             )
-            unless on (cluster_name, node_name)
-              last_over_time(ALERTS{alertname=~"CorosyncNodeLost|CorosyncQuorumLost", alertstate="firing"}[1h])
           labels:
             severity: warning
           annotations:
@@ -323,13 +343,16 @@ spec:
             summary: The quorum device of cluster {{ $labels.cluster_name }} is not voting.
             description: The quorum device of cluster {{ $labels.cluster_name }} is not voting for {{ $value }} of its nodes.
             runbook_url: https://github.com/votequorum-exporter/votequorum-exporter/blob/main/docs/runbooks/CorosyncQdeviceNotVoting.md
+        - record: path:corosync_knet_down:group
+          expr: |
+            group by (cluster_name, node_name, peer_name, link) (
+              last_over_time(corosync_knet_link_connected[3m]) == 0
+              and on (cluster_name, node_name, peer_name) last_over_time(votequorum_node_state{state="member"}[3m]) == 1
+            )
         - alert: CorosyncLinkDown
           expr: |
             label_replace(
-              min by (cluster_name, peer_name, link) (
-                last_over_time(corosync_knet_link_connected[3m]) == 0
-                and on (cluster_name, node_name, peer_name) last_over_time(votequorum_node_state{state="member"}[3m]) == 1
-              ),
+              group by (cluster_name, peer_name, link) (path:corosync_knet_down:group),
               "node_name", "$1", "peer_name", "(.+)"
             )
             unless on (cluster_name, peer_name, link) corosync_knet_link_connected == 1
@@ -344,9 +367,13 @@ spec:
         - alert: CorosyncPathDown
           expr: |
             group by (cluster_name, node_name) (instance:votequorum_finding:last{code=~"link-down|member-unreachable"})
-            unless on (cluster_name) (
-              ALERTS{alertname=~"Corosync(LinkDown|LinkFlapping|LinkDegraded|MembershipStuck)"}
-              unless on (cluster_name) ALERTS{alertname="CorosyncPathDown", alertstate="firing"}
+            and on (cluster_name, node_name) (
+              (
+                path:corosync_knet_down:group
+                unless on (cluster_name, peer_name, link) ALERTS{alertname=~"CorosyncLinkDown|CorosyncLinkFlapping"}
+                unless on (cluster_name, node_name, link) ALERTS{alertname=~"CorosyncLinkDown|CorosyncLinkFlapping"}
+              )
+              or ALERTS{alertname="CorosyncPathDown", alertstate="firing"}
             )
           for: 10m
           labels:
@@ -459,9 +486,9 @@ spec:
               max by (cluster_name, link) (count by (cluster_name, peer_name, link) (path:corosync_knet_degraded:minutes > 5))
               and on (cluster_name, link) path:corosync_knet_degraded:minutes > 10
             )
-            unless on (cluster_name, link) (
-              last_over_time(ALERTS{alertname="CorosyncLinkFlapping", alertstate="firing"}[20m])
-              unless on (cluster_name, link) ALERTS{alertname="CorosyncLinkDegraded", alertstate="firing"}
+            unless on (cluster_name, peer_name, link) (
+              count_over_time(ALERTS{alertname="CorosyncLinkFlapping", alertstate="firing"}[20m]) > 1
+              unless on (cluster_name, peer_name, link) ALERTS{alertname="CorosyncLinkDegraded", alertstate="firing"}
             )
           labels:
             severity: warning
@@ -488,8 +515,8 @@ spec:
             )
             unless on (cluster_name) (
               (
-                path:corosync_knet_degraded:minutes > 5
-                or last_over_time(ALERTS{alertname="CorosyncLinkFlapping", alertstate="firing"}[20m])
+                (path:corosync_knet_degraded:minutes > 5 unless on (cluster_name) cluster:corosync_totem_retransmitting:ratio offset 20m)
+                or count_over_time(ALERTS{alertname=~"CorosyncLinkFlapping|CorosyncLinkDegraded", alertstate="firing"}[20m]) > 1
               )
               unless on (cluster_name) ALERTS{alertname="CorosyncRetransmitting", alertstate="firing"}
             )
@@ -517,7 +544,7 @@ spec:
             unless on (cluster_name) (
               (
                 (path:corosync_knet_degraded:minutes > 5 and (path:corosync_knet_lossy:ratio or path:corosync_knet_slow:seconds))
-                or last_over_time(ALERTS{alertname=~"Corosync(LinkFlapping|LinkDegraded|Retransmitting|MembershipStuck)", alertstate="firing"}[1h])
+                or count_over_time(ALERTS{alertname=~"Corosync(LinkFlapping|LinkDegraded|Retransmitting|MembershipStuck)", alertstate="firing"}[1h]) > 2
                 or ALERTS{alertname=~"Corosync(LinkFlapping|NotScheduled)"}
                 or min_over_time(votequorum_quorate[5m]) == 0
               )
@@ -545,7 +572,12 @@ spec:
             severity: warning
           annotations:
             summary: The quorum of cluster {{ $labels.cluster_name }} was forced by hand.
-            description: The votes or expected votes of cluster {{ $labels.cluster_name }} were changed by hand, so a minority can have quorum. If the missing nodes run without a connection to the others, both sides can run the services. Run 'votequorum-exporter status --cluster' on a node to see the current state.
+            description: |-
+              {{ $nodes := printf "{cluster_name=%q} and on (cluster_name, node_name) votequorum_finding{code='expected-votes-lowered'}" $labels.cluster_name -}}
+              The votes or expected votes of cluster {{ $labels.cluster_name }} were changed by hand, so a minority can have quorum.
+              {{- with query (printf "min(votequorum_highest_expected_votes%s)" $nodes) }} Expected votes: {{ . | first | value }}.{{ end }}
+              {{- with query (printf "min(votequorum_configured_votes%s)" $nodes) }} Configured votes: {{ . | first | value }}.{{ end }}
+              {{- with query (printf "min(votequorum_quorum_votes%s)" $nodes) }} Votes needed for quorum: {{ . | first | value }}.{{ end }} If the missing nodes run without a connection to the others, both sides can run the services. Run 'votequorum-exporter status --cluster' on a node to see the current state.
             runbook_url: https://github.com/votequorum-exporter/votequorum-exporter/blob/main/docs/runbooks/CorosyncQuorumForced.md
         - alert: CorosyncExpectedVotesTooHigh
           expr: |
@@ -556,16 +588,17 @@ spec:
                 unless on (cluster_name) last_over_time(votequorum_node_state{state="member"}[3m]) == 0
               )
             )
-            unless on (cluster_name) (
-              ALERTS{alertname="CorosyncConfigMismatch"}
-              unless on (cluster_name) ALERTS{alertname="CorosyncExpectedVotesTooHigh", alertstate="firing"}
-            )
           for: 10m
           labels:
             severity: warning
           annotations:
             summary: Cluster {{ $labels.cluster_name }} expects more votes than its nodes have.
-            description: Cluster {{ $labels.cluster_name }} expects votes that belong to none of its known nodes, so it can lose quorum sooner than it should, possibly with the next reboot.
+            description: |-
+              {{ $nodes := printf "{cluster_name=%q}" $labels.cluster_name -}}
+              Cluster {{ $labels.cluster_name }} expects votes that belong to none of its known nodes, so it can lose quorum sooner than it should, possibly with the next reboot.
+              {{- with query (printf "max(votequorum_highest_expected_votes%s)" $nodes) }} Expected votes: {{ . | first | value }}.{{ end }}
+              {{- with query (printf "min(votequorum_configured_votes%s)" $nodes) }} Configured votes: {{ . | first | value }}.{{ end }}
+              {{- with query (printf "max(votequorum_quorum_votes%s)" $nodes) }} Votes needed for quorum: {{ . | first | value }}.{{ end }}
             runbook_url: https://github.com/votequorum-exporter/votequorum-exporter/blob/main/docs/runbooks/CorosyncExpectedVotesTooHigh.md
         - alert: CorosyncSplitBrainPossible
           expr: |
@@ -578,10 +611,14 @@ spec:
           annotations:
             summary: The configuration of cluster {{ $labels.cluster_name }} allows a split brain.
             description: |-
+              {{ $nodes := printf "{cluster_name=%q} and on (cluster_name, node_name) votequorum_finding{code=%q}" $labels.cluster_name $labels.code -}}
               In corosync.conf of cluster {{ $labels.cluster_name }},
               {{- if eq $labels.code "two-node-misused" }} two_node is set for more than two nodes.
               {{- else }} expected_votes is too low for the node list.
               {{- end }} Two partitions can have quorum at the same time.
+              {{- with query (printf "min(votequorum_highest_expected_votes%s)" $nodes) }} Expected votes: {{ . | first | value }}.{{ end }}
+              {{- with query (printf "min(votequorum_configured_votes%s)" $nodes) }} Configured votes: {{ . | first | value }}.{{ end }}
+              {{- with query (printf "min(votequorum_quorum_votes%s)" $nodes) }} Votes needed for quorum: {{ . | first | value }}.{{ end }}
             runbook_url: https://github.com/votequorum-exporter/votequorum-exporter/blob/main/docs/runbooks/CorosyncSplitBrainPossible.md
     - name: votequorum-exporter
       interval: 70s
@@ -634,6 +671,20 @@ spec:
             summary: A node of cluster {{ $labels.cluster_name }} cannot reach an Alertmanager.
             description: Node {{ $labels.node_name }} of cluster {{ $labels.cluster_name }} cannot send alerts to {{ $labels.alertmanager }}. A quorum loss may not page anyone.
             runbook_url: https://github.com/votequorum-exporter/votequorum-exporter/blob/main/docs/runbooks/VotequorumAlertsNotDelivered.md
+        - alert: VotequorumAlertmanagerMissing
+          expr: |
+            (
+              group by (cluster_name, node_name) (last_over_time(votequorum_up{cluster_name!=""}[3m]))
+              unless on (cluster_name, node_name) last_over_time(votequorum_alerts_pending[3m])
+            )
+            and on (cluster_name) last_over_time(votequorum_alerts_pending[3m])
+          for: 10m
+          labels:
+            severity: warning
+          annotations:
+            summary: A node of cluster {{ $labels.cluster_name }} has no Alertmanager.
+            description: Node {{ $labels.node_name }} of cluster {{ $labels.cluster_name }} sends to no Alertmanager, although other nodes do. If it loses quorum and is fenced, that may not page anyone.
+            runbook_url: https://github.com/votequorum-exporter/votequorum-exporter/blob/main/docs/runbooks/VotequorumAlertmanagerMissing.md
         - alert: VotequorumWebhookFailing
           expr: |
             min by (cluster_name, node_name, kind, receiver) (last_over_time(votequorum_receiver_healthy{kind!="alertmanager"}[3m])) == 0
@@ -712,17 +763,13 @@ spec:
             unless on (job, instance) (instance:votequorum_cluster:last or instance:corosync_qnetd_cluster:last)
             unless on (job) instance:votequorum_relabelled:timestamp_seconds
         - alert: VotequorumTargetsNeverScraped
-          expr: count by (job) (instance:votequorum_never_scraped:group)
+          expr: group by (job, instance) (instance:votequorum_never_scraped:group)
           for: 10m
           labels:
             severity: warning
           annotations:
             summary: Prometheus has never reached some exporters.
-            description: |-
-              Prometheus cannot scrape {{ $value }} of the targets of job {{ $labels.job }}, and does not know their cluster
-              {{- range $index, $target := query (printf "instance:votequorum_never_scraped:group{job=%q}" $labels.job) | sortByLabel "instance" }}
-                {{- if eq $index 0 }}: {{ .Labels.instance }}{{ else if lt $index 10 }}, {{ .Labels.instance }}{{ else if eq $index 10 }} and more{{ end }}
-              {{- end }}. A cluster of which no node is scraped can die without a page. Prometheus' Targets page shows the error.
+            description: Prometheus cannot scrape {{ $labels.instance }} of job {{ $labels.job }}, and does not know its cluster. A cluster of which no node is scraped can die without a page. Prometheus' Targets page shows the error.
             runbook_url: https://github.com/votequorum-exporter/votequorum-exporter/blob/main/docs/runbooks/VotequorumTargetsNeverScraped.md
     - name: corosync-states
       interval: 30s

@@ -244,6 +244,7 @@ groups:
       # and inhibits their CorosyncClusterDown. A cluster that goes down later is not among them, and gets a page of its own.
       # A cluster counts after 65 s. That is longer than one failed scrape, and before the first of them pages alone. One
       # that was down before does not count, although a restart of Prometheus begins its `for` again.
+      # The 65 s are an offset, because a ruler that evaluates late moves `time()` back, but not the start of an alert.
       - alert: CorosyncManyClustersDown
         expr: |
           group by (cluster_name) (ALERTS{alertname="CorosyncClusterDown", alertstate="firing"})
@@ -251,7 +252,8 @@ groups:
             (
               ALERTS_FOR_STATE{alertname="CorosyncClusterDown"} > time() - 180
               and on () count(
-                time() - ALERTS_FOR_STATE{alertname="CorosyncClusterDown"} > 65 < 180
+                (ALERTS_FOR_STATE{alertname="CorosyncClusterDown"} == ALERTS_FOR_STATE{alertname="CorosyncClusterDown"} offset 65s)
+                > time() - 180
                 unless on (cluster_name) ALERTS{alertname="CorosyncClusterDown", alertstate="firing"} offset 3m
               ) >= 5
             )
@@ -266,21 +268,25 @@ groups:
 
       # A node that loses quorum sends this alert itself (source="node"). The rule covers nodes that boot without quorum or
       # cannot reach Alertmanager. It waits a minute because every node boots without quorum. In a cold start the first
-      # nodes wait longer than that, which CorosyncClusterDown covers.
+      # nodes wait longer than that, which CorosyncClusterDown covers. An open alert goes on while the whole cluster is down.
       - alert: CorosyncQuorumLost
         expr: |
           max by (cluster_name, node_name) (
-            instance:votequorum_quorate:live == 0
+            (
+              instance:votequorum_quorate:live == 0
+              unless on (cluster_name) ALERTS{alertname="CorosyncClusterDown", alertstate="firing"}
+            )
             or (
-              last_over_time(instance:votequorum_quorate:live[3m]) == 0
+              (
+                last_over_time(instance:votequorum_quorate:live[3m])
+                or on (cluster_name, node_name) 0 * (
+                  ALERTS{alertname="CorosyncQuorumLost", alertstate="firing"} and on (cluster_name) ALERTS{alertname="CorosyncClusterDown"}
+                )
+              ) == 0
               and on (cluster_name, node_name) ALERTS{alertname="CorosyncQuorumLost", alertstate="firing"}
             )
           )
           unless on (cluster_name) cluster:votequorum_just_healed:group
-          unless on (cluster_name) (
-            ALERTS{alertname="CorosyncClusterDown", alertstate="firing"}
-            unless on (cluster_name) ALERTS{alertname="CorosyncQuorumLost", alertstate="firing"}
-          )
         for: 1m
         labels: { severity: critical, source: rules }
         annotations:
@@ -298,31 +304,50 @@ groups:
           runbook_url: https://github.com/votequorum-exporter/votequorum-exporter/blob/main/docs/runbooks/CorosyncMembershipStuck.md
 
       # Two or more voters are missing, and the next failure stops the cluster. One missing voter is only a ticket, so that
-      # a small cluster can reboot a node. Whoever forces quorum knows that voters are missing, and gets the ticket
-      # CorosyncQuorumForced. The last three lines leave out what has paged already: a node without quorum, a split brain,
-      # and a cluster that was down and whose last nodes are still booting.
+      # a small cluster can reboot a node. An open alert goes on while the whole cluster is down, with the value 0.
+      #
+      # It does not start if quorum was forced, because whoever did that knows that voters are missing, and gets the ticket
+      # CorosyncQuorumForced. Nor does it start for what has a page of its own: missing nodes that all report that they have
+      # no quorum, a split brain, and a cluster that was down and whose last nodes are still booting.
       - alert: CorosyncQuorumAtRisk
         expr: |
           (
-            min by (cluster_name) (instance:votequorum_missing_voters:live)
-            or max by (cluster_name) (
-              (last_over_time(instance:votequorum_missing_voters:live[3m]) unless on (cluster_name) votequorum_missing_voters == 0)
-              and on (cluster_name) ALERTS{alertname="CorosyncQuorumAtRisk", alertstate="firing"}
+            0 * group by (cluster_name) (
+              ALERTS{alertname="CorosyncQuorumAtRisk", alertstate="firing"}
+              and on (cluster_name) (ALERTS{alertname="CorosyncClusterDown"} unless on (cluster_name) cluster:votequorum_namesakes_down:count)
             )
-          ) >= 2
+            or (
+              min by (cluster_name) (
+                instance:votequorum_missing_voters:live
+                unless on (instance, cluster_name, node_name) instance:votequorum_quorate:live == 0
+              )
+              or max by (cluster_name) (
+                (last_over_time(instance:votequorum_missing_voters:live[3m]) unless on (cluster_name) votequorum_missing_voters == 0)
+                and on (cluster_name) ALERTS{alertname="CorosyncQuorumAtRisk", alertstate="firing"}
+              )
+            ) >= 2
+          )
           unless on (cluster_name) instance:votequorum_node_failures_tolerated:live > 0
           unless on (cluster_name) (
-            votequorum_finding{code="expected-votes-lowered"}
+            (
+              votequorum_finding{code="expected-votes-lowered"}
+              or count by (cluster_name) (ALERTS{alertname="CorosyncQuorumLost"})
+                >= min by (cluster_name) (instance:votequorum_missing_voters:live)
+              or cluster:votequorum_split_brain_pairs:count
+              or count_over_time(ALERTS{alertname="CorosyncClusterDown", alertstate="firing"}[5m]) > 1
+            )
             unless on (cluster_name) ALERTS{alertname="CorosyncQuorumAtRisk", alertstate="firing"}
           )
-          unless on (cluster_name) instance:votequorum_quorate:live == 0
-          unless on (cluster_name) cluster:votequorum_split_brain_pairs:count
-          unless on (cluster_name) last_over_time(ALERTS{alertname="CorosyncClusterDown", alertstate="firing"}[5m])
         for: 90s
         labels: { severity: critical }
         annotations:
           summary: "Cluster {{ $labels.cluster_name }} is one failure away from losing quorum."
-          description: "Cluster {{ $labels.cluster_name }} has quorum, but {{ $value }} of its voters (nodes or the quorum device) are missing. One more failure stops the cluster. Run 'votequorum-exporter status --cluster' on a node to see the current state."
+          description: |-
+            {{ if gt $value 0.0 -}}
+            Cluster {{ $labels.cluster_name }} has quorum, but {{ $value }} of its voters (nodes or the quorum device) are missing. One more failure stops the cluster.
+            {{- else -}}
+            Cluster {{ $labels.cluster_name }} was one failure away from losing quorum, and then no node reported quorum any more.
+            {{- end }} Run 'votequorum-exporter status --cluster' on a node to see the current state.
           runbook_url: https://github.com/votequorum-exporter/votequorum-exporter/blob/main/docs/runbooks/CorosyncQuorumAtRisk.md
 
       # Two nodes each have quorum without the other. The alert waits a minute because they are scraped at different times.
@@ -377,15 +402,14 @@ groups:
     rules:
       # ---- Faults ----------------------------------------------------------------------------------------------------
 
-      # A quorum loss ended before any Alertmanager accepted the alert, and no rule has reported the node either.
+      # A quorum loss ended before any Alertmanager accepted the alert. The ticket comes even if another rule has fired for
+      # the node, because that alert may have ended before it was sent, or have been about an earlier outage.
       - alert: CorosyncQuorumLostUnnoticed
         expr: |
           max by (cluster_name, node_name) (
             increase(votequorum_alerts_missed_total[1h]) > 0
             and max_over_time(votequorum_alerts_missed_total[1h]) > min_over_time(votequorum_alerts_missed_total[1h])
           )
-          unless on (cluster_name, node_name)
-            last_over_time(ALERTS{alertname=~"CorosyncNodeLost|CorosyncQuorumLost", alertstate="firing"}[1h])
         labels: { severity: warning }
         annotations:
           summary: "A node of cluster {{ $labels.cluster_name }} lost quorum and could not send an alert in time."
@@ -411,15 +435,20 @@ groups:
           description: "The quorum device of cluster {{ $labels.cluster_name }} is not voting for {{ $value }} of its nodes."
           runbook_url: https://github.com/votequorum-exporter/votequorum-exporter/blob/main/docs/runbooks/CorosyncQdeviceNotVoting.md
 
+      # Record each path to a member that is down. A path is one link from node_name to peer_name.
+      - record: path:corosync_knet_down:group
+        expr: |
+          group by (cluster_name, node_name, peer_name, link) (
+            last_over_time(corosync_knet_link_connected[3m]) == 0
+            and on (cluster_name, node_name, peer_name) last_over_time(votequorum_node_state{state="member"}[3m]) == 1
+          )
+
       # The node is still a member over another link, but no peer is connected to it over this one. A link that came up in
       # the last 5 minutes is flapping, even if every scrape finds it down.
       - alert: CorosyncLinkDown
         expr: |
           label_replace(
-            min by (cluster_name, peer_name, link) (
-              last_over_time(corosync_knet_link_connected[3m]) == 0
-              and on (cluster_name, node_name, peer_name) last_over_time(votequorum_node_state{state="member"}[3m]) == 1
-            ),
+            group by (cluster_name, peer_name, link) (path:corosync_knet_down:group),
             "node_name", "$1", "peer_name", "(.+)"
           )
           unless on (cluster_name, peer_name, link) corosync_knet_link_connected == 1
@@ -431,13 +460,18 @@ groups:
           description: "No other node can reach node {{ $labels.peer_name }} of cluster {{ $labels.cluster_name }} over link {{ $labels.link }}."
           runbook_url: https://github.com/votequorum-exporter/votequorum-exporter/blob/main/docs/runbooks/CorosyncLinkDown.md
 
-      # CorosyncLinkDown misses a link that is down only between some nodes, as after a change of a firewall.
+      # CorosyncLinkDown misses a link that is down only between some nodes, as after a change of a firewall. This alert
+      # does not start for a path that has a ticket about that link at one of its two ends.
       - alert: CorosyncPathDown
         expr: |
           group by (cluster_name, node_name) (instance:votequorum_finding:last{code=~"link-down|member-unreachable"})
-          unless on (cluster_name) (
-            ALERTS{alertname=~"Corosync(LinkDown|LinkFlapping|LinkDegraded|MembershipStuck)"}
-            unless on (cluster_name) ALERTS{alertname="CorosyncPathDown", alertstate="firing"}
+          and on (cluster_name, node_name) (
+            (
+              path:corosync_knet_down:group
+              unless on (cluster_name, peer_name, link) ALERTS{alertname=~"CorosyncLinkDown|CorosyncLinkFlapping"}
+              unless on (cluster_name, node_name, link) ALERTS{alertname=~"CorosyncLinkDown|CorosyncLinkFlapping"}
+            )
+            or ALERTS{alertname="CorosyncPathDown", alertstate="firing"}
           )
         for: 10m
         labels: { severity: warning }
@@ -532,7 +566,7 @@ groups:
       # One bad cable flaps, loses pings, causes retransmits and delays the token. Only the most specific alert starts.
       # The nodes use the same thresholds for `status` and their status pages.
 
-      # Record the share of lost pings for each path that loses 1% or more. A path is one link from node_name to peer_name.
+      # Record the share of lost pings for each path that loses 1% or more.
       # A healthy network loses none, and every lost token stalls the cluster for a quarter of the token timeout.
       # At least 3 pings must be lost, because one can be in flight, and with a long token timeout one is more than 1%.
       - record: path:corosync_knet_lossy:ratio
@@ -577,9 +611,9 @@ groups:
             max by (cluster_name, link) (count by (cluster_name, peer_name, link) (path:corosync_knet_degraded:minutes > 5))
             and on (cluster_name, link) path:corosync_knet_degraded:minutes > 10
           )
-          unless on (cluster_name, link) (
-            last_over_time(ALERTS{alertname="CorosyncLinkFlapping", alertstate="firing"}[20m])
-            unless on (cluster_name, link) ALERTS{alertname="CorosyncLinkDegraded", alertstate="firing"}
+          unless on (cluster_name, peer_name, link) (
+            count_over_time(ALERTS{alertname="CorosyncLinkFlapping", alertstate="firing"}[20m]) > 1
+            unless on (cluster_name, peer_name, link) ALERTS{alertname="CorosyncLinkDegraded", alertstate="firing"}
           )
         labels: { severity: warning }
         annotations:
@@ -603,7 +637,8 @@ groups:
           unless on (cluster_name) increase(votequorum_total_votes_changes_total[3m]) > 0
 
       # This alert catches what pings miss: the loss of large packets only, and transports other than knet. It waits as
-      # long as CorosyncLinkDegraded, and leaves the fault to that alert if a path has been degraded for most of that time.
+      # long as CorosyncLinkDegraded. If a path has been degraded for most of that time, it gives that alert another 10 minutes
+      # to start.
       - alert: CorosyncRetransmitting
         expr: |
           (
@@ -612,8 +647,8 @@ groups:
           )
           unless on (cluster_name) (
             (
-              path:corosync_knet_degraded:minutes > 5
-              or last_over_time(ALERTS{alertname="CorosyncLinkFlapping", alertstate="firing"}[20m])
+              (path:corosync_knet_degraded:minutes > 5 unless on (cluster_name) cluster:corosync_totem_retransmitting:ratio offset 20m)
+              or count_over_time(ALERTS{alertname=~"CorosyncLinkFlapping|CorosyncLinkDegraded", alertstate="firing"}[20m]) > 1
             )
             unless on (cluster_name) ALERTS{alertname="CorosyncRetransmitting", alertstate="firing"}
           )
@@ -648,7 +683,7 @@ groups:
           unless on (cluster_name) (
             (
               (path:corosync_knet_degraded:minutes > 5 and (path:corosync_knet_lossy:ratio or path:corosync_knet_slow:seconds))
-              or last_over_time(ALERTS{alertname=~"Corosync(LinkFlapping|LinkDegraded|Retransmitting|MembershipStuck)", alertstate="firing"}[1h])
+              or count_over_time(ALERTS{alertname=~"Corosync(LinkFlapping|LinkDegraded|Retransmitting|MembershipStuck)", alertstate="firing"}[1h]) > 2
               or ALERTS{alertname=~"Corosync(LinkFlapping|NotScheduled)"}
               or min_over_time(votequorum_quorate[5m]) == 0
             )
@@ -672,6 +707,7 @@ groups:
     rules:
       # The exporter compares votes and configuration. It allows for nodes that are added or removed, for a quorum device
       # and for last_man_standing. Exporters before 0.6.0 have no votequorum_finding, and raise none of these.
+      # Each text has to be whole without its numbers, because `query` returns nothing in Grafana-managed alerting.
 
       # Forcing quorum resolves the pages, although the cluster is less safe than before. No other alert suppresses this one.
       - alert: CorosyncQuorumForced
@@ -680,11 +716,15 @@ groups:
         labels: { severity: warning }
         annotations:
           summary: "The quorum of cluster {{ $labels.cluster_name }} was forced by hand."
-          description: "The votes or expected votes of cluster {{ $labels.cluster_name }} were changed by hand, so a minority can have quorum. If the missing nodes run without a connection to the others, both sides can run the services. Run 'votequorum-exporter status --cluster' on a node to see the current state."
+          description: |-
+            {{ $nodes := printf "{cluster_name=%q} and on (cluster_name, node_name) votequorum_finding{code='expected-votes-lowered'}" $labels.cluster_name -}}
+            The votes or expected votes of cluster {{ $labels.cluster_name }} were changed by hand, so a minority can have quorum.
+            {{- with query (printf "min(votequorum_highest_expected_votes%s)" $nodes) }} Expected votes: {{ . | first | value }}.{{ end }}
+            {{- with query (printf "min(votequorum_configured_votes%s)" $nodes) }} Configured votes: {{ . | first | value }}.{{ end }}
+            {{- with query (printf "min(votequorum_quorum_votes%s)" $nodes) }} Votes needed for quorum: {{ . | first | value }}.{{ end }} If the missing nodes run without a connection to the others, both sides can run the services. Run 'votequorum-exporter status --cluster' on a node to see the current state.
           runbook_url: https://github.com/votequorum-exporter/votequorum-exporter/blob/main/docs/runbooks/CorosyncQuorumForced.md
 
       # Without a node list, votes can be missing although no known node is, so that CorosyncNodeLost cannot name one.
-      # A node with a longer node list raises the expected votes of all others, which is CorosyncConfigMismatch.
       - alert: CorosyncExpectedVotesTooHigh
         expr: |
           group by (cluster_name) (
@@ -694,15 +734,16 @@ groups:
               unless on (cluster_name) last_over_time(votequorum_node_state{state="member"}[3m]) == 0
             )
           )
-          unless on (cluster_name) (
-            ALERTS{alertname="CorosyncConfigMismatch"}
-            unless on (cluster_name) ALERTS{alertname="CorosyncExpectedVotesTooHigh", alertstate="firing"}
-          )
         for: 10m
         labels: { severity: warning }
         annotations:
           summary: "Cluster {{ $labels.cluster_name }} expects more votes than its nodes have."
-          description: "Cluster {{ $labels.cluster_name }} expects votes that belong to none of its known nodes, so it can lose quorum sooner than it should, possibly with the next reboot."
+          description: |-
+            {{ $nodes := printf "{cluster_name=%q}" $labels.cluster_name -}}
+            Cluster {{ $labels.cluster_name }} expects votes that belong to none of its known nodes, so it can lose quorum sooner than it should, possibly with the next reboot.
+            {{- with query (printf "max(votequorum_highest_expected_votes%s)" $nodes) }} Expected votes: {{ . | first | value }}.{{ end }}
+            {{- with query (printf "min(votequorum_configured_votes%s)" $nodes) }} Configured votes: {{ . | first | value }}.{{ end }}
+            {{- with query (printf "max(votequorum_quorum_votes%s)" $nodes) }} Votes needed for quorum: {{ . | first | value }}.{{ end }}
           runbook_url: https://github.com/votequorum-exporter/votequorum-exporter/blob/main/docs/runbooks/CorosyncExpectedVotesTooHigh.md
 
       - alert: CorosyncSplitBrainPossible
@@ -715,10 +756,14 @@ groups:
         annotations:
           summary: "The configuration of cluster {{ $labels.cluster_name }} allows a split brain."
           description: |-
+            {{ $nodes := printf "{cluster_name=%q} and on (cluster_name, node_name) votequorum_finding{code=%q}" $labels.cluster_name $labels.code -}}
             In corosync.conf of cluster {{ $labels.cluster_name }},
             {{- if eq $labels.code "two-node-misused" }} two_node is set for more than two nodes.
             {{- else }} expected_votes is too low for the node list.
             {{- end }} Two partitions can have quorum at the same time.
+            {{- with query (printf "min(votequorum_highest_expected_votes%s)" $nodes) }} Expected votes: {{ . | first | value }}.{{ end }}
+            {{- with query (printf "min(votequorum_configured_votes%s)" $nodes) }} Configured votes: {{ . | first | value }}.{{ end }}
+            {{- with query (printf "min(votequorum_quorum_votes%s)" $nodes) }} Votes needed for quorum: {{ . | first | value }}.{{ end }}
           runbook_url: https://github.com/votequorum-exporter/votequorum-exporter/blob/main/docs/runbooks/CorosyncSplitBrainPossible.md
 
   # ==== Tickets about the monitoring itself ===========================================================================
@@ -777,6 +822,22 @@ groups:
           summary: "A node of cluster {{ $labels.cluster_name }} cannot reach an Alertmanager."
           description: "Node {{ $labels.node_name }} of cluster {{ $labels.cluster_name }} cannot send alerts to {{ $labels.alertmanager }}. A quorum loss may not page anyone."
           runbook_url: https://github.com/votequorum-exporter/votequorum-exporter/blob/main/docs/runbooks/VotequorumAlertsNotDelivered.md
+
+      # A node that was added or reinstalled later can lack the config.yml of the others. If no node of a cluster has an
+      # Alertmanager, that is taken to be on purpose.
+      - alert: VotequorumAlertmanagerMissing
+        expr: |
+          (
+            group by (cluster_name, node_name) (last_over_time(votequorum_up{cluster_name!=""}[3m]))
+            unless on (cluster_name, node_name) last_over_time(votequorum_alerts_pending[3m])
+          )
+          and on (cluster_name) last_over_time(votequorum_alerts_pending[3m])
+        for: 10m
+        labels: { severity: warning }
+        annotations:
+          summary: "A node of cluster {{ $labels.cluster_name }} has no Alertmanager."
+          description: "Node {{ $labels.node_name }} of cluster {{ $labels.cluster_name }} sends to no Alertmanager, although other nodes do. If it loses quorum and is fenced, that may not page anyone."
+          runbook_url: https://github.com/votequorum-exporter/votequorum-exporter/blob/main/docs/runbooks/VotequorumAlertmanagerMissing.md
 
       # A webhook is only requested when there is something to send, so this fires until the next request succeeds.
       - alert: VotequorumWebhookFailing
@@ -867,18 +928,14 @@ groups:
           unless on (job, instance) (instance:votequorum_cluster:last or instance:corosync_qnetd_cluster:last)
           unless on (job) instance:votequorum_relabelled:timestamp_seconds
 
-      # The text has to be whole without the list, because `query` returns nothing in Grafana-managed alerting.
+      # Each target has an alert of its own, because Alertmanager sends nothing when only the text of an alert changes.
       - alert: VotequorumTargetsNeverScraped
-        expr: count by (job) (instance:votequorum_never_scraped:group)
+        expr: group by (job, instance) (instance:votequorum_never_scraped:group)
         for: 10m
         labels: { severity: warning }
         annotations:
           summary: Prometheus has never reached some exporters.
-          description: |-
-            Prometheus cannot scrape {{ $value }} of the targets of job {{ $labels.job }}, and does not know their cluster
-            {{- range $index, $target := query (printf "instance:votequorum_never_scraped:group{job=%q}" $labels.job) | sortByLabel "instance" }}
-              {{- if eq $index 0 }}: {{ .Labels.instance }}{{ else if lt $index 10 }}, {{ .Labels.instance }}{{ else if eq $index 10 }} and more{{ end }}
-            {{- end }}. A cluster of which no node is scraped can die without a page. Prometheus' Targets page shows the error.
+          description: "Prometheus cannot scrape {{ $labels.instance }} of job {{ $labels.job }}, and does not know its cluster. A cluster of which no node is scraped can die without a page. Prometheus' Targets page shows the error."
           runbook_url: https://github.com/votequorum-exporter/votequorum-exporter/blob/main/docs/runbooks/VotequorumTargetsNeverScraped.md
 
   # ==== States for the dashboards =====================================================================================

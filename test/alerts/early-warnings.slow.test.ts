@@ -93,6 +93,16 @@ const scenarios: readonly Scenario[] = [
     fires: [FLAPPING],
   },
   {
+    name: "a link that is degraded too rarely for a ticket does not hide constant retransmits",
+    series: [...latency(0.0003, (minute) => (minute % 20 < 8 ? 0.008 : 0)), ...retransmits(during(5, 60, 60))],
+    fires: [RETRANSMITTING],
+  },
+  {
+    name: "a ticket that is too short to be sent does not hide a lost token",
+    series: [...tokenGaps(at([20], 1.2)), ...flaps((minute) => at([2], 3)(minute) + at([14], 2)(minute))],
+    fires: [FLAPPING, TOKEN_LATE],
+  },
+  {
     name: "a host that pauses raises one ticket, although the token is late",
     series: [...tokenGaps(at([5, 10, 15], 0.9)), counter("corosync_scheduling_pauses_total", at([5, 10, 15], 1))],
     fires: ['alertname="CorosyncNotScheduled",node_name="n1"'],

@@ -43,13 +43,17 @@ test("each page goes on through a failed scrape, even with scrapes every 60 s", 
   );
 });
 
-test("a page about a node that stays away ends after 3 minutes", withPrometheus, () => {
-  play(
-    faults(() => "stale"),
-    [firingAt("7m", ["CorosyncClusterDown risk"])],
-    everyMinute,
-  );
-});
+test(
+  "a page about a node that stays away ends after 3 minutes, unless its whole cluster is down",
+  withPrometheus,
+  () => {
+    play(
+      faults(() => "stale"),
+      [firingAt("7m", ["CorosyncClusterDown risk", "CorosyncQuorumAtRisk risk"])],
+      everyMinute,
+    );
+  },
+);
 
 test("a page ends with the first scrape that shows that the fault is over", withPrometheus, () => {
   const complete = { votequorum_missing_voters: "1x3 0x3" };

@@ -36,16 +36,26 @@ function differing(cluster: string, metrics: Node["metrics"]): readonly Node[] {
   ];
 }
 
-test("a fault of votes is one ticket, although the configuration hashes differ as well", withPrometheus, () => {
-  play(
-    [
-      ...differing("forced", { [finding("expected-votes-lowered")]: HOLDS }),
-      ...differing("longer-list", { [finding("expected-votes-raised")]: HOLDS, [finding("quorum-raised")]: HOLDS }),
-    ],
-    [firedUntil("25m", ["CorosyncQuorumForced forced", "CorosyncConfigMismatch longer-list"])],
-    everyMinute,
-  );
-});
+test(
+  "forced votes are one ticket although the hashes differ, and differing hashes hide no raised votes",
+  withPrometheus,
+  () => {
+    play(
+      [
+        ...differing("forced", { [finding("expected-votes-lowered")]: HOLDS }),
+        ...differing("longer-list", { [finding("expected-votes-raised")]: HOLDS, [finding("quorum-raised")]: HOLDS }),
+      ],
+      [
+        firedUntil("25m", [
+          "CorosyncQuorumForced forced",
+          "CorosyncConfigMismatch longer-list",
+          "CorosyncExpectedVotesTooHigh longer-list",
+        ]),
+      ],
+      everyMinute,
+    );
+  },
+);
 
 test("a ticket about votes stays open when a second fault begins, and ends with its finding", withPrometheus, () => {
   const later = "1x12 2x18";

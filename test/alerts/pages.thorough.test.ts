@@ -68,6 +68,7 @@ test(
         { cluster: "seven", metrics: margin("0x8 2x71", "3x8 1x71") },
         { cluster: "cut", metrics: { ...noMargin, [sees("n2")]: FALLS } },
         { cluster: "cut", name: "n2", metrics: { votequorum_quorate: FALLS, [sees("n1")]: FALLS } },
+        { cluster: "cut", name: "n3", metrics: { votequorum_quorate: FALLS, [sees("n1")]: FALLS } },
         { cluster: "split", metrics: { ...noMargin, [sees("n2")]: FALLS } },
         { cluster: "split", name: "n2", metrics: { ...noMargin, [sees("n1")]: FALLS } },
         { cluster: "boots", up: "1 0x9 1x40", exporter: coldStart, metrics: margin("_x11 2x40", "_x11 0x40") },

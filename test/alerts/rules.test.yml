@@ -230,7 +230,7 @@ tests:
               description: "Node n2 of cluster c is down or cut off, or corosync is not running on it."
               runbook_url: CorosyncNodeLost.md
 
-  - name: CorosyncQuorumLostUnnoticed fires for a node that was fenced before it could alert, unless a rule reported it
+  - name: CorosyncQuorumLostUnnoticed fires for a node that was fenced before it could alert, even if another rule has fired for it
     interval: 15s
     input_series:
       - series: 'votequorum_alerts_missed_total{cluster_name="c",node_name="n1"}'
@@ -245,19 +245,24 @@ tests:
         values: "1x4 0x20 1x400"
     alert_rule_test:
       - { eval_time: 6m, alertname: CorosyncQuorumLostUnnoticed, exp_alerts: [] }
-      - &unnoticed
-        eval_time: 8m
+      - eval_time: 20m
         alertname: CorosyncQuorumLostUnnoticed
         exp_alerts:
-          - exp_labels:
-              severity: warning
-              cluster_name: c
-              node_name: n1
+          - exp_labels: { severity: warning, cluster_name: c, node_name: n1 }
             exp_annotations:
               summary: A node of cluster c lost quorum and could not send an alert in time.
               description: "Node n1 of cluster c lost quorum in the last hour, and regained it before any Alertmanager accepted its alert."
               runbook_url: CorosyncQuorumLostUnnoticed.md
-      - { <<: *unnoticed, eval_time: 20m }
+          - exp_labels: { severity: warning, cluster_name: c, node_name: n2 }
+            exp_annotations:
+              summary: A node of cluster c lost quorum and could not send an alert in time.
+              description: "Node n2 of cluster c lost quorum in the last hour, and regained it before any Alertmanager accepted its alert."
+              runbook_url: CorosyncQuorumLostUnnoticed.md
+          - exp_labels: { severity: warning, cluster_name: c, node_name: n3 }
+            exp_annotations:
+              summary: A node of cluster c lost quorum and could not send an alert in time.
+              description: "Node n3 of cluster c lost quorum in the last hour, and regained it before any Alertmanager accepted its alert."
+              runbook_url: CorosyncQuorumLostUnnoticed.md
       - { eval_time: 90m, alertname: CorosyncQuorumLostUnnoticed, exp_alerts: [] }
 
   - name: CorosyncQdeviceNotVoting fires if qnetd dies, but not without a device or if qnetd.rules.yml reports the cause
@@ -484,21 +489,10 @@ tests:
               description: "Node without of cluster c is running, but there is no data from its exporter. A quorum loss there may go unnoticed."
               runbook_url: VotequorumExporterDown.md
 
-  - name: VotequorumTargetsNeverScraped is one ticket for each job, which names up to ten targets
+  - name: VotequorumTargetsNeverScraped has an alert for each target, so that an open one hides no other
     interval: 15s
     input_series:
       - { series: 'up{job="votequorum",instance="a"}', values: "0x64" }
-      - { series: 'up{job="votequorum",instance="b"}', values: "0x64" }
-      - { series: 'up{job="votequorum",instance="c"}', values: "0x64" }
-      - { series: 'up{job="votequorum",instance="d"}', values: "0x64" }
-      - { series: 'up{job="votequorum",instance="e"}', values: "0x64" }
-      - { series: 'up{job="votequorum",instance="f"}', values: "0x64" }
-      - { series: 'up{job="votequorum",instance="g"}', values: "0x64" }
-      - { series: 'up{job="votequorum",instance="h"}', values: "0x64" }
-      - { series: 'up{job="votequorum",instance="i"}', values: "0x64" }
-      - { series: 'up{job="votequorum",instance="j"}', values: "0x64" }
-      - { series: 'up{job="votequorum",instance="k"}', values: "0x64" }
-      - { series: 'up{job="votequorum",instance="l"}', values: "0x64" }
       - series: 'up{job="ha",instance="n1:10064"}'
         values: "0x64"
       - series: 'up{job="ha",instance="n2:10064"}'
@@ -512,16 +506,44 @@ tests:
       - eval_time: 12m
         alertname: VotequorumTargetsNeverScraped
         exp_alerts:
-          - exp_labels: { severity: warning, job: ha }
+          - exp_labels: { severity: warning, job: ha, instance: "n1:10064" }
             exp_annotations:
               summary: Prometheus has never reached some exporters.
-              description: "Prometheus cannot scrape 2 of the targets of job ha, and does not know their cluster: n1:10064, n2:10064. A cluster of which no node is scraped can die without a page. Prometheus' Targets page shows the error."
+              description: "Prometheus cannot scrape n1:10064 of job ha, and does not know its cluster. A cluster of which no node is scraped can die without a page. Prometheus' Targets page shows the error."
               runbook_url: VotequorumTargetsNeverScraped.md
-          - exp_labels: { severity: warning, job: votequorum }
+          - exp_labels: { severity: warning, job: ha, instance: "n2:10064" }
             exp_annotations:
               summary: Prometheus has never reached some exporters.
-              description: "Prometheus cannot scrape 12 of the targets of job votequorum, and does not know their cluster: a, b, c, d, e, f, g, h, i, j and more. A cluster of which no node is scraped can die without a page. Prometheus' Targets page shows the error."
+              description: "Prometheus cannot scrape n2:10064 of job ha, and does not know its cluster. A cluster of which no node is scraped can die without a page. Prometheus' Targets page shows the error."
               runbook_url: VotequorumTargetsNeverScraped.md
+          - exp_labels: { severity: warning, job: votequorum, instance: "a" }
+            exp_annotations:
+              summary: Prometheus has never reached some exporters.
+              description: "Prometheus cannot scrape a of job votequorum, and does not know its cluster. A cluster of which no node is scraped can die without a page. Prometheus' Targets page shows the error."
+              runbook_url: VotequorumTargetsNeverScraped.md
+
+  - name: VotequorumAlertmanagerMissing names a node without one, unless it gets one in 10 minutes or no node has any
+    interval: 1m
+    input_series:
+      - { series: 'votequorum_up{cluster_name="c",node_name="n1"}', values: "1x15" }
+      - { series: 'votequorum_alerts_pending{cluster_name="c",node_name="n1",alertmanager="am1"}', values: "0x15" }
+      - { series: 'votequorum_up{cluster_name="c",node_name="n2"}', values: "1x15" }
+      - { series: 'votequorum_up{cluster_name="c",node_name="late"}', values: "1x15" }
+      - {
+          series: 'votequorum_alerts_pending{cluster_name="c",node_name="late",alertmanager="am1"}',
+          values: "_x10 0x5",
+        }
+      - { series: 'votequorum_up{cluster_name="none",node_name="n1"}', values: "1x15" }
+    alert_rule_test:
+      - { eval_time: 9m, alertname: VotequorumAlertmanagerMissing, exp_alerts: [] }
+      - eval_time: 10m
+        alertname: VotequorumAlertmanagerMissing
+        exp_alerts:
+          - exp_labels: { severity: warning, cluster_name: c, node_name: n2 }
+            exp_annotations:
+              summary: A node of cluster c has no Alertmanager.
+              description: "Node n2 of cluster c sends to no Alertmanager, although other nodes do. If it loses quorum and is fenced, that may not page anyone."
+              runbook_url: VotequorumAlertmanagerMissing.md
 
   - name: VotequorumClusterUnknown fires if corosync has always refused an exporter, but not just after its start
     interval: 15s
@@ -833,6 +855,9 @@ tests:
         values: "1x15"
       - series: 'votequorum_finding{cluster_name="c",node_name="n2",code="expected-votes-lowered",severity="warning"}'
         values: "1x15"
+      - { series: 'votequorum_highest_expected_votes{cluster_name="c",node_name="n1"}', values: "3x15" }
+      - { series: 'votequorum_configured_votes{cluster_name="c",node_name="n1"}', values: "5x15" }
+      - { series: 'votequorum_quorum_votes{cluster_name="c",node_name="n1"}', values: "2x15" }
       - series: 'votequorum_finding{cluster_name="back",node_name="n1",code="expected-votes-lowered",severity="warning"}'
         values: "1x5 stale"
     alert_rule_test:
@@ -843,7 +868,7 @@ tests:
           - exp_labels: { severity: warning, cluster_name: c }
             exp_annotations:
               summary: The quorum of cluster c was forced by hand.
-              description: "The votes or expected votes of cluster c were changed by hand, so a minority can have quorum. If the missing nodes run without a connection to the others, both sides can run the services. Run 'votequorum-exporter status --cluster' on a node to see the current state."
+              description: "The votes or expected votes of cluster c were changed by hand, so a minority can have quorum. Expected votes: 3. Configured votes: 5. Votes needed for quorum: 2. If the missing nodes run without a connection to the others, both sides can run the services. Run 'votequorum-exporter status --cluster' on a node to see the current state."
               runbook_url: CorosyncQuorumForced.md
 
   - name: CorosyncExpectedVotesTooHigh fires for raised votes, but not for a missing node that is known
@@ -851,6 +876,9 @@ tests:
     input_series:
       - series: 'votequorum_finding{cluster_name="c",node_name="n1",code="expected-votes-raised",severity="warning"}'
         values: "1x15"
+      - { series: 'votequorum_highest_expected_votes{cluster_name="c",node_name="n1"}', values: "7x15" }
+      - { series: 'votequorum_configured_votes{cluster_name="c",node_name="n1"}', values: "3x15" }
+      - { series: 'votequorum_quorum_votes{cluster_name="c",node_name="n1"}', values: "4x15" }
       - series: 'votequorum_finding{cluster_name="off",node_name="n1",code="node-missing",severity="warning"}'
         values: "1x15"
       - series: 'votequorum_node_state{cluster_name="off",node_name="n1",peer_name="n2",state="member"}'
@@ -863,7 +891,7 @@ tests:
           - exp_labels: { severity: warning, cluster_name: c }
             exp_annotations:
               summary: Cluster c expects more votes than its nodes have.
-              description: "Cluster c expects votes that belong to none of its known nodes, so it can lose quorum sooner than it should, possibly with the next reboot."
+              description: "Cluster c expects votes that belong to none of its known nodes, so it can lose quorum sooner than it should, possibly with the next reboot. Expected votes: 7. Configured votes: 3. Votes needed for quorum: 4."
               runbook_url: CorosyncExpectedVotesTooHigh.md
 
   - name: CorosyncSplitBrainPossible names the setting, and ignores an expected_votes that is harmless
@@ -871,6 +899,9 @@ tests:
     input_series:
       - series: 'votequorum_finding{cluster_name="low",node_name="n1",code="expected-votes-overridden",severity="warning"}'
         values: "1x15"
+      - { series: 'votequorum_highest_expected_votes{cluster_name="low",node_name="n1"}', values: "3x15" }
+      - { series: 'votequorum_configured_votes{cluster_name="low",node_name="n1"}', values: "4x15" }
+      - { series: 'votequorum_quorum_votes{cluster_name="low",node_name="n1"}', values: "2x15" }
       - series: 'votequorum_finding{cluster_name="grown",node_name="n1",code="two-node-misused",severity="warning"}'
         values: "1x15"
       - series: 'votequorum_finding{cluster_name="harmless",node_name="n1",code="expected-votes-overridden",severity="info"}'
@@ -883,7 +914,7 @@ tests:
           - exp_labels: { severity: warning, cluster_name: low, code: expected-votes-overridden }
             exp_annotations:
               summary: The configuration of cluster low allows a split brain.
-              description: "In corosync.conf of cluster low, expected_votes is too low for the node list. Two partitions can have quorum at the same time."
+              description: "In corosync.conf of cluster low, expected_votes is too low for the node list. Two partitions can have quorum at the same time. Expected votes: 3. Configured votes: 4. Votes needed for quorum: 2."
               runbook_url: CorosyncSplitBrainPossible.md
           - exp_labels: { severity: warning, cluster_name: grown, code: two-node-misused }
             exp_annotations:
@@ -895,6 +926,16 @@ tests:
     interval: 1m
     input_series:
       - series: 'votequorum_finding{cluster_name="c",node_name="n1",code="link-down",severity="warning"}'
+        values: "1x15"
+      - series: 'corosync_knet_link_connected{cluster_name="c",node_name="n1",peer_name="n2",link="1"}'
+        values: "0x15"
+      - series: 'corosync_knet_link_connected{cluster_name="c",node_name="n3",peer_name="n2",link="1"}'
+        values: "1x15"
+      - series: 'votequorum_node_state{cluster_name="c",node_name="n1",peer_name="n2",state="member"}'
+        values: "1x15"
+      - series: 'corosync_knet_link_connected{cluster_name="back",node_name="n1",peer_name="n2",link="1"}'
+        values: "0x5 1x10"
+      - series: 'votequorum_node_state{cluster_name="back",node_name="n1",peer_name="n2",state="member"}'
         values: "1x15"
       - series: 'votequorum_finding{cluster_name="back",node_name="n1",code="link-down",severity="warning"}'
         values: "1x5 stale"

@@ -9,7 +9,7 @@ import { metricSections } from "../../src/metrics/metrics.ts";
 import { needs } from "../helpers/needs.ts";
 import { chainsOf } from "./clauses.ts";
 import { assertRuleTestFile, assertRuleTests, WITH_PUSH_RULES } from "./promtool.ts";
-import { groupsIn, rules, secondsOf } from "./shipped.ts";
+import { ALL_ALERTS, EXAMPLE, groupsIn, routeMatching, rules, secondsOf } from "./shipped.ts";
 
 const RULE_TESTS = "test/alerts/rules.test.yml";
 
@@ -44,8 +44,6 @@ test(
     assertRuleTests([{ interval: "4m", input_series, promql_expr_test: [firing] }], "4m");
   },
 );
-
-const EXAMPLE = "alerts/alertmanager.example.yml";
 
 /** Somebody's own configuration, with the example merged into it as the comment there says. */
 function merged(): string {
@@ -107,18 +105,10 @@ test("a ticket waits for the next evaluation, so that a fault on nodes that are 
   for (const { name, interval } of groups) assert.ok(secondsOf(tickets.group_wait) > secondsOf(interval), name);
 });
 
-interface Route {
-  readonly matchers?: readonly string[];
-  readonly group_wait?: string;
-  readonly group_interval?: string;
-  readonly routes?: readonly Route[];
-}
-
-function routeMatching(matcher: string): Route {
-  const withChildren = (route: Route): readonly Route[] => [route, ...(route.routes ?? []).flatMap(withChildren)];
-  const { route } = readYaml(EXAMPLE) as { route: Route };
-  return withChildren(route).find(({ matchers }) => matchers?.includes(matcher)) ?? assert.fail(matcher);
-}
+test("an open page repeats every hour and a ticket every day, so that a silence hides nothing for longer", () => {
+  assert.equal(secondsOf(routeMatching('severity="critical"').repeat_interval ?? ""), 3600);
+  assert.equal(secondsOf(routeMatching(ALL_ALERTS).repeat_interval ?? ""), 86_400);
+});
 
 test("a page about nodes waits for two more evaluations, so that it lists those that are scraped later", () => {
   const { interval } = groups.find(({ name }) => name === "corosync") ?? assert.fail();
@@ -194,6 +184,7 @@ test("the recorded series of earlier releases are still recorded", () => {
     "link:corosync_knet_flapping_peers:count",
     "node:votequorum_state:code",
     "path:corosync_knet_degraded:minutes",
+    "path:corosync_knet_down:group",
     "path:corosync_knet_lossy:ratio",
     "path:corosync_knet_slow:seconds",
     "path:votequorum_excluded:count",

@@ -1,4 +1,5 @@
-// The shipped rules.
+// The shipped rules and routes.
+import assert from "node:assert/strict";
 import { readFileSync } from "node:fs";
 import * as v from "valibot";
 import { parse } from "yaml";
@@ -28,6 +29,26 @@ export function groupsIn(file: string): readonly RuleGroup[] {
 }
 
 export function secondsOf(duration: string): number {
-  const [, hours = 0, minutes = 0, seconds = 0] = /^(?:(\d+)h)?(?:(\d+)m)?(?:(\d+)s)?$/.exec(duration) ?? [];
-  return (Number(hours) * 60 + Number(minutes)) * 60 + Number(seconds);
+  const [, days = 0, hours = 0, minutes = 0, seconds = 0] =
+    /^(?:(\d+)d)?(?:(\d+)h)?(?:(\d+)m)?(?:(\d+)s)?$/.exec(duration) ?? [];
+  return ((Number(days) * 24 + Number(hours)) * 60 + Number(minutes)) * 60 + Number(seconds);
+}
+
+export const EXAMPLE = "alerts/alertmanager.example.yml";
+
+/** The matcher of the example's outermost route, whose waits are those of a ticket. */
+export const ALL_ALERTS = 'alertname=~"(Corosync|Votequorum).+"';
+
+interface Route {
+  readonly matchers?: readonly string[];
+  readonly group_wait?: string;
+  readonly group_interval?: string;
+  readonly repeat_interval?: string;
+  readonly routes?: readonly Route[];
+}
+
+export function routeMatching(matcher: string): Route {
+  const withChildren = (route: Route): readonly Route[] => [route, ...(route.routes ?? []).flatMap(withChildren)];
+  const { route } = parse(readFileSync(EXAMPLE, "utf8")) as { route: Route };
+  return withChildren(route).find(({ matchers }) => matchers?.includes(matcher)) ?? assert.fail(matcher);
 }
