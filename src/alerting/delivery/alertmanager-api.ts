@@ -33,6 +33,8 @@ export interface AlertmanagerApi extends Pick<Relabelling, "saved" | "restore"> 
   readonly processName: () => Promise<string | undefined>;
   /** How far Alertmanager's clock is ahead of this node's; negative if it is behind, and null below one minute. */
   readonly clockSkewSeconds: () => number | null;
+  /** The time since Alertmanager last accepted a request, or null before the first. */
+  readonly answerAgeSeconds: () => number | null;
 }
 
 export function createAlertmanagerApi(
@@ -42,10 +44,12 @@ export function createAlertmanagerApi(
 ): AlertmanagerApi {
   const relabelling = createRelabelling(rules);
   let clockSkewSeconds: number | null = null;
+  let answeredAtMs: number | undefined;
 
   async function request(method: "GET" | "POST", path: string, body?: string): Promise<string> {
     const { url } = await endpoint.reload();
     const response = await endpoint.request({ method, url: url + path, body }, explainRefusal);
+    answeredAtMs = now().monotonicMs;
     compareClocks(response);
     return response.text;
   }
@@ -104,6 +108,7 @@ export function createAlertmanagerApi(
       return /^\{"cluster":\{"name":"([\dA-Z]{26})"/.exec(status)?.[1];
     },
     clockSkewSeconds: () => clockSkewSeconds,
+    answerAgeSeconds: () => (answeredAtMs === undefined ? null : Math.round((now().monotonicMs - answeredAtMs) / 1e3)),
     saved: relabelling.saved,
     restore: relabelling.restore,
   };

@@ -155,7 +155,8 @@ export function startAlertmanager(config: AlertmanagerConfig, deps: Alertmanager
     details() {
       const { name: url, error, sent, failed } = endpoint.status();
       const clockSkewSeconds = api.clockSkewSeconds();
-      return { url, pending: pending(), error, sent, failed, clockSkewSeconds };
+      const answerAgeSeconds = api.answerAgeSeconds();
+      return { url, pending: pending(), error, sent, failed, clockSkewSeconds, answerAgeSeconds };
     },
     close: dispatcher.close,
   };

@@ -108,6 +108,14 @@ test("a resolved alert is held back while other nodes fire the same alert, and s
   assert.equal(alertmanager.outcome(), "1 page, ended");
 });
 
+test("the status says how long ago an Alertmanager last answered", async () => {
+  using node = await Simulation.start();
+  await node.pass(MINUTE);
+  await node.pager.test("info");
+  await node.pass(20 * SECOND);
+  assert.equal(node.pager.alertmanagers()[0]?.answerAgeSeconds, 20);
+});
+
 test("an Alertmanager that accepts the alert and drops it is reported as not delivering", async () => {
   using node = await Simulation.start();
   node.alertmanager.isFull = true;
