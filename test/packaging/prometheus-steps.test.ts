@@ -134,6 +134,12 @@ test("the manual's steps lead to a page through an existing Alertmanager, and ea
     assert.match(await check("routes"), /receiver: pager/);
   });
 
+  async function assertOnlyThirdNodeFails(): Promise<void> {
+    await assert.rejects(check("nodes"));
+    const printed = await monitor.run(`${blockAfter("**Check the nodes").trim()} || true`);
+    assert.deepEqual(printed.match(/(?<=^FAILED .*node_name=")\w+/gm), ["node3"]);
+  }
+
   await t.test("one node without the Alertmanager fails the check of the nodes", async () => {
     async function addAlertmanager(node: Debian): Promise<void> {
       await write(node, NODE_CONFIG, blockAfter("## 3.", "yaml") + (await node.run(`cat ${NODE_CONFIG}`)));
@@ -145,7 +151,7 @@ test("the manual's steps lead to a page through an existing Alertmanager, and ea
         "promtool query instant http://localhost:9090 'count(votequorum_alerts_pending == 0)' | grep '=> 2 '",
       ),
     );
-    await assert.rejects(check("nodes"));
+    await assertOnlyThirdNodeFails();
     await addAlertmanager(third);
     await passes("nodes", 3);
   });
@@ -160,7 +166,7 @@ test("the manual's steps lead to a page through an existing Alertmanager, and ea
     await until("Prometheus has seen the other Alertmanager of that node", () =>
       monitor.run("promtool query instant http://localhost:9090 votequorum_alerts_pending | grep am1:1"),
     );
-    await assert.rejects(check("nodes"));
+    await assertOnlyThirdNodeFails();
     await configure(working);
     await passes("nodes", 3);
   });
