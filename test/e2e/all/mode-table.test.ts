@@ -12,6 +12,7 @@ const ALWAYS = [
   "remove-dead-node/allow_downscale",
   "power-failure-with-dead-nodes/two_node",
   "failed-fencing/two_node",
+  "message-halfway/pair",
 ];
 
 /** Pacemaker makes a cell expensive, so none of those is added by chance. */

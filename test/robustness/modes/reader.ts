@@ -20,6 +20,15 @@ export interface Consoles {
   readonly correct?: (diagnosis: string) => Promise<unknown>;
 }
 
+/** A message that reaches the reader halfway, who then drops the remaining steps and obeys it instead. */
+export interface Interruption {
+  /** Matches the step that causes the message. */
+  readonly afterStep: RegExp;
+  readonly message: () => Promise<string>;
+  /** The texts of the links that the reader opens after the message. */
+  readonly links: readonly string[];
+}
+
 /** The steps so far, as seen on one node. */
 interface Reading extends Consoles {
   readonly node: string;
@@ -53,18 +62,28 @@ const conditions: readonly (readonly [RegExp, (reading: Reading) => boolean | Pr
  * Pastes the last line of `status --cluster`, and then opens the links with these texts, one after the other. Each
  * section that is opened on its own has its steps followed. Resolves with the names that were given to `runbook`.
  */
-export async function followRunbooks(consoles: Consoles, node: string, links: readonly string[]): Promise<string> {
+export async function followRunbooks(
+  consoles: Consoles,
+  node: string,
+  links: readonly string[],
+  interruption?: Interruption,
+): Promise<string> {
   const said = await consoles.run(node, "votequorum-exporter status --cluster");
   const names = [/ runbook (\S+)\n$/.exec(said)?.[1] ?? assert.fail(`No runbook in: ${said}`)];
   for (const link of [...links, undefined]) {
     const text = await consoles.run(node, `votequorum-exporter runbook ${String(names.at(-1))}`);
     const steps = text.startsWith("## ") ? (text.match(STEP) ?? []) : [];
-    await followSteps({ ...consoles, node, history: [] }, steps);
+    const lastStep = steps.findIndex((step) => interruption?.afterStep.test(step));
+    await followSteps({ ...consoles, node, history: [] }, lastStep < 0 ? steps : steps.slice(0, lastStep + 1));
     for (const step of steps.slice(0, -1)) assert.doesNotMatch(step, /\]\(/, "a jump out of the middle");
     if (link === undefined) break;
     names.push(new RegExp(`\\[${link}\\]\\((.*?)\\)`).exec(text)?.[1] ?? assert.fail(`No link "${link}" in: ${text}`));
   }
   assert.ok(names.length <= MAX_RUNBOOK_CALLS, names.join());
+  if (interruption !== undefined) {
+    assert.match(await interruption.message(), /run "votequorum-exporter status --cluster"/i);
+    names.push("a message", await followRunbooks(consoles, node, interruption.links));
+  }
   return names.join(", then ");
 }
 

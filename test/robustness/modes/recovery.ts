@@ -1,5 +1,9 @@
 // The ways from an incident to running services, beside a real Pacemaker with one resource.
 import assert from "node:assert/strict";
+import { once } from "node:events";
+import { createServer } from "node:http";
+import type { AddressInfo } from "node:net";
+import { text } from "node:stream/consumers";
 import type { ClusterNode } from "../../../lab/cluster.ts";
 import { startExporter } from "../../../lab/exporter.ts";
 import { runCommand } from "../../../lab/launcher.ts";
@@ -13,9 +17,10 @@ import {
 } from "../../../lab/pacemaker.ts";
 import { until } from "../../../lab/until.ts";
 import { says } from "../../helpers/says.ts";
+import { commandIn, sectionOf } from "../../helpers/texts.ts";
 import { keepingQuorum, type Row } from "./judge.ts";
 import type { Mode } from "./modes.ts";
-import { type Consoles, followRunbooks } from "./reader.ts";
+import { type Consoles, followRunbooks, type Interruption } from "./reader.ts";
 import { type Stage, untilComplete } from "./stage.ts";
 
 const inModes =
@@ -44,6 +49,47 @@ export const recoveryRows: readonly Row[] = [
       await reset(listed(), [first]);
       const consoles = { ...consolesOf(stage, listed().slice(1)), runOnQnetdHost: () => Promise.resolve() };
       return recover(stage, consoles, first, ["go on without it"]);
+    },
+  },
+  {
+    name: "message-halfway",
+    appliesTo: inModes("pair"),
+    async play(stage) {
+      const { first, listed } = stage;
+      using phone = await startPhone(stage);
+      await startServices(stage);
+      await breakFencing(first);
+      await reset(listed(), [first], [`--notify.url=${phone.url}`]);
+      return await recover(stage, consolesOf(stage, listed().slice(1)), first, ["go on without it"], {
+        afterStep: /force it on that node/,
+        async message() {
+          assert.equal(await isPacemakerRunning(first), false);
+          return until("forced quorum is reported", () => phone.messages.find((each) => each.includes("forced")));
+        },
+        links: ["Go on without the missing nodes"],
+      });
+    },
+  },
+  {
+    name: "forgotten-planned-work",
+    appliesTo: inModes("two_node"),
+    async play(stage) {
+      const { active, idle } = await startServices(stage);
+      await idle.run(
+        `crm_standby --node ${idle.name} --update on; crm_resource --ban --resource web --node ${idle.name}`,
+      );
+      await idle.run(`stonith_admin --reboot ${active.name}`);
+      await idle.run("crm_attribute --name maintenance-mode --update true");
+      const section = sectionOf("runbooks/CorosyncNodeLost.md", "Check the services");
+      const obey = (program: string) =>
+        idle.run(commandIn(section, program).replace("NODE", idle.name).replace("NAME", "web"));
+      assert.match(await obey("crm_mon -1r"), /management is DISABLED[^]*standby/);
+      assert.match(await obey("crm_mon -1 --include"), /prevents web/);
+      assert.deepEqual(await nodesWithResource(stage), []);
+      for (const program of ["crm_standby", "crm_attribute", "crm_resource --clear"]) await obey(program);
+      await until("the resource runs", () => runsResource(idle));
+      assert.deepEqual(await nodesWithResource(stage), [idle]);
+      return `the resource runs on ${idle.name}`;
     },
   },
   {
@@ -116,18 +162,43 @@ async function startServices(stage: Stage): Promise<{ readonly active: ClusterNo
 }
 
 /** The nodes lose power at once. Only the exporter starts at boot, as pcs leaves it. */
-async function reset(nodes: readonly ClusterNode[], booting = nodes): Promise<void> {
+async function reset(nodes: readonly ClusterNode[], booting = nodes, flags: readonly string[] = []): Promise<void> {
   for (const node of nodes) node.pause();
   await Promise.all(nodes.map((node) => node.powerOff()));
   for (const node of booting) {
     await node.bootHost();
-    await startExporter(node);
+    await startExporter(node, flags);
     await says(node, "status", /runbook \S+#start-a-node/);
   }
 }
 
-async function recover(stage: Stage, consoles: Consoles, node: ClusterNode, links: readonly string[]): Promise<string> {
-  const way = await followRunbooks(consoles, node.name, links);
+interface Phone extends Disposable {
+  readonly url: string;
+  /** Each has its title and its text. */
+  readonly messages: readonly string[];
+}
+
+async function startPhone({ cluster }: Stage): Promise<Phone> {
+  const messages: string[] = [];
+  const server = createServer((request, response) => {
+    void text(request).then((body) => {
+      messages.push(`${String(request.headers["title"])}\n${body}`);
+      response.end();
+    });
+  });
+  await once(server.listen(0, cluster.hostAddress), "listening");
+  const { port } = server.address() as AddressInfo;
+  return { url: `ntfy+http://${cluster.hostAddress}:${port}/topic`, messages, [Symbol.dispose]: () => server.close() };
+}
+
+async function recover(
+  stage: Stage,
+  consoles: Consoles,
+  node: ClusterNode,
+  links: readonly string[],
+  interruption?: Interruption,
+): Promise<string> {
+  const way = await followRunbooks(consoles, node.name, links, interruption);
   const where = await until("the resource runs on exactly one of the remaining nodes", async () => {
     const [only, ...others] = await nodesWithResource(stage);
     return only !== undefined && others.length === 0 && consoles.running.includes(only.name) && only.name;
