@@ -18,12 +18,11 @@ test("a library is imported once, also for callers that ask while it is loading"
   assert.equal(importLibrary.mock.callCount(), 1);
 });
 
-test("a library that has failed to load asks for a restart, because Node.js keeps the failure", async (t) => {
+test("a library that has failed to load asks for a restart, even after its file has been repaired", async (t) => {
   const path = join(folderOf(t, { "library.mjs": "export const name = 'half of a fi" }), "library.mjs");
   const load = loadOnce("broken", () => import(path));
   await assert.rejects(load(), /Cannot load the library broken \(.+\): restart votequorum-exporter/s);
 
   writeFileSync(path, "export const name = 'library';");
-  await assert.rejects(import(path));
   await assert.rejects(load(), /restart votequorum-exporter/);
 });

@@ -3,7 +3,7 @@ import { errorText } from "../../text.ts";
 /**
  * Loads a library when a configuration first needs it, because each takes megabytes. It is imported only once: Node.js
  * can look for the file at each `import()`, and a stuck disk then blocks the whole process. A failure is final, because
- * Node.js keeps a module that has failed to load.
+ * some versions of Node.js keep a module that has failed to load.
  */
 export function loadOnce<Library>(name: string, load: () => Promise<Library>): () => Promise<Library> {
   let loading: Promise<Library> | undefined;
