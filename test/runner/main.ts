@@ -7,7 +7,16 @@ import { lacks, PRIVILEGED } from "../../lab/lacks.ts";
 import { skipReason } from "../helpers/needs.ts";
 import { bundleTests } from "./bundle.ts";
 import { reportProgress } from "./progress.ts";
-import { hasShortWaits, LONG_TIMEOUT_MS, needsOfFile, type Stage, type Suite, suites } from "./selection.ts";
+import {
+  hasShortWaits,
+  isBundled,
+  LONG_TIMEOUT_MS,
+  needsOfFile,
+  type Stage,
+  stagesOfChosen,
+  type Suite,
+  suites,
+} from "./selection.ts";
 
 interface Tally {
   passed: number;
@@ -50,7 +59,7 @@ function rerunInUserNamespace(): number {
 
 async function passes(suite: Suite): Promise<boolean> {
   const isWhole = chosenFiles.length === 0;
-  const stages = isWhole ? suite.stages : [{ files: chosenFiles, concurrency: 1 }];
+  const stages = isWhole ? suite.stages : stagesOfChosen(chosenFiles);
   // `npm test -- FILE` also runs the files of the long suite.
   const timeoutMs = isWhole ? suite.timeoutMs : Math.max(suite.timeoutMs, LONG_TIMEOUT_MS);
   const tally: Tally = { passed: 0, skippedTests: 0, skippedFiles: 0, failures: [], skipReasons: new Set() };
@@ -77,11 +86,7 @@ function runChecks({ failures }: Tally): Promise<string> {
   });
 }
 
-async function runStage(
-  { files, concurrency, isBundled, prepare }: Stage,
-  timeoutMs: number,
-  tally: Tally,
-): Promise<void> {
+async function runStage({ files, concurrency, prepare }: Stage, timeoutMs: number, tally: Tally): Promise<void> {
   const runnable = files.filter((file) => {
     const reason = skipReason(needsOfFile(file));
     if (reason === undefined) return true;
@@ -92,7 +97,8 @@ async function runStage(
   });
   if (runnable.length === 0) return;
 
-  const programs = isBundled
+  const areBundled = runnable.every(isBundled);
+  const programs = areBundled
     ? await bundleTests(runnable, "build/bundles")
     : new Map(runnable.map((file) => [resolve(file), file]));
   const shortWaits = [...programs].filter(([, file]) => hasShortWaits(file)).map(([program]) => program);
@@ -100,7 +106,7 @@ async function runStage(
   // In Node.js 20, run() gives its processes no other environment and flags than ours.
   const { env: ownEnvironment, execArgv: ownFlags } = process;
   process.env = { ...ownEnvironment, TEST_SHORT_WAITS: shortWaits.join(delimiter), ...prepare?.() };
-  process.execArgv = [...(isBundled ? ["--enable-source-maps"] : ownFlags), ...TEST_FLAGS];
+  process.execArgv = [...(areBundled ? ["--enable-source-maps"] : ownFlags), ...TEST_FLAGS];
   const tests = run({ files: [...programs.keys()], concurrency, timeout: timeoutMs });
   tests.on("test:fail", ({ name, details }) => {
     tally.failures.push(`${name}\n  ${details.error.message}`);

@@ -1,7 +1,8 @@
 import assert from "node:assert/strict";
 import { execFileSync } from "node:child_process";
+import { resolve } from "node:path";
 import { test } from "node:test";
-import { fileNeeds, groupPatterns, hasShortWaits, suites, testFiles } from "./selection.ts";
+import { fileNeeds, groupPatterns, hasShortWaits, isBundled, stagesOfChosen, suites, testFiles } from "./selection.ts";
 
 test("`npm run test:all` runs each test file once, apart from the sanitizers, and so do `npm test` and `npm run test:long` together", () => {
   const found = execFileSync("find", ["test", "-name", "*.test.ts"], { encoding: "utf8" });
@@ -11,6 +12,18 @@ test("`npm run test:all` runs each test file once, apart from the sanitizers, an
       .filter(({ prepare }) => prepare === undefined)
       .flatMap(({ files }) => files);
     assert.deepEqual(selected.sort(), found.trim().split("\n").sort());
+  }
+});
+
+test("a file runs in one way, as a bundle or through tsx, in each suite and however its path is typed", () => {
+  const [bundled, slow] = ["test/runner/selection.test.ts", "test/runner/runner.slow.test.ts"];
+  const chosen = stagesOfChosen([`./${slow}`, resolve(bundled)]);
+  assert.deepEqual(
+    chosen.map(({ files }) => files),
+    [[bundled], [slow]],
+  );
+  for (const { files } of Object.values(suites).flatMap(({ stages }) => stages)) {
+    assert.equal(new Set(files.map(isBundled)).size, 1, files.join());
   }
 });
 

@@ -1,5 +1,6 @@
 // Which test files each command runs, in which order, and what they need. Nothing else selects tests.
 import { readdirSync, readFileSync, statSync } from "node:fs";
+import { relative } from "node:path";
 import type { Need } from "../../lab/lacks.ts";
 import { type Environment, sanitizers, valgrind } from "./instruments.ts";
 
@@ -39,12 +40,10 @@ export const fileNeeds: readonly { files: RegExp; need: Need }[] = [
   { need: "openssl", files: /^test\/service\/http\/tls\./ },
 ];
 
-/** Files that run side by side. */
+/** Files that run side by side. They get the same flags of Node.js, so either all of them are bundled or none is. */
 export interface Stage {
   readonly files: readonly string[];
   readonly concurrency: number;
-  /** Whether the files run as bundles instead of through tsx, which pays where there are many short ones. */
-  readonly isBundled?: true;
   /** Builds what the stage needs, and returns the environment of its tests. */
   readonly prepare?: () => Environment;
 }
@@ -77,12 +76,10 @@ const platformFiles = filesOf("clusters", "realTime", "unit");
  */
 const isThorough = (path: string) => path.endsWith(".thorough.test.ts");
 
-const quickStages: readonly Stage[] = [
-  { files: platformFiles.filter((path) => !isThorough(path)), concurrency: 4, isBundled: true },
-];
+const quickStages: readonly Stage[] = [{ files: platformFiles.filter((path) => !isThorough(path)), concurrency: 4 }];
 
 const longStages: readonly Stage[] = [
-  { files: platformFiles.filter(isThorough), concurrency: 4, isBundled: true },
+  { files: platformFiles.filter(isThorough), concurrency: 4 },
   { files: filesOf("slow"), concurrency: 3 },
   { files: matching(/^test\/(native\/|corosync\/(watch|versions)\.)/), concurrency: 2, prepare: sanitizers },
   // Apart from the tests that keep the processors busy, because a late token changes what a cluster reports.
@@ -98,11 +95,11 @@ export const suites: Readonly<Record<string, Suite>> = {
   unit: {
     timeoutMs: 5 * MINUTE_MS,
     isUnit: true,
-    stages: [{ files: filesOf("unit"), concurrency: 4, isBundled: true }],
+    stages: [{ files: filesOf("unit"), concurrency: 4 }],
   },
   quick: { timeoutMs: 5 * MINUTE_MS, stages: quickStages },
   /** For another Debian or Node.js: all that needs no more programs than `npm test` does. */
-  platform: { timeoutMs: 5 * MINUTE_MS, stages: [{ files: platformFiles, concurrency: 4, isBundled: true }] },
+  platform: { timeoutMs: 5 * MINUTE_MS, stages: [{ files: platformFiles, concurrency: 4 }] },
   long: { timeoutMs: LONG_TIMEOUT_MS, hasChecks: true, stages: longStages },
   all: { timeoutMs: LONG_TIMEOUT_MS, hasChecks: true, stages: [...quickStages, ...longStages] },
   valgrind: {
@@ -110,6 +107,23 @@ export const suites: Readonly<Record<string, Suite>> = {
     stages: [{ files: matching(/^test\/native\/lifecycle\./), concurrency: 1, prepare: valgrind }],
   },
 };
+
+/**
+ * Whether a file runs as a bundle instead of through tsx, which pays for the many short ones. Only its path decides,
+ * because tsx changes how Node.js loads modules, and a file could otherwise pass alone and fail in its suite.
+ */
+export function isBundled(path: string): boolean {
+  return platformFiles.includes(path);
+}
+
+/** The stages for files that are named on the command line, which run one at a time. */
+export function stagesOfChosen(paths: readonly string[]): readonly Stage[] {
+  const chosen = paths.map((path) => relative(".", path));
+  return [chosen.filter(isBundled), chosen.filter((path) => !isBundled(path))].map((files) => ({
+    files,
+    concurrency: 1,
+  }));
+}
 
 export function needsOfFile(path: string): readonly Need[] {
   return fileNeeds.filter(({ files }) => files.test(path)).map(({ need }) => need);
