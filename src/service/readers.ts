@@ -14,6 +14,7 @@ import { currentQuorumState } from "../state/quorum/current.ts";
 import type { Store } from "../state/store.ts";
 import type { AttachedParts } from "./attached-parts.ts";
 import { trackCertificates } from "./certificates.ts";
+import { awaitFirstNames } from "./first-names.ts";
 import { createGuard } from "./guard.ts";
 import type { Persistence } from "./persistence.ts";
 import type { Reloader } from "./reload.ts";
@@ -108,7 +109,10 @@ export function createReaders(sources: Sources): Readers {
   }
 
   return {
-    metrics: metrics.render,
+    async metrics() {
+      await awaitFirstNames(store, now);
+      return metrics.render();
+    },
     onScrape() {
       scrapedAt = now();
     },
