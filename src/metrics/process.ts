@@ -3,6 +3,8 @@ import { readdirSync } from "node:fs";
 import type { AlertmanagerStatus } from "../api/status.ts";
 import type { MetricSample, ScrapeSnapshot, MetricSection } from "./section.ts";
 
+export const BUILD_INFO_HELP = "A metric with the constant value 1, labeled by version and revision.";
+
 export const exporterSection: MetricSection = {
   title: "The exporter",
   absent:
@@ -67,7 +69,7 @@ export const exporterSection: MetricSection = {
           .map(({ name, notAfterMs }) => ({ labels: { certificate: name }, value: notAfterMs / 1_000 })),
     },
     votequorum_exporter_build_info: {
-      help: "A metric with the constant value 1, labeled by version and revision.",
+      help: BUILD_INFO_HELP,
       read: ({ sources }) => [{ labels: { ...sources.build }, value: 1 }],
       labelNames: ["version", "revision"],
     },

@@ -49,7 +49,7 @@ export const command: Command<"qnetd"> = {
     }
     if (!config.isCheck) {
       const addon = loadAddon(deps.addonDirectory, "process");
-      return runService(config, { ...deps, addon }, (log) => startQnetdExporter(config, addon, log));
+      return runService(config, { ...deps, addon }, (log) => startQnetdExporter(config, addon, deps.build, log));
     }
     const isOnlyFlag = isDeepStrictEqual(line.flags, readCommandLine(["--config.check"], flagTable.qnetd).flags);
     if (isOnlyFlag) return checkServiceConfig(deps);
@@ -91,6 +91,7 @@ function readFlags(line: CommandLine<FlagsOf<"qnetd">>, { env }: CommandDeps): C
 async function startQnetdExporter(
   { qnetdSocket, journalPath: path, ...config }: Config,
   addon: ProcessAddon,
+  build: CommandDeps["build"],
   log: Log,
 ): Promise<Service> {
   const lock = (fd: number) => addon.flock(fd);
@@ -110,7 +111,7 @@ async function startQnetdExporter(
   await Promise.race([device.poll(), delay(FIRST_POLL_TIMEOUT_MS)]);
   const timer = setInterval(() => void device.poll(), POLL_INTERVAL_MS);
   let addressProblems = (): readonly string[] => [];
-  const addRoutes = createQnetdRoutes(device, config.telemetryPath, () => addressProblems());
+  const addRoutes = createQnetdRoutes(device, build, config.telemetryPath, () => addressProblems());
   const server = await startServer(config, { addRoutes, log });
   ({ addressProblems } = server);
   return {
@@ -125,13 +126,14 @@ async function startQnetdExporter(
 
 function createQnetdRoutes(
   device: QnetdMonitor,
+  build: CommandDeps["build"],
   telemetryPath: string,
   addressProblems: () => readonly string[],
 ): AddRoutes {
   const addDocsAndAssetRoutes = loadDocsAndAssetRoutes();
   return (app, { isControl }) => {
     app.get(telemetryPath, async (request, response) => {
-      sendMetrics(request, response, await renderQnetdMetrics(device.clusters()));
+      sendMetrics(request, response, await renderQnetdMetrics(device.clusters(), build));
     });
     app.get("/", (_request, response) => {
       sendText(response, 200, `${device.summary()}. See ${telemetryPath}`);

@@ -1,9 +1,14 @@
 // The metrics of the quorum device's side, in Prometheus' text format.
 import { Gauge, Registry } from "prom-client";
+import { BUILD_INFO_HELP } from "../metrics/process.ts";
+import type { CommandDeps } from "../runtime/command.ts";
 import type { Cluster } from "./cluster.ts";
 
 /** @param clusters undefined if corosync-qnetd does not answer */
-export function renderQnetdMetrics(clusters: readonly Cluster[] | undefined): Promise<string> {
+export function renderQnetdMetrics(
+  clusters: readonly Cluster[] | undefined,
+  build: CommandDeps["build"],
+): Promise<string> {
   const registry = new Registry();
   const gauge = (name: string, help: string, labelNames: string[] = []) =>
     new Gauge({ name, help, labelNames, registers: [registry] });
@@ -39,5 +44,6 @@ export function renderQnetdMetrics(clusters: readonly Cluster[] | undefined): Pr
       if (hasVote !== undefined) nodeVote.set(node, Number(hasVote));
     }
   }
+  gauge("votequorum_exporter_build_info", BUILD_INFO_HELP, ["version", "revision"]).set(build, 1);
   return registry.metrics();
 }

@@ -19,6 +19,7 @@ const clusters: Clusters = {
   south: [{ nodeId: 1 }, { nodeId: 2, vote: "NACK (NACK)" }],
 };
 const NORTH = { cluster_name: "north" };
+const BUILD = { version: "1.2.3", revision: "abc" };
 const SOUTH = { cluster_name: "south" };
 
 test("disconnected clusters and nodes stay in the metrics, even after a restart, until the cluster is forgotten", async (t) => {
@@ -79,7 +80,10 @@ test("an answer longer than 32 KiB is read whole; truncated, unrecognised or unb
     clock.ms += 11_000;
     await device.poll();
     const { samples } = await scrape();
-    assert.deepEqual(samples, [{ name: "corosync_qnetd_up", labels: {}, value: 0 }]);
+    assert.deepEqual(samples, [
+      { name: "corosync_qnetd_up", labels: {}, value: 0 },
+      { name: "votequorum_exporter_build_info", labels: BUILD, value: 1 },
+    ]);
   }
   assert.equal(log.length, 2, log.join("\n"));
 });
@@ -170,7 +174,7 @@ async function startQnetd(t: TestContext) {
         nowMs: () => clock.ms,
       });
       device.restore(parseSavedClusters(JSON.parse(qnetd.stored)).clusters);
-      const scrape = async () => parseSamples(await renderQnetdMetrics(device.clusters()));
+      const scrape = async () => parseSamples(await renderQnetdMetrics(device.clusters(), BUILD));
       return { device, scrape, log, clock };
     },
   };
