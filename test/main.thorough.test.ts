@@ -85,6 +85,7 @@ test("the exporter answers commands, reloads on SIGHUP, and exits with 0 on SIGT
   await until(() => log.includes("Listening"));
   // systemd drops a second line ARGS= silently.
   assert.match(log, /msg=Settings .*listen=127.0.0.1:0 /);
+  assert.doesNotMatch(log, /msg=Settings .*(isCheck|=""|=\{\})/);
   const [, address] = /addresses=(\S+)/.exec(log) ?? [];
   // It has never reached corosync.
   const ready = await fetch(`http://${address}/-/ready`);

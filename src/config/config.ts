@@ -150,10 +150,13 @@ export function receiverLines(config: ReceiversConfig): readonly string[] {
   ];
 }
 
-/** Returns the active settings as log fields, without secrets. */
+/** Returns the active settings as log fields, without secrets and without those that are empty. */
 export function loggableSettings(config: Config): Readonly<Record<string, unknown>> {
-  return {
+  const hasLabels = Object.keys(config.externalLabels).length > 0;
+  const settings = {
     ...config,
+    // `--config.check` is no setting of a running exporter.
+    isCheck: undefined,
     // Each warning is logged on a line of its own.
     warnings: undefined,
     receiverFiles: config.receiverFiles.map(({ path }) => path),
@@ -163,8 +166,10 @@ export function loggableSettings(config: Config): Readonly<Record<string, unknow
     webhooks: config.webhooks.map(({ name }) => name),
     heartbeats: config.heartbeats.map(({ name }) => name),
     // Log the labels with their values, because a value is empty if the environment variable in it is not set.
-    externalLabels: JSON.stringify(config.externalLabels),
+    externalLabels: hasLabels ? JSON.stringify(config.externalLabels) : undefined,
   };
+  const isSet = (value: unknown) => (Array.isArray(value) ? value.length > 0 : value !== undefined);
+  return Object.fromEntries(Object.entries(settings).filter(([, value]) => isSet(value)));
 }
 
 /** The default file lies in the folder that systemd names for `ConfigurationDirectory=`. */
