@@ -6,6 +6,7 @@ import { dirname } from "node:path";
 import { test, type TestContext } from "node:test";
 import { markJournalStale, replaceJournal } from "../../src/journal/file.ts";
 import { openJournal } from "../../src/journal/journal.ts";
+import { MAX_GROWTH_BYTES, MAX_JOURNAL_EVENTS } from "../../src/journal/size.ts";
 import { folderOf } from "../helpers/folder.ts";
 import { at } from "../helpers/events.ts";
 
@@ -117,6 +118,24 @@ test("a journal that is deleted while the exporter runs is written anew, with al
     await journal.flushed();
   }
   assert.equal((await opened(t, path)).events().length, 2);
+});
+
+test("a large journal is appended to after its compaction, and not rewritten again and again", async (t) => {
+  const path = emptyFile(t);
+  const journal = await opened(t, path);
+  async function inodeAfterWriting(count: number): Promise<number> {
+    journal.write(
+      Array.from({ length: count }, () => lost),
+      1,
+    );
+    await journal.flushed();
+    return statSync(path).ino;
+  }
+  const grown = await inodeAfterWriting(MAX_JOURNAL_EVENTS);
+  const compacted = await inodeAfterWriting(1);
+  assert.notEqual(compacted, grown);
+  assert.ok(statSync(path).size > MAX_GROWTH_BYTES);
+  assert.deepEqual([await inodeAfterWriting(1), await inodeAfterWriting(1)], [compacted, compacted]);
 });
 
 test("rewriting the journal changes neither the temporary file of another exporter nor the target of a link", async (t) => {

@@ -75,6 +75,17 @@ test("the recent latency metric is within 2 ms of a changed round-trip time afte
   }
 });
 
+test("the recent latency metric is absent, and not NaN, while no ping has been measured", async () => {
+  const state = run(
+    traceOf([{ seconds: 60 }])
+      .filter(({ kind }) => kind === "cmap")
+      .slice(0, 1),
+    healthy,
+  ).state;
+  assert.equal(await linkMetric(state, "pings_sent_total"), 0);
+  assert.equal(await linkMetric(state, "recent_latency_seconds"), undefined);
+});
+
 test("a link is reported as slow if its latency rises above its usual level, but not if it is always high or one reply is late", () => {
   assert.match(
     said(play(WARM, { seconds: 80, roundTripMs: 20 })),
