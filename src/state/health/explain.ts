@@ -58,7 +58,10 @@ export function detectAllFindings(
   ]);
 }
 
-/** Alerts use only these findings, because the figures of those about the ring would change an alert every second. */
+/**
+ * Returns the findings about membership, votes and configuration, which alerts quote. Findings about the ring are left
+ * out: they contain measurements such as packet loss, so the text of an alert would change with each reading.
+ */
 export function findingsAboutQuorum(
   state: State,
   quorum: CurrentQuorum,

@@ -121,8 +121,9 @@ function detectNeverJoinedNodes({ state: { config }, quorum, absences }: QuorumF
 }
 
 /**
- * Reports an `expected_votes` in corosync.conf that differs from the votes of the node list, which it overrides. If it is
- * too low, two partitions that start without a connection both get quorum.
+ * Reports an `expected_votes` that differs from the votes of the node list, which it overrides. If it is too low, two
+ * partitions that start without a connection both get quorum. The text does not blame corosync.conf, because
+ * corosync-cmapctl can set the key too.
  */
 function detectExpectedVotesOverride({ config, quorum }: QuorumFacts): OptionalFinding {
   if (config === undefined) return undefined;
@@ -132,7 +133,7 @@ function detectExpectedVotesOverride({ config, quorum }: QuorumFacts): OptionalF
   // Without wait_for_all, two_node gives each node quorum whatever the expected votes are.
   const isSplitByDesign = hasFlag(quorum.flags, "two_node") && !hasFlag(quorum.flags, "wait_for_all");
   const canSplit = 2 * votesNeededAfterStart(config, quorum) <= listed && !isSplitByDesign;
-  const fact = `corosync.conf lists ${listed} votes, but sets expected_votes: ${expected}.`;
+  const fact = `The running configuration lists ${listed} ${listed === 1 ? "vote" : "votes"}, but sets expected_votes: ${expected}.`;
   return {
     code: "expected-votes-overridden",
     isHarmless: !canSplit,
@@ -199,7 +200,9 @@ function detectExpectedVotesRaised({ state, config, quorum }: QuorumFacts): Opti
 /** Says where the higher number is kept, if anywhere, because the repair depends on that. */
 function sourceOfExpectedVotes(config: ClusterConfig, configured: number): readonly string[] {
   if ((trackedExpectedVotes(config) ?? 0) > configured) return ["corosync tracks them in the file ev_tracking."];
-  return configuredExpectedVotes(config) > configured ? ["corosync.conf sets them with expected_votes."] : [];
+  return configuredExpectedVotes(config) > configured
+    ? ["The running configuration sets them with expected_votes."]
+    : [];
 }
 
 function detectTwoNodeMisuse({ config, quorum }: QuorumFacts): OptionalFinding {

@@ -160,7 +160,7 @@ test("expected votes above the configured ones are reported, unless a new node o
   };
   assert.match(after(raised, readWith({}))?.message ?? "", /are 4, .* only 3, [^.]*\.$/);
   const overridden = readWith({ quorum: { "quorum.expected_votes": "4" } });
-  assert.match(after(raised, overridden)?.message ?? "", /corosync\.conf sets them with expected_votes/);
+  assert.match(after(raised, overridden)?.message ?? "", /The running configuration sets them with expected_votes/);
 
   assert.equal(after(raised), undefined, "a reload has added a node, and the list is not read yet");
   assert.equal(after(raised, readWith(config([1, 2, 3, 4]))), undefined);
