@@ -14,7 +14,7 @@ import { freeAddress, listenFlag, urlOf } from "./ports.ts";
 import { prompt, say } from "./prompt.ts";
 
 const TOUR = `Open the page, then type these commands one at a time.
-  status     all is well
+  status     it has quorum, with a WARNING that a single node tolerates no failure
   expect 3   corosync expects 3 votes, has only its own, and loses quorum
   expect 1   it has quorum again
   why        what happened?
@@ -31,8 +31,9 @@ export async function runLoopback({ flags, page, scheme }: Options): Promise<voi
   await writeFile(file, corosyncConf(folder));
   const corosync = createService(
     host,
-    // SIGKILL would leave its files in /run and /dev/shm.
-    ["setpriv", "--pdeathsig=TERM", "corosync", "-f", "-c", file],
+    // Only a clean stop removes its files in /run and /dev/shm. It gets SIGTERM once the demo has ended, and then logs to
+    // a pipe that nobody reads, so it has to survive SIGPIPE.
+    ["setpriv", "--pdeathsig=TERM", "sh", "-c", 'trap "" PIPE; exec "$@"', "sh", "corosync", "-f", "-c", file],
     async () => (await run(`${isOurs(folder)}; corosync-quorumtool -s`)) !== "",
     "corosync",
   );
