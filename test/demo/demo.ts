@@ -14,6 +14,8 @@ interface Demo {
   /** Resolves with the output of the command. */
   readonly type: (line: string) => Promise<string>;
   readonly closeInput: () => void;
+  /** Stops the demo as Ctrl-C does. */
+  readonly interrupt: () => void;
 }
 
 /** @param wrapper a command that takes rights away, or enters namespaces */
@@ -53,6 +55,7 @@ export async function startDemo(
         .replace(/^(lab> |[╭│╰]).*\n/gm, "");
     },
     closeInput: () => child.stdin?.end(),
+    interrupt: () => child.kill("SIGINT"),
   };
 }
 

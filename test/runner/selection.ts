@@ -12,6 +12,7 @@ export const groupPatterns = {
   incidents: /^test\/e2e\/all\/incidents\.test/,
   longClusters: /^test\/e2e\/all\//,
   slow: /\.(slow|browser)\.test/,
+  loopback: /^test\/e2e\/loopback\.test/,
   clusters: /^test\/e2e\//,
   /** These use real disks, sockets and processes, and wait for their timeouts. */
   realTime: /^test\/(commands\/[^/]+$|journal\/|net\/|runtime\/|service\/(http\/|systemd)|[^/]+$)|-failures\./,
@@ -71,12 +72,18 @@ const platformFiles = filesOf("clusters", "realTime", "unit");
 
 /**
  * Of the groups `clusters`, `realTime` and `unit`, these files take the most time, on the clock or on the processor.
- * They run in `npm run test:long`, so that `npm test` stays quick. The one real cluster that it keeps is that of
- * paging.test.ts.
+ * They run in `npm run test:long`, so that `npm test` stays quick. It keeps the real cluster of paging.test.ts, and
+ * the single corosync of loopback.test.ts, which needs no namespaces.
  */
 const isThorough = (path: string) => path.endsWith(".thorough.test.ts");
 
-const quickStages: readonly Stage[] = [{ files: platformFiles.filter((path) => !isThorough(path)), concurrency: 4 }];
+/** In a plain container its corosync runs on the host itself, where other tests expect none, so it runs alone. */
+const loopbackStage: Stage = { files: filesOf("loopback"), concurrency: 1 };
+
+const quickStages: readonly Stage[] = [
+  { files: platformFiles.filter((path) => !isThorough(path)), concurrency: 4 },
+  loopbackStage,
+];
 
 const longStages: readonly Stage[] = [
   { files: platformFiles.filter(isThorough), concurrency: 4 },
@@ -99,7 +106,7 @@ export const suites: Readonly<Record<string, Suite>> = {
   },
   quick: { timeoutMs: 5 * MINUTE_MS, stages: quickStages },
   /** For another Debian or Node.js: all that needs no more programs than `npm test` does. */
-  platform: { timeoutMs: 5 * MINUTE_MS, stages: [{ files: platformFiles, concurrency: 4 }] },
+  platform: { timeoutMs: 5 * MINUTE_MS, stages: [{ files: platformFiles, concurrency: 4 }, loopbackStage] },
   long: { timeoutMs: LONG_TIMEOUT_MS, hasChecks: true, stages: longStages },
   all: { timeoutMs: LONG_TIMEOUT_MS, hasChecks: true, stages: [...quickStages, ...longStages] },
   valgrind: {
@@ -113,7 +120,7 @@ export const suites: Readonly<Record<string, Suite>> = {
  * because tsx changes how Node.js loads modules, and a file could otherwise pass alone and fail in its suite.
  */
 export function isBundled(path: string): boolean {
-  return platformFiles.includes(path);
+  return [...platformFiles, ...loopbackStage.files].includes(path);
 }
 
 /** The stages for files that are named on the command line, which run one at a time. */
