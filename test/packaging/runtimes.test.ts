@@ -1,4 +1,6 @@
 // The content of the Debian package on three nodes with TLS, started by its launcher, under each Node.js that matters.
+// Some libraries declare a newer Node.js than the package does, so the test uses each of them: mail needs nodemailer, the
+// login bcryptjs, relabelling re2js, and the log pino, which loads thread-stream.
 // OTHER_NODE adds the path of another Node.js, and PACKAGE names a .deb to test instead of this checkout.
 import assert from "node:assert/strict";
 import { execFileSync } from "node:child_process";
@@ -6,6 +8,7 @@ import { mkdtempSync, realpathSync, rmSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { after, test } from "node:test";
+import { hashSync } from "bcryptjs";
 import { type Authority, createAuthority } from "../../lab/certificates.ts";
 import { type Cluster, type ClusterNode, startCluster } from "../../lab/cluster.ts";
 import { startExporters } from "../../lab/exporter.ts";
@@ -19,6 +22,8 @@ import { printsWith } from "../helpers/prints.ts";
 import { buildPackages } from "./packages.ts";
 
 const ETC = "/etc/votequorum-exporter";
+const LOGIN = { username: "monitor", password: "s3cret" };
+const RELABELLING = { source_labels: ["node_name"], regex: "node(.+)", target_label: "rack", replacement: "rack$1" };
 
 const root = mkdtempSync(join(tmpdir(), "votequorum-package-"));
 after(() => rmSync(root, { recursive: true }));
@@ -43,7 +48,10 @@ for (const binary of new Set([oldest, process.execPath, OTHER_NODE ?? oldest])) 
 async function tryNodes(cluster: Cluster): Promise<void> {
   const [asked, victim] = [cluster.node(1), cluster.node(3)];
   const authority = await createAuthority();
-  for (const node of cluster.nodes) await secure(node, authority);
+  for (const node of cluster.nodes) {
+    await secure(node, authority);
+    await node.writeFile(`${ETC}/config.yml`, JSON.stringify({ alerting: { alert_relabel_configs: [RELABELLING] } }));
+  }
   const pager = await startWebhook(cluster.hostAddress);
   const alertmanager = await startAlertmanager(
     cluster,
@@ -59,12 +67,13 @@ async function tryNodes(cluster: Cluster): Promise<void> {
   await using askedMailbox = await startMailServer({ port: 25 }, asked);
   await using victimMailbox = await startMailServer({ port: 25 }, victim);
   const flags = [
+    `--config.file=${ETC}/config.yml`,
     `--web.config.file=${ETC}/web.yml`,
     "--notify.url=smtp://localhost?to=root",
     `--alertmanager.url=${alertmanager.url}`,
   ];
   await prints(asked, `--config.check ${flags.join(" ")}`, 0, /is valid/);
-  const exporters = await startExporters(cluster, flags, { launcher, tls: { ca: authority.ca } });
+  const exporters = await startExporters(cluster, flags, { launcher, login: LOGIN, tls: { ca: authority.ca } });
   const counted = (losses: readonly number[]) =>
     Promise.all(
       exporters.map((exporter, index) =>
@@ -91,6 +100,7 @@ async function tryNodes(cluster: Cluster): Promise<void> {
   await victim.cut();
   const page = await notified("CorosyncQuorumLost");
   assert.equal(page.labels["node_name"], victim.name);
+  assert.equal(page.labels["rack"], "rack3");
   await mailed(victimMailbox, "lab: node3 has lost quorum");
   await prints(asked, "status --cluster", 2, /no quorum on node3/);
   await prints(asked, "ok-to-stop", 1, /^NO:/);
@@ -136,8 +146,11 @@ async function secure(node: ClusterNode, authority: Authority): Promise<void> {
     "ca.pem": authority.ca,
     "cert.pem": cert,
     "key.pem": key,
-    "web.yml": "tls_server_config: { cert_file: cert.pem, key_file: key.pem }",
-    "client.yml": "tls_config: { ca_file: ca.pem }",
+    "web.yml": JSON.stringify({
+      tls_server_config: { cert_file: "cert.pem", key_file: "key.pem" },
+      basic_auth_users: { [LOGIN.username]: hashSync(LOGIN.password, 4) },
+    }),
+    "client.yml": JSON.stringify({ tls_config: { ca_file: "ca.pem" }, basic_auth: LOGIN }),
   };
   for (const [name, content] of Object.entries(files)) {
     await node.writeFile(`${ETC}/${name}`, content);
