@@ -20,6 +20,12 @@ jobs:
           fetch-depth: 0
           persist-credentials: false
 
+      # The newest that .ci/run tests, with its npm and its headers.
+      - uses: actions/setup-node@v4
+        with:
+          node-version: 26
+      - run: echo "NEWEST_PREFIX=$(dirname "$(dirname "$(command -v node)")")" >>"$GITHUB_ENV"
+
       # The oldest that the packages accept.
       - uses: actions/setup-node@v4
         with:
@@ -37,6 +43,7 @@ jobs:
         run: |
           docker run --rm --privileged --init --volume "$PWD:/src" --workdir /src \
             --volume "$(command -v node):/opt/oldest/node:ro" --env OLDEST_NODE=/opt/oldest/node \
+            --volume "$NEWEST_PREFIX:/opt/newest:ro" --env NEWEST_NODE=/opt/newest/bin/node \
             --volume "$RUNNER_TEMP/libstdc++.so.6:/opt/oldest/libstdc++.so.6:ro" \
             --env OLDEST_LIBSTDCXX=/opt/oldest/libstdc++.so.6 \
             --env DEBIAN=bookworm --env CI node:22-bookworm sh -ec '

@@ -23,7 +23,14 @@ const releases = [
   { commit: "89bac01", commands: ["status", "status --cluster", "ok-to-stop", "why"] },
   { commit: "b9c3999a", commands: ["status", "status --cluster", "ok-to-stop", "why"] },
   { commit: "14de2238", commands: ["status", "status --cluster", "ok-to-stop", "why"] },
+  { commit: "dbd92583", commands: ["status", "status --cluster", "ok-to-stop", "why"] },
 ];
+
+/**
+ * Each build takes about a minute, so only the weekly workflow runs all. The first two releases began the formats of the
+ * journal, and most upgrades start from the last two.
+ */
+const tested = process.env["ALL_RELEASES"] === "1" ? releases : [...releases.slice(0, 2), ...releases.slice(-2)];
 
 /** They differ between two processes of the same version as well. Pings, for example, count from the start of the exporter. */
 const VOLATILE_METRICS =
@@ -36,7 +43,7 @@ const MEASURED_FIELDS = /\.(lossRatio|recentLatencySeconds)$/;
 
 // Several at a time, because one can be built while the cluster of another waits for its timeouts.
 describe("releases", { concurrency: 3 }, () => {
-  for (const { commit, commands } of releases) {
+  for (const { commit, commands } of tested) {
     const isMissing = spawnSync("git", ["cat-file", "-e", commit]).status !== 0;
     test(
       `release ${commit} works beside this version, and an upgrade during an incident keeps metrics, events and the alert`,
