@@ -60,8 +60,12 @@ test("a quorum loss is reported even if corosync freezes right after it, and shu
   await using standin = await startStandin();
   const corosync = watch(standin);
   await corosync.next("poll");
-  standin.answers["votequorum_getinfo"] = hangs;
-  standin.send("quorum 0 1 1 2 2");
+  // One more poll is answered, because a poll that is already under way would otherwise hang before the callback.
+  standin.answers["votequorum_getinfo"] = () => {
+    standin.answers["votequorum_getinfo"] = hangs;
+    standin.send("quorum 0 1 1 2 2");
+    return nodeInfo("1");
+  };
   await corosync.next("quorum", ({ quorate }) => !quorate);
   await corosync.next("timeout");
   await corosync.next("timeout");
