@@ -23,6 +23,7 @@ const pages: Readonly<Record<string, (path: string) => string>> = {
   // The rule files come before the resources that are made from them.
   "alerts/votequorum.rules.yml": ruleFile,
   "alerts/qnetd.rules.yml": ruleFile,
+  "alerts/minimal/votequorum.rules.yml": ruleFile,
   "alerts/prometheusrule.yml": () => prometheusRule("votequorum-exporter", ["votequorum", "qnetd"]),
   "alerts/prometheusrule-push.yml": () => prometheusRule("votequorum-exporter-push", ["push"]),
   "dashboards/votequorum-cluster.json": () => JSON.stringify(dashboardJson(clusterDashboard())),

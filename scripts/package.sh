@@ -46,7 +46,7 @@ done
 cp packaging/*.service "$tree/usr/lib/systemd/system/"
 ln -s ../$name-uidgid-corosync.service "$tree/usr/lib/systemd/system/corosync.service.wants/"
 cp packaging/$name.sysusers "$tree/usr/lib/sysusers.d/$name.conf"
-cp alerts/*.yml dashboards/*.json "$tree/usr/share/$name/"
+cp -R alerts/*.yml alerts/minimal dashboards/*.json "$tree/usr/share/$name/"
 cp -R README.md CHANGELOG.md LICENSE docs "$tree/usr/share/doc/$name/"
 node dist/main.js --help-man >"$tree/usr/share/man/man1/$name.1"
 gzip -9n "$tree/usr/share/man/man1/$name.1"

@@ -25,6 +25,15 @@ test("the checksums cover both packages and the SBOM", async () => {
   );
 });
 
+test("both packages carry the full and the minimal rules", async () => {
+  const inRpm = await linesOf("rpm --query --list --package build/packages/*.rpm");
+  for (const file of ["votequorum.rules.yml", "minimal/votequorum.rules.yml"]) {
+    const path = `/usr/share/votequorum-exporter/${file}`;
+    await run(`cmp alerts/${file} ${root}${path}`);
+    assert.ok(inRpm.includes(path), path);
+  }
+});
+
 test("the SBOM lists exactly the packaged npm modules and node-addon-api", async () => {
   const list = "npm ls --all --parseable --long --omit=dev";
   const found = [

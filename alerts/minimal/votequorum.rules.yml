@@ -1,0 +1,139 @@
+# Ten alerts for corosync clusters, to load IN PLACE OF the full votequorum.rules.yml. Each stands alone and keeps the
+# labels of your targets, so edit or remove any of them. docs/alerting/prometheus.md says what the full file adds.
+#
+# One Prometheus, 2.42 or newer, must scrape all nodes of a cluster at least every 60 s. cluster_name must be unique.
+#
+# - `for: 80s` is longer than a scrape interval, so that one sample, such as that of a booting node, does not page.
+# - `for: 10m` leaves time for a reboot.
+# - `last_over_time(…[3m])` and `keep_firing_for` keep a failed scrape from resolving an alert.
+# - Nodes are compared by cluster_name alone, because other labels, such as a rack, can differ between them.
+groups:
+  - name: corosync-minimal
+    interval: 20s
+    rules:
+      # ---- Pages -----------------------------------------------------------------------------------------------------
+
+      - alert: CorosyncQuorumLost
+        expr: last_over_time(votequorum_quorate[3m]) == 0
+        for: 80s
+        labels: { severity: critical, source: rules }
+        annotations:
+          summary: "A node of cluster {{ $labels.cluster_name }} has no quorum."
+          description: "Node {{ $labels.node_name }} of cluster {{ $labels.cluster_name }} has no quorum: its services are blocked, and it may be fenced. Run 'votequorum-exporter status --cluster' on a node to see the current state."
+          runbook_url: https://github.com/votequorum-exporter/votequorum-exporter/blob/main/docs/runbooks/CorosyncQuorumLost.md
+
+      - alert: CorosyncMembershipStuck
+        expr: last_over_time(votequorum_sync_blocked_seconds[3m]) > 0
+        labels: { severity: critical, source: rules }
+        annotations:
+          summary: "The membership of cluster {{ $labels.cluster_name }} is stuck."
+          description: "Membership has been stuck for {{ humanizeDuration $value }} on node {{ $labels.node_name }} of cluster {{ $labels.cluster_name }}. Everything that depends on the cluster is blocked, even if corosync reports quorum, and nodes may be reset. Run 'votequorum-exporter status --cluster' on a node to see the current state."
+          runbook_url: https://github.com/votequorum-exporter/votequorum-exporter/blob/main/docs/runbooks/CorosyncMembershipStuck.md
+
+      # A cluster was scraped in the last day, and none of its nodes reports quorum now. A cluster that you retire or
+      # rename looks the same, so silence it first.
+      - alert: CorosyncClusterDown
+        expr: |
+          group without (instance, node_name) (last_over_time(votequorum_up{cluster_name!=""}[1d]))
+          unless on (cluster_name) votequorum_quorate == 1
+        for: 80s
+        labels: { severity: critical }
+        annotations:
+          summary: "Cluster {{ $labels.cluster_name }} is down, or Prometheus cannot reach it."
+          description: "No node of cluster {{ $labels.cluster_name }} reports quorum. This alert also ends once no node has been scraped for a day. Run 'votequorum-exporter status --cluster' on a node to see the current state."
+          runbook_url: https://github.com/votequorum-exporter/votequorum-exporter/blob/main/docs/runbooks/CorosyncClusterDown.md
+
+      # An exporter has found the other side. Or nodes that work with quorum, but without some voters, name different
+      # leaders of their partitions: stddev is 0 only if all values are equal.
+      - alert: CorosyncSplitBrain
+        expr: |
+          group without (instance, node_name) (votequorum_quorate) and on (cluster_name) (
+            votequorum_finding{code="split-brain"}
+            or stddev by (cluster_name) (
+              votequorum_ring_representative_node_id
+              and votequorum_quorate == 1 and votequorum_missing_voters > 0 and votequorum_sync_blocked_seconds == 0
+            ) > 0
+          )
+        for: 80s
+        keep_firing_for: 2m
+        labels: { severity: critical }
+        annotations:
+          summary: "Two partitions of cluster {{ $labels.cluster_name }} have quorum."
+          description: "Do not reconnect the partitions yet. Two partitions of cluster {{ $labels.cluster_name }} have quorum at the same time. Both may be running the same services and writing to the same data. With two_node, fencing may have settled it since. First run 'votequorum-exporter status --cluster' on each side to see whether both still have quorum."
+          runbook_url: https://github.com/votequorum-exporter/votequorum-exporter/blob/main/docs/runbooks/CorosyncSplitBrain.md
+
+      # ---- Tickets ---------------------------------------------------------------------------------------------------
+
+      # A node counts each quorum loss that it has not sent to an Alertmanager itself, also one between two scrapes.
+      - alert: CorosyncQuorumLostUnnoticed
+        expr: increase(votequorum_alerts_missed_total[15m]) > 0
+        labels: { severity: warning }
+        annotations:
+          summary: "A node of cluster {{ $labels.cluster_name }} lost quorum and could not send an alert in time."
+          description: "Node {{ $labels.node_name }} of cluster {{ $labels.cluster_name }} lost quorum and has regained it, and no Alertmanager got an alert from the node itself. Run 'votequorum-exporter why' on a node to see what happened."
+          runbook_url: https://github.com/votequorum-exporter/votequorum-exporter/blob/main/docs/runbooks/CorosyncQuorumLostUnnoticed.md
+
+      # No node sees the node peer_name as a member. Its name is copied to node_name, which a silence for it matches.
+      - alert: CorosyncNodeLost
+        expr: |
+          label_replace(
+            max without (instance, node_name, peer_id, state) (last_over_time(votequorum_node_state{state="member"}[3m]) == 0)
+            unless on (cluster_name, peer_name) votequorum_node_state{state="member"} == 1,
+            "node_name", "$1", "peer_name", "(.+)"
+          )
+        for: 10m
+        labels: { severity: warning }
+        annotations:
+          summary: "A node of cluster {{ $labels.cluster_name }} is down."
+          description: "Node {{ $labels.peer_name }} of cluster {{ $labels.cluster_name }} is down or cut off, or corosync is not running on it."
+          runbook_url: https://github.com/votequorum-exporter/votequorum-exporter/blob/main/docs/runbooks/CorosyncNodeLost.md
+
+      - alert: CorosyncQdeviceNotVoting
+        expr: group without (instance, node_name) (corosync_qdevice_configured == 1 and votequorum_qdevice_cast_vote == 0)
+        for: 10m
+        keep_firing_for: 2m
+        labels: { severity: warning }
+        annotations:
+          summary: "The quorum device of cluster {{ $labels.cluster_name }} is not voting."
+          description: "The quorum device of cluster {{ $labels.cluster_name }} is not voting for at least one node."
+          runbook_url: https://github.com/votequorum-exporter/votequorum-exporter/blob/main/docs/runbooks/CorosyncQdeviceNotVoting.md
+
+      # The exporter compares the votes with the configuration, and reports a difference as a finding.
+      - alert: CorosyncQuorumForced
+        expr: |
+          min without (instance, node_name) (
+            votequorum_expected_votes and ignoring (code, severity) votequorum_finding{code="expected-votes-lowered"}
+          )
+        for: 10m
+        keep_firing_for: 2m
+        labels: { severity: warning }
+        annotations:
+          summary: "The quorum of cluster {{ $labels.cluster_name }} was forced by hand."
+          description: "The votes or expected votes of cluster {{ $labels.cluster_name }} were changed by hand, so a minority can have quorum. Expected votes are now {{ $value }}. If the missing nodes run without a connection to the others, both sides can run the services. Run 'votequorum-exporter status --cluster' on a node to see the current state."
+          runbook_url: https://github.com/votequorum-exporter/votequorum-exporter/blob/main/docs/runbooks/CorosyncQuorumForced.md
+
+      - alert: CorosyncExpectedVotesTooHigh
+        expr: |
+          max without (instance, node_name) (
+            votequorum_quorum_votes and ignoring (code, severity) votequorum_finding{code=~"expected-votes-raised|quorum-raised"}
+          )
+        for: 10m
+        keep_firing_for: 2m
+        labels: { severity: warning }
+        annotations:
+          summary: "Cluster {{ $labels.cluster_name }} expects more votes than its nodes have."
+          description: "Cluster {{ $labels.cluster_name }} expects votes that belong to none of its known nodes, and needs {{ $value }} for quorum. It can lose quorum sooner than it should, possibly with the next reboot."
+          runbook_url: https://github.com/votequorum-exporter/votequorum-exporter/blob/main/docs/runbooks/CorosyncExpectedVotesTooHigh.md
+
+      # A target gives no data about a named cluster. The second line adds those that were not scraped in the last day,
+      # which only their job or port identifies.
+      - alert: VotequorumExporterDown
+        expr: |
+          (last_over_time(votequorum_up[1d]) unless on (job, instance) votequorum_up{cluster_name!=""} == 1) and on (job, instance) up
+          or on (job, instance) (up{job="votequorum"} == 0 or up{instance=~".+:10064"} == 0)
+        for: 10m
+        labels: { severity: warning }
+        annotations:
+          summary: "{{ if $labels.cluster_name }}A node of cluster {{ $labels.cluster_name }} is not monitored.{{ else }}A cluster node is not monitored.{{ end }}"
+          description: "The exporter at {{ $labels.instance }} does not answer, cannot read corosync, or does not know its cluster's name. A quorum loss there may go unnoticed."
+          runbook_url: https://github.com/votequorum-exporter/votequorum-exporter/blob/main/docs/runbooks/VotequorumExporterDown.md

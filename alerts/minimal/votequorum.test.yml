@@ -1,0 +1,257 @@
+# Run these with: promtool test rules votequorum.test.yml
+# The nodes are scraped every 60 s. All belong to one team, and each is in a rack of its own.
+rule_files: [votequorum.rules.yml]
+evaluation_interval: 20s
+tests:
+  - name: A node without quorum pages through a failed scrape, and neither its rack nor a booting node pages
+    interval: 1m
+    input_series:
+      - series: votequorum_up{cluster_name="shop", node_name="n1", instance="n1", team="db", rack="r1"}
+        values: 1x10
+      - series: votequorum_quorate{cluster_name="shop", node_name="n1", instance="n1", team="db", rack="r1"}
+        values: 1 0 0 0 stale 0 1x4
+      - series: votequorum_quorate{cluster_name="shop", node_name="n2", instance="n2", team="db", rack="r2"}
+        values: 1x10
+      - series: votequorum_quorate{cluster_name="shop", node_name="n3", instance="n3", team="db", rack="r3"}
+        values: 1 stale _ 0 1x6
+    promql_expr_test:
+      - expr: &firing group by (alertname, node_name, team) (ALERTS{alertstate="firing"})
+        eval_time: 4m
+        exp_samples:
+          - { labels: '{alertname="CorosyncQuorumLost", node_name="n1", team="db"}', value: 1 }
+      - expr: *firing
+        eval_time: 4m40s
+        exp_samples:
+          - { labels: '{alertname="CorosyncQuorumLost", node_name="n1", team="db"}', value: 1 }
+      - expr: *firing
+        eval_time: 6m
+        exp_samples: []
+
+  - name: Stuck membership pages at once, and through a failed scrape
+    interval: 1m
+    input_series:
+      - series: votequorum_sync_blocked_seconds{cluster_name="shop", node_name="n1", instance="n1", team="db", rack="r1"}
+        values: 0 30 stale 0
+    promql_expr_test:
+      - expr: *firing
+        eval_time: 1m
+        exp_samples:
+          - { labels: '{alertname="CorosyncMembershipStuck", node_name="n1", team="db"}', value: 1 }
+      - expr: *firing
+        eval_time: 2m
+        exp_samples:
+          - { labels: '{alertname="CorosyncMembershipStuck", node_name="n1", team="db"}', value: 1 }
+      - expr: *firing
+        eval_time: 3m
+        exp_samples: []
+
+  - name: A dead cluster pages until it is back, and one failed scrape does not
+    interval: 1m
+    input_series:
+      - series: votequorum_up{cluster_name="shop", node_name="n1", instance="n1", team="db", rack="r1"}
+        values: 1 stale 1 stale _x60 1
+      - series: votequorum_quorate{cluster_name="shop", node_name="n1", instance="n1", team="db", rack="r1"}
+        values: 1 stale 1 stale _x60 1
+    promql_expr_test:
+      - expr: count_over_time(ALERTS{alertstate="firing"}[1h])
+        eval_time: 3m
+        exp_samples: []
+      - expr: *firing
+        eval_time: 63m
+        exp_samples:
+          - { labels: '{alertname="CorosyncClusterDown", team="db"}', value: 1 }
+      - expr: *firing
+        eval_time: 64m
+        exp_samples: []
+
+  - name: Two partitions with quorum page through a failed scrape, although they are in different racks
+    interval: 1m
+    input_series:
+      - series: votequorum_quorate{cluster_name="shop", node_name="n1", instance="n1", team="db", rack="r1"}
+        values: 1x10
+      - series: votequorum_ring_representative_node_id{cluster_name="shop", node_name="n1", instance="n1", team="db", rack="r1"}
+        values: 1x10
+      - series: votequorum_missing_voters{cluster_name="shop", node_name="n1", instance="n1", team="db", rack="r1"}
+        values: 0 1x4 0x4
+      - series: votequorum_sync_blocked_seconds{cluster_name="shop", node_name="n1", instance="n1", team="db", rack="r1"}
+        values: 0x10
+      - series: votequorum_quorate{cluster_name="shop", node_name="n2", instance="n2", team="db", rack="r2"}
+        values: 1x10
+      - series: votequorum_ring_representative_node_id{cluster_name="shop", node_name="n2", instance="n2", team="db", rack="r2"}
+        values: 1 2 2 2 stale 2 1x4
+      - series: votequorum_missing_voters{cluster_name="shop", node_name="n2", instance="n2", team="db", rack="r2"}
+        values: 0 1x4 0x4
+      - series: votequorum_sync_blocked_seconds{cluster_name="shop", node_name="n2", instance="n2", team="db", rack="r2"}
+        values: 0x10
+    promql_expr_test:
+      - expr: *firing
+        eval_time: 4m40s
+        exp_samples:
+          - { labels: '{alertname="CorosyncSplitBrain", team="db"}', value: 1 }
+      - expr: *firing
+        eval_time: 9m
+        exp_samples: []
+
+  - name: A split brain pages if Prometheus reaches only a side that has found the other
+    interval: 1m
+    input_series:
+      - series: votequorum_quorate{cluster_name="shop", node_name="n1", instance="n1", team="db", rack="r1"}
+        values: 1x3
+      - series: votequorum_finding{cluster_name="shop", node_name="n1", instance="n1", team="db", rack="r1", code="split-brain", severity="critical"}
+        values: 1x3
+    promql_expr_test:
+      - expr: *firing
+        eval_time: 2m
+        exp_samples:
+          - { labels: '{alertname="CorosyncSplitBrain", team="db"}', value: 1 }
+
+  - name: Another leader is no split brain on a node that has all voters, has no quorum, or is blocked
+    interval: 1m
+    input_series:
+      - series: votequorum_quorate{cluster_name="shop", node_name="n1", instance="n1", team="db", rack="r1"}
+        values: 1x10
+      - series: votequorum_ring_representative_node_id{cluster_name="shop", node_name="n1", instance="n1", team="db", rack="r1"}
+        values: 1x10
+      - series: votequorum_missing_voters{cluster_name="shop", node_name="n1", instance="n1", team="db", rack="r1"}
+        values: 1x10
+      - series: votequorum_sync_blocked_seconds{cluster_name="shop", node_name="n1", instance="n1", team="db", rack="r1"}
+        values: 0x10
+      - series: votequorum_quorate{cluster_name="shop", node_name="n2", instance="n2", team="db", rack="r2"}
+        values: 1x2 0x2 1x4
+      - series: votequorum_ring_representative_node_id{cluster_name="shop", node_name="n2", instance="n2", team="db", rack="r2"}
+        values: 2x10
+      - series: votequorum_missing_voters{cluster_name="shop", node_name="n2", instance="n2", team="db", rack="r2"}
+        values: 0x2 1x7
+      - series: votequorum_sync_blocked_seconds{cluster_name="shop", node_name="n2", instance="n2", team="db", rack="r2"}
+        values: 0x5 30x4
+    promql_expr_test:
+      - expr: *firing
+        eval_time: 2m
+        exp_samples: []
+      - expr: *firing
+        eval_time: 5m
+        exp_samples:
+          - { labels: '{alertname="CorosyncQuorumLost", node_name="n2", team="db"}', value: 1 }
+      - expr: *firing
+        eval_time: 9m
+        exp_samples:
+          - { labels: '{alertname="CorosyncMembershipStuck", node_name="n2", team="db"}', value: 1 }
+
+  - name: A loss between two scrapes is a ticket for 15 minutes, also if a scrape failed with it
+    interval: 1m
+    input_series:
+      - series: votequorum_alerts_missed_total{cluster_name="shop", node_name="n1", instance="n1", team="db", rack="r1"}
+        values: 3 3 stale 4x20
+    promql_expr_test:
+      - expr: *firing
+        eval_time: 2m
+        exp_samples: []
+      - expr: *firing
+        eval_time: 3m
+        exp_samples:
+          - { labels: '{alertname="CorosyncQuorumLostUnnoticed", node_name="n1", team="db"}', value: 1 }
+      - expr: *firing
+        eval_time: 18m
+        exp_samples: []
+
+  - name: A missing node is a ticket, but not one that reboots, or that a node in another rack sees
+    interval: 1m
+    input_series:
+      - series: votequorum_node_state{cluster_name="shop", node_name="n1", instance="n1", team="db", rack="r1", peer_name="n2", state="member"}
+        values: 0x10 stale 0 1
+      - series: votequorum_node_state{cluster_name="shop", node_name="n1", instance="n1", team="db", rack="r1", peer_name="n3", state="member"}
+        values: 1x2 0x8 1 1
+      - series: votequorum_node_state{cluster_name="shop", node_name="n1", instance="n1", team="db", rack="r1", peer_name="n4", state="member"}
+        values: 0x13
+      - series: votequorum_node_state{cluster_name="shop", node_name="n4", instance="n4", team="db", rack="r4", peer_name="n4", state="member"}
+        values: 1x13
+    promql_expr_test:
+      - expr: *firing
+        eval_time: 11m
+        exp_samples:
+          - { labels: '{alertname="CorosyncNodeLost", node_name="n2", team="db"}', value: 1 }
+      - expr: *firing
+        eval_time: 13m
+        exp_samples: []
+
+  - name: A quorum device that does not vote is a ticket, but only where one is configured
+    interval: 1m
+    input_series:
+      - series: corosync_qdevice_configured{cluster_name="shop", node_name="n1", instance="n1", team="db", rack="r1"}
+        values: 1x16
+      - series: votequorum_qdevice_cast_vote{cluster_name="shop", node_name="n1", instance="n1", team="db", rack="r1"}
+        values: 0x10 stale 0 1x3
+      - series: corosync_qdevice_configured{cluster_name="mail", node_name="n2", instance="n2", team="db", rack="r2"}
+        values: 0x16
+      - series: votequorum_qdevice_cast_vote{cluster_name="mail", node_name="n2", instance="n2", team="db", rack="r2"}
+        values: 0x16
+    promql_expr_test:
+      - expr: *firing
+        eval_time: 9m
+        exp_samples: []
+      - expr: *firing
+        eval_time: 11m
+        exp_samples:
+          - { labels: '{alertname="CorosyncQdeviceNotVoting", team="db"}', value: 1 }
+      - expr: *firing
+        eval_time: 16m
+        exp_samples: []
+
+  - name: Forced and raised expected votes are tickets, through a failed scrape
+    interval: 1m
+    input_series:
+      - series: votequorum_expected_votes{cluster_name="shop", node_name="n1", instance="n1", team="db", rack="r1"}
+        values: 1x12 3x3
+      - series: votequorum_finding{cluster_name="shop", node_name="n1", instance="n1", team="db", rack="r1", code="expected-votes-lowered", severity="warning"}
+        values: 1x10 stale 1 stale
+      - series: votequorum_quorum_votes{cluster_name="mail", node_name="n2", instance="n2", team="db", rack="r2"}
+        values: 3x12 2x3
+      - series: votequorum_finding{cluster_name="mail", node_name="n2", instance="n2", team="db", rack="r2", code="expected-votes-raised", severity="warning"}
+        values: 1x10 stale 1 stale
+    promql_expr_test:
+      - expr: *firing
+        eval_time: 9m
+        exp_samples: []
+      - expr: *firing
+        eval_time: 11m
+        exp_samples:
+          - { labels: '{alertname="CorosyncQuorumForced", team="db"}', value: 1 }
+          - { labels: '{alertname="CorosyncExpectedVotesTooHigh", team="db"}', value: 1 }
+      - expr: *firing
+        eval_time: 16m
+        exp_samples: []
+
+  - name: A target that is down, cannot read corosync or was never scraped is a ticket, but not a removed or a foreign one
+    interval: 1m
+    input_series:
+      - series: votequorum_quorate{cluster_name="shop", node_name="n4", instance="n4", team="db", rack="r4"}
+        values: 1x13
+      - series: votequorum_up{cluster_name="shop", node_name="n1", instance="n1", team="db", rack="r1"}
+        values: 1 stale _x10 1
+      - series: up{instance="n1"}
+        values: 1 0x10 1
+      - series: votequorum_up{cluster_name="shop", node_name="n2", instance="n2", team="db", rack="r2"}
+        values: 0x11 1
+      - series: up{instance="n2"}
+        values: 1x12
+      - series: votequorum_up{cluster_name="shop", node_name="n3", instance="n3", team="db", rack="r3"}
+        values: 1 stale
+      - series: up{instance="n3"}
+        values: 1 stale
+      - series: up{instance="new:10064", team="db"}
+        values: 0x11 1
+      - series: up{instance="n1:9100"}
+        values: 0x12
+    promql_expr_test:
+      - expr: *firing
+        eval_time: 9m
+        exp_samples: []
+      - expr: *firing
+        eval_time: 11m
+        exp_samples:
+          - { labels: '{alertname="VotequorumExporterDown", node_name="n1", team="db"}', value: 1 }
+          - { labels: '{alertname="VotequorumExporterDown", node_name="n2", team="db"}', value: 1 }
+          - { labels: '{alertname="VotequorumExporterDown", team="db"}', value: 1 }
+      - expr: *firing
+        eval_time: 12m
+        exp_samples: []

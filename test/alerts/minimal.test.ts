@@ -1,0 +1,36 @@
+// The minimal rules stay small, and agree with the full ones.
+import assert from "node:assert/strict";
+import { spawnSync } from "node:child_process";
+import { test } from "node:test";
+import { isRepair } from "../docs/repair-pattern.ts";
+import { needs } from "../helpers/needs.ts";
+import { groupsIn, rules as fullRules } from "./shipped.ts";
+
+const rules = groupsIn("alerts/minimal/votequorum.rules.yml").flatMap((group) => group.rules);
+
+test("plain promtool passes the tests of the minimal rules", needs("prometheus"), () => {
+  const args = ["test", "rules", "alerts/minimal/votequorum.test.yml"];
+  const { status, stdout, stderr } = spawnSync("promtool", args, { encoding: "utf8" });
+  assert.equal(status, 0, `${stdout}${stderr}`);
+});
+
+test("the minimal rules are at most ten alerts, none of which reads another rule or runs a query in its text", () => {
+  assert.ok(rules.length <= 10);
+  for (const { record, expr, annotations } of rules) {
+    assert.equal(record, undefined);
+    assert.doesNotMatch(expr, /ALERTS|\w:(votequorum|corosync)_/);
+    assert.doesNotMatch(JSON.stringify(annotations), /\{\{[^}]*\bquery\b/);
+  }
+});
+
+test("each minimal alert has the labels, summary and runbook of the full alert of its name, and orders no repair", () => {
+  for (const { alert, labels, annotations = {} } of rules) {
+    const full = fullRules.find((rule) => rule.alert === alert) ?? assert.fail(alert);
+    // A target that was never scraped has no cluster, and so a summary of its own.
+    const summary = annotations["summary"]?.replace(/^\{\{ if \$labels.cluster_name \}\}(.*)\{\{ else \}\}.*/, "$1");
+    assert.deepEqual(labels, full.labels, alert);
+    assert.equal(summary, full.annotations?.["summary"]);
+    assert.equal(annotations["runbook_url"], full.annotations?.["runbook_url"]);
+    assert.deepEqual(Object.values(annotations).filter(isRepair), []);
+  }
+});
