@@ -7,7 +7,7 @@ import { table, textRow } from "./tables.ts";
 /** @param clusters a label matcher, such as cluster_name="shop" */
 export function firingAlerts(clusters: string): Panel {
   const recorded = `instance:votequorum_cluster:last{${clusters}}`;
-  const listed = [fromRules(clusters), forcedQuorum(clusters), lossesOnNodes(clusters)];
+  const listed = [fromRules(clusters), forcedQuorum(clusters), lossesOnNodes(clusters)].join("\n  or ");
   return table({
     title: "Firing alerts",
     description:
@@ -30,11 +30,13 @@ export function firingAlerts(clusters: string): Panel {
     ],
     // An empty table cannot say "None", because it is also empty while Prometheus is down.
     moreRows: [
-      textRow("note", "None", `group(${recorded}) unless on () (\n  ${listed.join("\n  or ")}\n)`),
+      textRow("note", "None", `group(${recorded}) unless on () (\n  ${listed}\n)`),
+      // The minimal rules record no series, so they leave no trace until one of them fires.
       textRow(
         "note",
-        "Unknown: the rules are not loaded",
-        `${knownClusters(`${clusters}, cluster_name!=""`)} unless on (cluster_name) ${recorded}`,
+        "No rule fires, or none is loaded",
+        `${knownClusters(`${clusters}, cluster_name!=""`)} unless on (cluster_name) ${recorded}
+unless on () ${firing(clusters)}`,
       ),
       textRow("note", "Unknown: no node is scraped", `absent(${knownClusters(clusters)})`),
     ].map((row) =>
@@ -42,6 +44,11 @@ export function firingAlerts(clusters: string): Panel {
     ),
     sortBy: "Severity",
   });
+}
+
+/** The series of the alerts that our rules raise now. */
+export function firing(matchers: string): string {
+  return `ALERTS{alertname=~"(Corosync|Votequorum).+", alertstate="firing", ${matchers}}`;
 }
 
 /**

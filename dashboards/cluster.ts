@@ -48,6 +48,7 @@ export function clusterDashboard(): Dashboard {
       ),
     ],
     sections: [...networkSections, ...setupSections],
+    unmarked: [votes],
   };
 }
 

@@ -15,7 +15,7 @@ import { RUNBOOKS_URL } from "../scripts/homepage.ts";
 import { colours } from "./fields.ts";
 import { datasource } from "./panels.ts";
 import { THIS_CLUSTER } from "./queries.ts";
-import { rose } from "./steps.ts";
+import { UP_TO_POINT } from "./steps.ts";
 import type { Column } from "./tables.ts";
 
 export interface Dashboard {
@@ -28,6 +28,8 @@ export interface Dashboard {
   /** The first screen. */
   readonly rows: readonly Row[];
   readonly sections: readonly Section[];
+  /** The panels of the first screen in which the marks of events would hide the data. */
+  readonly unmarked?: readonly Panel[];
 }
 
 /** What Grafana calls a collapsed row. Its queries run only when it is opened. */
@@ -66,7 +68,9 @@ export const clusterColumn: Column = {
 };
 
 export function dashboardJson(dashboard: Dashboard): GrafanaDashboard {
-  const { uid, title, description, isOfOneCluster } = dashboard;
+  const { uid, title, description, isOfOneCluster, unmarked = [] } = dashboard;
+  const panels = place(dashboard);
+  const unmarkedIds = unmarked.flatMap((panel) => panels.find((placed) => placed.title === panel.title)?.id ?? []);
   return {
     uid,
     title,
@@ -96,10 +100,10 @@ export function dashboardJson(dashboard: Dashboard): GrafanaDashboard {
             expectedVotesMark,
             // Grafana draws the last mark on top. In a long time range, a loss shares its pixel with what follows it.
             mark("Quorum lost", "quorum_loss", colours.bad),
-          ]
+          ].map((annotation) => ({ ...annotation, filter: { exclude: true, ids: unmarkedIds } }))
         : [],
     },
-    panels: place(dashboard),
+    panels,
   };
 }
 
@@ -164,16 +168,24 @@ function mark(name: string, event: string, iconColor: string): PrometheusAnnotat
   };
 }
 
-/** The exporter has no time for this event. The mark is a scrape interval early, so that it precedes its effects. */
+const VOTE_CHANGES = `votequorum_expected_votes_changes_total{${THIS_CLUSTER}}`;
+
+/**
+ * The exporter has no time for this event. The mark is at the end of the step in which a scrape showed it, so that forced
+ * quorum is never drawn before the loss that led to it.
+ */
 const expectedVotesMark: PrometheusAnnotation = {
   name: "Expected votes changed",
   datasource,
   enable: true,
   hide: true,
   iconColor: colours.warning,
-  expr: `group by (direction) (${rose("votequorum_expected_votes_changes_total")}) * (time() - 15) * 1000`,
+  expr: `group by (direction) (
+  last_over_time(${VOTE_CHANGES}[$__interval])
+  > last_over_time(${VOTE_CHANGES}${UP_TO_POINT} offset $__interval)
+) * time() * 1000`,
   useValueForTime: true,
-  titleFormat: "Expected votes changed: {{direction}}",
+  titleFormat: "Expected votes changed: {{direction}} (approximate time)",
   step: "15s",
 };
 

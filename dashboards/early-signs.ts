@@ -63,7 +63,7 @@ function pings(metric: string): string {
 export const packetLoss = chart({
   title: "Packet loss to each node",
   description:
-    "The share of the other members' pings that went unanswered. The highest line is the likely culprit. A single small peak can be a ping that was still under way. 100%: no other node reaches it over this link. Needs the knet transport.",
+    "The share of the other members' pings that went unanswered. The highest line is the likely culprit. A single small peak can be a ping that was still under way. 100%: no other node reaches it over this link. Needs the knet transport. Most exact if the scrape interval of the data source equals that of the job.",
   unit: "percentunit",
   softMax: 0.1,
   noValue: NO_LINKS,
@@ -127,7 +127,7 @@ export const clustersByHeadroom = table({
     },
   ],
   sortBy: "Headroom",
-  noValue: "Unknown: no token statistics, or the rules are not loaded",
+  noValue: "Unknown: no token statistics, or the full rules are not loaded",
 });
 
 const worstLoss = worst("path:corosync_knet_lossy:ratio");

@@ -16,9 +16,8 @@ export const colours = {
   good: "#009E73",
   /** Only for backgrounds, because it is too light for text. */
   warning: "#F0E442",
-  misconfigured: "#B5A642",
-  atRisk: "#8C510A",
-  partial: "#F9B4A4",
+  /** For a cluster that needs attention now, whatever the reason. */
+  urgent: "#C4162A",
   forced: "#E69F00",
   bad: "#D55E00",
   blocked: "#D7194A",

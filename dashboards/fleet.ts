@@ -1,5 +1,5 @@
 // The dashboard of all clusters.
-import { firingAlerts } from "./alerts.ts";
+import { firing, firingAlerts } from "./alerts.ts";
 import { clusterColumn, type Dashboard, row } from "./dashboard.ts";
 import { clustersByHeadroom, clustersByLinkQuality } from "./early-signs.ts";
 import { colours, zeroIsBad, zeroIsGood } from "./fields.ts";
@@ -38,32 +38,47 @@ export function fleetDashboard(): Dashboard {
   };
 }
 
-/** Members whose exporter is not responding, and the targets that do not respond in a cluster without known members. */
-const UNMONITORED_NODES = `
+const EXPORTERS = current("votequorum_up", "");
+
+/** Members whose exporter is not responding. */
+const UNMONITORED_MEMBERS = `
 label_replace(
   max by (cluster_name, peer_name) (${current("votequorum_node_state", `${ALL_CLUSTERS}, state="member"`)}) == 1,
   "node_name", "$1", "peer_name", "(.+)"
-) unless on (cluster_name, node_name) ${current("votequorum_up", ALL_CLUSTERS)} == 1
-or ${knownTargets(ALL_CLUSTERS)} unless on (cluster_name) ${current("votequorum_up", ALL_CLUSTERS)} == 1
-  unless on (cluster_name, job, instance) ${current("votequorum_up", ALL_CLUSTERS)}`;
+) unless on (cluster_name, node_name) ${EXPORTERS} == 1`;
+
+/** The targets that do not respond in a cluster without known members. */
+const UNREACHABLE_TARGETS = `${knownTargets(ALL_CLUSTERS)} unless on (cluster_name) ${EXPORTERS} == 1
+  unless on (cluster_name, job, instance) ${EXPORTERS}`;
+
+/** The minimal rules record nothing, but their alert for such a target has no cluster. */
+const NEVER_SCRAPED = `instance:votequorum_never_scraped:group or ALERTS{alertname="VotequorumExporterDown", cluster_name=""}`;
 
 /** Without any cluster, 0 would pass for good news. */
-const ZERO_IF_SCRAPED = `count(${knownClusters(ALL_CLUSTERS)}) * 0`;
+const ZERO_IF_SCRAPED = `count(votequorum_up{${ALL_CLUSTERS}}) * 0`;
+
+/** With the minimal rules, only its alert remembers a cluster that has been down for over an hour. */
+const STATES = `${clusterState(ALL_CLUSTERS)}
+or ${CLUSTER.unresponsive} * group by (cluster_name) (ALERTS{alertname="CorosyncClusterDown"})`;
 
 const urgent = stat({
   title: "Clusters that need attention now",
   description:
     "Clusters that are down, unresponsive, split or blocked, have forced quorum or nodes without quorum, or are at risk of losing it.",
-  expr: `sum(${clusterState(ALL_CLUSTERS)} >= bool ${CLUSTER.atRisk})`,
+  expr: `sum((${STATES}) >= bool ${CLUSTER.atRisk})`,
   noValue: "Unknown",
-  thresholds: zeroIsGood,
+  thresholds: { base: colours.text, steps: [{ from: 0.5, colour: colours.urgent }] },
 });
 
 const withWarning = stat({
   title: "Clusters with a warning",
   description:
-    "The other clusters that miss a voter, or whose votes are misconfigured. Needs the current votequorum.rules.yml.",
-  expr: `count(${clusterState(ALL_CLUSTERS)} > ${CLUSTER.healthy} < ${CLUSTER.atRisk})\nor 0 * count(${recordedClusterState(ALL_CLUSTERS)})`,
+    "Clusters for which a rule with the severity warning fires, and those whose state is a missing voter or misconfigured votes. Without the full votequorum.rules.yml, only the alerts are known.",
+  expr: `count(group by (cluster_name) (
+  ${firing(`severity="warning", ${ALL_CLUSTERS}`)}
+  or ${recordedClusterState(ALL_CLUSTERS)} > ${CLUSTER.healthy} < ${CLUSTER.atRisk}
+))
+or 0 * count(${recordedClusterState(ALL_CLUSTERS)})`,
   noValue: "Unknown",
   thresholds: zeroIsGood,
 });
@@ -77,7 +92,8 @@ const allClusters = stat({
 
 const allNodes = stat({
   title: "Nodes",
-  description: "The nodes that the clusters list, and the targets of clusters that do not respond.",
+  description:
+    "The nodes that the clusters list, and the targets of clusters that do not respond. A cluster that was never scraped is not included.",
   expr: `
 sum(
   count by (cluster_name) (group by (cluster_name, peer_name) ${current("votequorum_node_state", `${ALL_CLUSTERS}, state="member"`)})
@@ -89,8 +105,11 @@ sum(
 const notMonitored = stat({
   title: "Nodes not monitored",
   description:
-    "Members whose exporter is not responding, and the unreachable nodes of a cluster that reports no members. A quorum loss there may go unnoticed.",
-  expr: `count(${UNMONITORED_NODES}) or ${ZERO_IF_SCRAPED}`,
+    "Members whose exporter is not responding, targets that were never scraped, and the unreachable nodes of a cluster that reports no members. A quorum loss there may go unnoticed. The first two can be the same nodes, so only the larger of these numbers counts.",
+  expr: `sum(
+max(count(${UNMONITORED_MEMBERS}) or count_values("never_scraped", ${NEVER_SCRAPED}))
+or ${UNREACHABLE_TARGETS}
+) or ${ZERO_IF_SCRAPED}`,
   noValue: "Unknown",
   thresholds: zeroIsGood,
 });
@@ -103,7 +122,7 @@ const clusters = table({
     clusterColumn,
     {
       heading: "Quorum",
-      expr: clusterState(ALL_CLUSTERS),
+      expr: STATES,
       width: 170,
       states: clusterStates.map((state) => {
         // Only problems have a colour, because there can be hundreds of rows.
@@ -120,7 +139,8 @@ const clusters = table({
     {
       heading: "Nodes not monitored",
       expr: `
-count by (cluster_name) (${UNMONITORED_NODES})
+count by (cluster_name) (${UNMONITORED_MEMBERS}
+or ${UNREACHABLE_TARGETS})
 or max by (cluster_name) (${current("votequorum_up", ALL_CLUSTERS)}) * 0`,
       thresholds: zeroIsGood,
     },

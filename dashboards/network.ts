@@ -22,7 +22,7 @@ const members = matrix({
   ],
 });
 
-const RESPONDS = `${current("votequorum_up", THIS_CLUSTER)} == 1`;
+const HAS_RESPONDED = `max_over_time(votequorum_up{${THIS_CLUSTER}}${IN_RANGE}) == 1`;
 
 const LINK = { down: 0, partlyDown: 1, up: 2, unavailable: 3, unknown: 4 } as const;
 /** With the row of the other links, 32 rows fit the panel. */
@@ -61,7 +61,7 @@ const links = timeline({
   others: { legend: "Other links", worst: "min" },
   whyEmpty: {
     legend: "All links",
-    expr: `(${LINK.unavailable} * group(${RESPONDS}) or vector(${LINK.unknown}))
+    expr: `(${LINK.unavailable} * group(${HAS_RESPONDED}) or vector(${LINK.unknown}))
 unless on () present_over_time(${CONNECTED}${IN_RANGE})`,
   },
   // Each step needs a scrape of every node.
@@ -98,7 +98,7 @@ const quorumDevice = timeline({
   others: { legend: "Other nodes", worst: "min" },
   whyEmpty: {
     legend: "All nodes",
-    expr: `(${DEVICE.none} * group(${current("corosync_qdevice_configured", THIS_CLUSTER)}) or vector(${DEVICE.unknown}))
+    expr: `(${DEVICE.none} * group(present_over_time(${DEVICE_CONFIGURED}${IN_RANGE})) or vector(${DEVICE.unknown}))
 unless on () max_over_time(${DEVICE_CONFIGURED}${IN_RANGE}) == 1`,
   },
 });

@@ -23,23 +23,24 @@ export const CLUSTER = {
   splitBrain: 10,
 } as const;
 
+/** Whatever pages is red. So is forced quorum, because it is shown in place of a node that has no quorum. */
 export const clusterStates: readonly State[] = [
   { value: CLUSTER.quorate, text: "Quorate (no detail)", colour: colours.neutral },
   { value: CLUSTER.healthy, text: "Yes", colour: colours.good },
   { value: CLUSTER.voterMissing, text: "Voter missing", colour: colours.warning },
-  { value: CLUSTER.misconfigured, text: "Misconfigured votes", colour: colours.misconfigured },
-  { value: CLUSTER.atRisk, text: "At risk", colour: colours.atRisk },
-  { value: CLUSTER.partial, text: "Lost on some nodes", colour: colours.partial },
-  { value: CLUSTER.forced, text: "Forced quorum", colour: colours.forced },
-  { value: CLUSTER.blocked, text: "Blocked services", colour: colours.blocked },
-  { value: CLUSTER.noQuorum, text: "No quorum", colour: colours.bad },
-  { value: CLUSTER.corosyncDown, text: "Corosync down", colour: colours.unresponsive },
-  { value: CLUSTER.unresponsive, text: "Unresponsive", colour: colours.unreachable },
-  { value: CLUSTER.splitBrain, text: "Split brain", colour: colours.worst },
+  { value: CLUSTER.misconfigured, text: "Misconfigured votes", colour: colours.warning },
+  { value: CLUSTER.atRisk, text: "At risk", colour: colours.urgent },
+  { value: CLUSTER.partial, text: "Lost on some nodes", colour: colours.urgent },
+  { value: CLUSTER.forced, text: "Forced quorum", colour: colours.urgent },
+  { value: CLUSTER.blocked, text: "Blocked services", colour: colours.urgent },
+  { value: CLUSTER.noQuorum, text: "No quorum", colour: colours.urgent },
+  { value: CLUSTER.corosyncDown, text: "Corosync down", colour: colours.urgent },
+  { value: CLUSTER.unresponsive, text: "Unresponsive", colour: colours.urgent },
+  { value: CLUSTER.splitBrain, text: "Split brain", colour: colours.urgent },
 ];
 
 export const clusterStatesExplained =
-  "Unresponsive: no node reports its state, or one of several clusters with this name is down. Corosync down: all exporters respond, but corosync is stopped, hangs or refuses them. No quorum: on any node that responds. Blocked: cluster membership is stuck, even if corosync reports quorum. Forced: votes were changed by hand, so the missing nodes could form a second partition with quorum. At risk: two or more voters (nodes or the quorum device) are missing, and one more failure stops the cluster. Misconfigured: expected votes are too high, or corosync.conf allows a split brain. Quorate: corosync reports quorum, and the current votequorum.rules.yml is needed to say more.";
+  "Red needs attention now, and yellow can wait. Unresponsive: no node reports its state, or one of several clusters with this name is down. Corosync down: all exporters respond, but corosync is stopped, hangs or refuses them. No quorum: on any node that responds. Blocked: cluster membership is stuck, even if corosync reports quorum. Forced: votes were changed by hand, so the missing nodes could form a second partition with quorum. At risk: two or more voters (nodes or the quorum device) are missing, and one more failure stops the cluster. Misconfigured: expected votes are too high, or corosync.conf allows a split brain. Quorate: corosync reports quorum, and the full votequorum.rules.yml is needed to say more.";
 
 const FORCED = 'code="expected-votes-lowered"';
 
@@ -92,14 +93,14 @@ export const nodeStates: readonly State[] = [
   { value: NODE.unreachable, text: "unreachable", colour: colours.unreachable },
   { value: NODE.forced, text: "FORCED QUORUM", colour: colours.forced },
   { value: NODE.down, text: "down", colour: colours.warning },
-  { value: NODE.unresponsive, text: "corosync down", colour: colours.unresponsive },
+  { value: NODE.unresponsive, text: "stopped or hung corosync", colour: colours.unresponsive },
   { value: NODE.noQuorum, text: "NO QUORUM", colour: colours.bad },
   { value: NODE.blocked, text: "BLOCKED SERVICES", colour: colours.blocked },
   { value: NODE.splitBrain, text: "SPLIT BRAIN", colour: colours.worst },
 ];
 
 export const nodeStatesExplained =
-  "Blocked: cluster membership is stuck. Corosync down: its exporter responds, but corosync is stopped, hangs or refuses it. Down: the others do not see it as a member. Exporter missing: it is a member, but its exporter does not respond. Unreachable: no node reports anything. Forced: votes were changed by hand. Had quorum: corosync reported quorum, and the current votequorum.rules.yml was not loaded to say more.";
+  "Blocked: cluster membership is stuck. Stopped or hung: its exporter responds, but corosync is stopped, hangs or refuses it. Down: the others do not see it as a member. Exporter missing: it is a member, but its exporter does not respond. Unreachable: no node reports anything. Forced: votes were changed by hand. Had quorum: corosync reported quorum, and the full votequorum.rules.yml was not loaded to say more.";
 
 export const RECORDED_NODE_STATE = `node:votequorum_state:code{${THIS_CLUSTER}}`;
 

@@ -8,6 +8,9 @@ import { current, THIS_CLUSTER } from "./queries.ts";
  */
 const IN_STEP = "[$__interval] offset -$__interval";
 
+/** Where to find the last value of a counter. The fault that it counts can also fail the scrapes, which ends its series. */
+export const UP_TO_POINT = "[$__range]";
+
 /** The whole time range, which is the same at every point. */
 export const IN_RANGE = "[$__range] @ end()";
 
@@ -36,5 +39,5 @@ export function highest(metric: string): string {
 
 /** The counters that rose in the step. `increase()` would need two samples in it, and miss a rise before the first. */
 export function rose(metric: string, matchers = THIS_CLUSTER): string {
-  return `${highestInStep(metric, matchers)} > ${metric}{${matchers}}`;
+  return `${highestInStep(metric, matchers)} > last_over_time(${metric}{${matchers}}${UP_TO_POINT})`;
 }

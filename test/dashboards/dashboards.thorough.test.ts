@@ -141,7 +141,7 @@ test(
     assert.match(alert, /^CorosyncQuorumLost shop node1 critical /);
     assert.deepEqual(
       others.map((row) => row.replace(/ +/g, " ")),
-      ["shop Unknown: the rules are not loaded 1"],
+      ["shop No rule fires, or none is loaded 1"],
     );
 
     const lastLoss = answers.get("cluster: Last quorum loss");

@@ -162,12 +162,27 @@ test("each row of a timeline is as high as its label, without pages", () => {
 });
 
 // The state timeline cuts a label at the end of its bar.
-test("the states of a panel differ in their colour and in their first three letters", () => {
-  for (const title of ["Quorum", ...panelsOf("state-timeline").map((panel) => panel.title)]) {
+test("the states of a timeline differ in their colour and in their first three letters", () => {
+  for (const { title } of panelsOf("state-timeline")) {
     const states = statesOf(title);
     assert.equal(new Set(states.map(({ color }) => color)).size, states.length, title);
     assert.equal(new Set(states.map(({ text }) => text.toLowerCase().slice(0, 3))).size, states.length, title);
   }
+});
+
+test("the headline is red for whatever pages or can hide a page, and its text tells the states apart", () => {
+  const states = statesOf("Quorum");
+  assert.deepEqual(
+    states.filter(({ color }) => color !== colours.urgent).map(({ text }) => text),
+    ["Quorate (no detail)", "Yes", "Voter missing", "Misconfigured votes"],
+  );
+  assert.equal(new Set(states.map(({ text }) => text.toLowerCase().slice(0, 3))).size, states.length);
+});
+
+test("no mark is drawn over the chart of the votes", () => {
+  const votes = cluster.panels.find(({ title }) => title === "Votes") ?? assert.fail();
+  for (const { name, filter } of cluster.annotations.list)
+    assert.deepEqual(filter, { exclude: true, ids: [votes.id] }, name);
 });
 
 // PanelDataErrorView and createNoValuesFieldDisplay show noValue for a failed query too.

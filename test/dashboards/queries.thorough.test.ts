@@ -1,6 +1,7 @@
 // The queries that depend on rules or on history, in promtool.
 import { test } from "node:test";
 import { assertRuleTests, WITH_PUSH_RULES, WITHOUT_PUSH_RULES } from "../alerts/promtool.ts";
+import { RULES } from "../alerts/shipped.ts";
 import { rulesFile } from "./rules.ts";
 import { cluster, fleet, interpolate, queriesOf, queryOf, stateOf, seriesShownIn } from "./shipped.ts";
 
@@ -229,6 +230,40 @@ test("the nodes of a cluster whose exporters are all down count as not monitored
       'up{instance="n2"}': "1x5 0x14",
     },
     { "{}": 2 },
+  );
+});
+
+test("targets that were never scraped count as not monitored with either rule file, and a member among them only once", () => {
+  const scraped = { 'up{instance="n1"}': "1x20", [of("n1", "votequorum_up")]: "1x20" };
+  const never = { 'up{instance="n2:10064"}': "0x20", 'up{instance="n3:10064"}': "0x20" };
+  const expr = queryOf(fleet, "Nodes not monitored");
+  assertQuery(expr, { ...scraped, 'up{instance="other:9100"}': "0x20" }, { "{}": 0 });
+  for (const file of [RULES, "alerts/minimal/votequorum.rules.yml"]) {
+    assertQuery(expr, { ...scraped, ...never, [sees("n1", "n2")]: "1x20" }, { "{}": 2 }, [file]);
+  }
+});
+
+test("a healthy cluster with two firing tickets is one cluster with a warning", () => {
+  const input = {
+    [of("n1", "votequorum_quorate")]: "1x20",
+    [of("n1", "corosync_reload_failed")]: "1x20",
+    [of("n2", "corosync_reload_failed")]: "1x20",
+  };
+  assertQuery(queryOf(fleet, "Clusters with a warning"), input, { "{}": 1 });
+});
+
+test("a dead cluster of which only the page is left needs attention", () => {
+  const input = { 'ALERTS{alertname="CorosyncClusterDown",alertstate="firing",cluster_name="shop"}': "1x20" };
+  assertQuery(queryOf(fleet, "Clusters that need attention now"), input, { "{}": 1 }, []);
+});
+
+test("a new cluster without a quorum device is not shown as unresponsive for the time before its first scrape", () => {
+  const title = "Vote of the quorum device";
+  assertQuery(
+    `min_over_time((${queryOf(cluster, title, "All nodes")})[20m:5m])`,
+    { [of("n1", "corosync_qdevice_configured")]: "_x15 0x5" },
+    { "{}": stateOf(title, "none configured") },
+    [],
   );
 });
 

@@ -89,7 +89,15 @@ const dashboardSchema = v.object({
     ),
   }),
   annotations: v.object({
-    list: v.array(v.object({ name: v.string(), expr: v.string(), useValueForTime: v.boolean(), hide: v.boolean() })),
+    list: v.array(
+      v.object({
+        name: v.string(),
+        expr: v.string(),
+        useValueForTime: v.boolean(),
+        hide: v.boolean(),
+        filter: v.object({ exclude: v.boolean(), ids: v.array(v.number()) }),
+      }),
+    ),
   }),
 });
 

@@ -99,7 +99,11 @@ test("the timeline shows separate states for no quorum, blocked services and a c
     n3: { votequorum_up: 0, votequorum_quorate: NaN },
   };
   const history: History = (node, minute) => (minute === 32 ? (faults[node] ?? {}) : {});
-  assertFaults(QUORUM, history, { "NO QUORUM": ["n1"], "BLOCKED SERVICES": ["n2"], "corosync down": ["n3"] });
+  assertFaults(QUORUM, history, {
+    "NO QUORUM": ["n1"],
+    "BLOCKED SERVICES": ["n2"],
+    "stopped or hung corosync": ["n3"],
+  });
   assertFaults(DEVICE, history, { "unknown: no response": ["n3"] });
 });
 
@@ -115,6 +119,14 @@ test("a loss of quorum, of a link or of the token between two scrapes is shown, 
   assertPoints("Token headroom", history, (query, points) => [
     [`min(min_over_time((${query})${points}))`, { "{}": 0 }],
   ]);
+});
+
+test("a loss of quorum is shown although the scrapes of that node failed with it", () => {
+  const history: History = (node, minute) => {
+    if (node !== "n3" || minute < 30) return {};
+    return minute < 31 ? "stale" : { [LOSSES]: 1 };
+  };
+  assertFaults(QUORUM, history, { "NO QUORUM": ["n3"] }, "exporter missing");
 });
 
 test("the timeline shows 'no vote' for a node for which the quorum device did not vote", () => {

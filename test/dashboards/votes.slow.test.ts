@@ -203,8 +203,8 @@ test("forced quorum is a state of the headline and of the timeline, and has a ma
         `group by (severity) ((${queryOf(cluster, "Firing alerts")}) and on (alertname) ALERTS{alertname="CorosyncQuorumForced"})`,
         { '{severity="warning (pending)"}': 1 },
       ],
-      // The change came after the first scrape, which is at 0.
-      [`max_over_time((${mark.expr})[10m:1m])`, { '{direction="down"}': -15_000 }],
+      // The change came between the scrapes at 0 and 60 s, and its mark must not precede it.
+      [`max_over_time((${mark.expr})[10m:1m])`, { '{direction="down"}': 60_000 }],
       ...totals({ Nodes: 3, "Clusters that need attention now": 1, "Clusters with a warning": 0 }),
     ],
   );
@@ -310,7 +310,7 @@ test("without the rules for states, quorum and votes are shown, and nothing is c
     for (const [partitions, checks] of cases) assertShown(3, partitions, checks, ruleFiles);
   }
   assertShown(3, [forcedAlone, { members: [2, 3] }], headline("Split brain", [2, 2, 3], ["n1"]), earlierRules);
-  assertShown(3, [{ members: upTo(3) }], [note("Unknown: the rules are not loaded")], []);
+  assertShown(3, [{ members: upTo(3) }], [note("No rule fires, or none is loaded")], []);
 });
 
 test("a panel without series has a row that says why", withPrometheus, () => {
