@@ -10,7 +10,7 @@ import { parse } from "yaml";
 import { needs } from "../helpers/needs.ts";
 import { firingAt, margin, type Node, play, PUSHED_DEATH, REMOVAL, SCRAPED_DEATH, sees, valueAt } from "./nodes.ts";
 import { WITH_PUSH_RULES } from "./promtool.ts";
-import { groupsIn } from "./shipped.ts";
+import { groupsIn, RULES } from "./shipped.ts";
 
 const withPrometheus = needs("prometheus");
 const folder = mkdtempSync(join(tmpdir(), "sites-"));
@@ -61,6 +61,27 @@ test("the same alerts fire if every rule adds a label, as in Thanos Ruler", with
     { files },
   );
 });
+
+// promtool cannot evaluate late. The effect is that `time()` lags behind the start of an alert.
+test(
+  "five dead clusters are one page also if the rules are evaluated a minute late, as in Mimir",
+  withPrometheus,
+  () => {
+    const groups = groupsIn(RULES).map((group) => ({
+      ...group,
+      rules: group.rules.map((rule) =>
+        rule.expr.includes("ALERTS_FOR_STATE")
+          ? { ...rule, expr: rule.expr.replaceAll("time()", "(time() - 60)") }
+          : rule,
+      ),
+    }));
+    play(
+      ["a", "b", "c", "d", "e"].map((cluster) => ({ cluster, ...SCRAPED_DEATH })),
+      [firingAt("3m40s", []), valueAt("3m50s", 'count(ALERTS{alertname="CorosyncManyClustersDown"})', 5)],
+      { files: [written("late.yml", { groups })] },
+    );
+  },
+);
 
 test(
   "the manual's selector reaches every `up` that has none, and dead clusters still page with it",
