@@ -5,6 +5,7 @@ import { parseSamples } from "../../../lab/samples.ts";
 import { currentQuorumState } from "../../../src/state/quorum/current.ts";
 import { ringFindings } from "../../../src/state/health/ring-findings.ts";
 import type { State } from "../../../src/state/quorum/state.ts";
+import { assessLinks } from "../../../src/state/ring/degradation.ts";
 import { metricsOf } from "../../helpers/metrics-of.ts";
 import { at, cmap, healthy, run, tokenAway } from "../../helpers/events.ts";
 import { type Phase, traceOf } from "./trace.ts";
@@ -75,15 +76,15 @@ test("the recent latency metric is within 2 ms of a changed round-trip time afte
   }
 });
 
-test("the recent latency metric is absent, and not NaN, while no ping has been measured", async () => {
+test("the recent latency is unknown, and not NaN, while no ping has been measured", () => {
   const state = run(
     traceOf([{ seconds: 60 }])
       .filter(({ kind }) => kind === "cmap")
       .slice(0, 1),
     healthy,
   ).state;
-  assert.equal(await linkMetric(state, "pings_sent_total"), 0);
-  assert.equal(await linkMetric(state, "recent_latency_seconds"), undefined);
+  const latencies = assessLinks(state, 60_000, state.countedUntil).map((link) => link.recentLatencySeconds);
+  assert.deepEqual(latencies, [undefined]);
 });
 
 test("a link is reported as slow if its latency rises above its usual level, but not if it is always high or one reply is late", () => {
