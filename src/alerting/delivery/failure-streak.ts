@@ -8,6 +8,11 @@ import type { DeliveryOutcome } from "./endpoint.ts";
 const PEER_TAKEOVER_MS = 15_000;
 /** Two attempts to send one message are never further apart than this. */
 const MAX_ATTEMPT_GAP_MS = 90_000;
+/**
+ * If this many nodes get no answer, or both of two, the fault is taken to lie with the receiver. The turn of a fourth node
+ * comes only after 3 minutes, so every shorter hang of the receiver would otherwise leave errors behind.
+ */
+const NODES_TO_BLAME_RECEIVER = 3;
 
 /** Consecutive failed attempts to send. The times are when the first and the last one started, on the monotonic clock. */
 export interface FailureStreak {
@@ -15,8 +20,8 @@ export interface FailureStreak {
   readonly lastMs: number;
   /** Whether the last request was sent, and got no answer. */
   readonly isUnanswered: boolean;
-  /** Whether it has turned out since that request that the other nodes got no answer either. */
-  readonly haveAllTried: boolean;
+  /** Whether it has turned out since that request that enough other nodes got no answer either. */
+  readonly haveOthersFailed: boolean;
 }
 
 export function extendFailureStreak(
@@ -29,13 +34,12 @@ export function extendFailureStreak(
     firstMs: isContinued ? before.firstMs : startedMs,
     lastMs: startedMs,
     isUnanswered: kind === "unconfirmed",
-    haveAllTried: false,
+    haveOthersFailed: false,
   };
 }
 
 /**
- * The nodes take turns at a message that gets no answer (turns.ts). So if there were as many such attempts as nodes, the
- * receiver has answered none of them.
+ * The nodes take turns at a message that gets no answer (turns.ts), so each attempt stands for another node.
  * @param unconfirmed only the attempts at messages that this node did not have to repeat alone
  */
 export function noteAttemptsInTurn(
@@ -43,8 +47,10 @@ export function noteAttemptsInTurn(
   unconfirmed: MessageLog["unconfirmed"],
   { nodes }: ClusterView,
 ): FailureStreak {
-  const haveAllTried = unconfirmed.some(({ attempts }) => attempts >= nodes.length);
-  return haveAllTried ? { ...streak, haveAllTried } : streak;
+  const haveOthersFailed = unconfirmed.some(
+    ({ attempts }) => attempts >= Math.min(nodes.length, NODES_TO_BLAME_RECEIVER),
+  );
+  return haveOthersFailed ? { ...streak, haveOthersFailed } : streak;
 }
 
 /**
@@ -52,10 +58,10 @@ export function noteAttemptsInTurn(
  * peers wait before they repeat it, so their delay proves nothing then.
  */
 export function hasReceiverRecovered(
-  { firstMs, lastMs, isUnanswered, haveAllTried }: FailureStreak,
+  { firstMs, lastMs, isUnanswered, haveOthersFailed }: FailureStreak,
   sentByPeers: readonly SentMessage[],
 ): boolean {
   const since = sentByPeers.filter(({ atMs }) => atMs > lastMs);
   if (since.length === 0) return false;
-  return isUnanswered ? haveAllTried : since.every(({ atMs }) => atMs - firstMs >= PEER_TAKEOVER_MS);
+  return isUnanswered ? haveOthersFailed : since.every(({ atMs }) => atMs - firstMs >= PEER_TAKEOVER_MS);
 }

@@ -133,6 +133,19 @@ for (const hanging of [[1], [1, 2]]) {
   });
 }
 
+test("a receiver that hangs for 2 minutes leaves no error on any of five nodes", async () => {
+  using cluster = startPhoneCluster(5);
+  await cluster.pass(1);
+  await cluster.pass(2, { hangs: [1], "power off": [5] });
+  await cluster.pass(3, { "power off": [5] });
+  await cluster.pass(20);
+  assert.deepEqual(cluster.titles().slice(2), []);
+  assert.deepEqual(
+    [1, 2, 3, 4, 5].flatMap((nodeId) => cluster.pager(nodeId).findings()),
+    [],
+  );
+});
+
 test("a single request without an answer is no warning, because its node tries again with the all-clear", async () => {
   using cluster = startPhoneCluster(3);
   await cluster.pass(1);
