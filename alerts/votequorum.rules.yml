@@ -279,12 +279,12 @@ groups:
             or (
               (
                 last_over_time(instance:votequorum_quorate:live[3m])
-                or on (cluster_name, node_name) 0 * (
-                  ALERTS{alertname="CorosyncQuorumLost", alertstate="firing"} and on (cluster_name) ALERTS{alertname="CorosyncClusterDown"}
-                )
-              ) == 0
-              and on (cluster_name, node_name) ALERTS{alertname="CorosyncQuorumLost", alertstate="firing"}
-            )
+                and on (cluster_name, node_name) ALERTS{alertname="CorosyncQuorumLost", alertstate="firing"}
+              )
+              or on (cluster_name, node_name) 0 * (
+                ALERTS{alertname="CorosyncQuorumLost", alertstate="firing"} and on (cluster_name) ALERTS{alertname="CorosyncClusterDown"}
+              )
+            ) == 0
           )
           unless on (cluster_name) cluster:votequorum_just_healed:group
         for: 1m
@@ -304,7 +304,8 @@ groups:
           runbook_url: https://github.com/votequorum-exporter/votequorum-exporter/blob/main/docs/runbooks/CorosyncMembershipStuck.md
 
       # Two or more voters are missing, and the next failure stops the cluster. One missing voter is only a ticket, so that
-      # a small cluster can reboot a node. An open alert goes on while the whole cluster is down, with the value 0.
+      # a small cluster can reboot a node. The value is the number of missing voters, or 0 while the whole cluster is down,
+      # through which an open alert goes on.
       #
       # It does not start if quorum was forced, because whoever did that knows that voters are missing, and gets the ticket
       # CorosyncQuorumForced. Nor does it start for what has a page of its own: missing nodes that all report that they have
@@ -312,27 +313,28 @@ groups:
       - alert: CorosyncQuorumAtRisk
         expr: |
           (
-            0 * group by (cluster_name) (
-              ALERTS{alertname="CorosyncQuorumAtRisk", alertstate="firing"}
-              and on (cluster_name) (ALERTS{alertname="CorosyncClusterDown"} unless on (cluster_name) cluster:votequorum_namesakes_down:count)
+            min by (cluster_name) (
+              instance:votequorum_missing_voters:live
+              unless on (instance, cluster_name, node_name) instance:votequorum_quorate:live == 0
             )
             or (
-              min by (cluster_name) (
-                instance:votequorum_missing_voters:live
-                unless on (instance, cluster_name, node_name) instance:votequorum_quorate:live == 0
+              (
+                (
+                  0 * group by (cluster_name) (ALERTS{alertname="CorosyncClusterDown"})
+                  or max by (cluster_name) (last_over_time(instance:votequorum_missing_voters:live[3m]))
+                )
+                unless on (cluster_name) votequorum_missing_voters == 0
               )
-              or max by (cluster_name) (
-                (last_over_time(instance:votequorum_missing_voters:live[3m]) unless on (cluster_name) votequorum_missing_voters == 0)
-                and on (cluster_name) ALERTS{alertname="CorosyncQuorumAtRisk", alertstate="firing"}
-              )
-            ) >= 2
-          )
+              and on (cluster_name) ALERTS{alertname="CorosyncQuorumAtRisk", alertstate="firing"}
+            )
+          ) != 1
           unless on (cluster_name) instance:votequorum_node_failures_tolerated:live > 0
           unless on (cluster_name) (
             (
               votequorum_finding{code="expected-votes-lowered"}
-              or count by (cluster_name) (ALERTS{alertname="CorosyncQuorumLost"})
-                >= min by (cluster_name) (instance:votequorum_missing_voters:live)
+              or count by (cluster_name) (
+                ALERTS{alertname="CorosyncQuorumLost"} and on (cluster_name, node_name) instance:votequorum_missing_voters:live
+              ) >= min by (cluster_name) (instance:votequorum_missing_voters:live)
               or cluster:votequorum_split_brain_pairs:count
               or count_over_time(ALERTS{alertname="CorosyncClusterDown", alertstate="firing"}[5m]) > 1
             )

@@ -4,6 +4,7 @@
 # One Prometheus, 2.42 or newer, must scrape all nodes of a cluster at least every 60 s. cluster_name must be unique.
 #
 # - `for: 80s` is longer than a scrape interval, so that one sample, such as that of a booting node, does not page.
+#   It does page if it is the last one, as when a node without quorum is fenced.
 # - `for: 10m` leaves time for a reboot.
 # - `last_over_time(…[3m])` and `keep_firing_for` keep a failed scrape from resolving an alert.
 # - Nodes are compared by cluster_name alone, because other labels, such as a rack, can differ between them.

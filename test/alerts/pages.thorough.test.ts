@@ -58,6 +58,7 @@ test(
   withPrometheus,
   () => {
     const noMargin = margin("0x8 2x71", "2x8 0x71");
+    const inMinority = { votequorum_quorate: FALLS, [sees("n1")]: FALLS, ...margin("0x8 3x71", "2x8 0x71") };
     const coldStart = "1 stale _x9 1x40";
     play(
       [
@@ -67,8 +68,8 @@ test(
         { cluster: "three", metrics: margin("0x8 1x71", FALLS) },
         { cluster: "seven", metrics: margin("0x8 2x71", "3x8 1x71") },
         { cluster: "cut", metrics: { ...noMargin, [sees("n2")]: FALLS } },
-        { cluster: "cut", name: "n2", metrics: { votequorum_quorate: FALLS, [sees("n1")]: FALLS } },
-        { cluster: "cut", name: "n3", metrics: { votequorum_quorate: FALLS, [sees("n1")]: FALLS } },
+        { cluster: "cut", name: "n2", metrics: inMinority },
+        { cluster: "cut", name: "n3", metrics: inMinority },
         { cluster: "split", metrics: { ...noMargin, [sees("n2")]: FALLS } },
         { cluster: "split", name: "n2", metrics: { ...noMargin, [sees("n1")]: FALLS } },
         { cluster: "boots", up: "1 0x9 1x40", exporter: coldStart, metrics: margin("_x11 2x40", "_x11 0x40") },

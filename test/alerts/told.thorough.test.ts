@@ -3,8 +3,8 @@ import assert from "node:assert/strict";
 import { test } from "node:test";
 import { RESOLVE_AFTER_MS } from "../../src/alerting/rules/alert.ts";
 import { needs } from "../helpers/needs.ts";
-import { finding, firedUntil, firingAt, margin, type Node, play, sees, valueAt } from "./nodes.ts";
-import { WITHOUT_PUSH_RULES } from "./promtool.ts";
+import { finding, firedUntil, firingAt, margin, type Node, play, sees, seriesOf, valueAt } from "./nodes.ts";
+import { assertRuleTests, WITHOUT_PUSH_RULES } from "./promtool.ts";
 import { ALL_ALERTS, routeMatching, secondsOf } from "./shipped.ts";
 
 const withPrometheus = needs("prometheus");
@@ -100,6 +100,29 @@ test("the page about one node does not hide that another has died, and quorum is
     [firedUntil("4m", ["CorosyncQuorumLost c"]), firingAt("8m", ["CorosyncQuorumLost c", "CorosyncQuorumAtRisk c"])],
     everyMinute,
   );
+});
+
+test("quorum is at risk as soon as a minority is powered off, although its page lingers", withPrometheus, () => {
+  const metrics = { votequorum_quorate: "0x2 stale", ...margin("3x2 stale", "0x2 stale") };
+  const minority = ["n4", "n5"].map((name) => ({ cluster: "c", name, up: "1x2 0x9", exporter: "1x2 stale", metrics }));
+  play(
+    [{ cluster: "c", metrics: margin("2x9", "0x9") }, ...minority],
+    [
+      firedUntil("4m", ["CorosyncQuorumLost c"]),
+      valueAt("5m", 'count(ALERTS{alertname="CorosyncQuorumAtRisk",alertstate="firing"})', 1),
+    ],
+    everyMinute,
+  );
+});
+
+test("pages from before a restart of Prometheus do not go on for a cluster that has recovered", withPrometheus, () => {
+  const withoutStaleMarker = ["ClusterDown", "QuorumAtRisk", "QuorumLost"].map((name) => ({
+    series: `ALERTS{alertname="Corosync${name}",alertstate="firing",cluster_name="c",node_name="n1",run="earlier"}`,
+    values: "1",
+  }));
+  const input_series = [...withoutStaleMarker, ...seriesOf({ cluster: "c", metrics: margin("0x9", "2x9") })];
+  const nothingNew = { expr: 'ALERTS{run="",severity="critical"}', eval_time: "3m", exp_samples: [] };
+  assertRuleTests([{ interval: "1m", input_series, promql_expr_test: [nothingNew] }]);
 });
 
 test("a CorosyncClusterDown that was too short to be sent delays no other page", withPrometheus, () => {
