@@ -4,6 +4,10 @@ import { test } from "node:test";
 import { flappingLink, type Incident } from "../../robustness/incidents/incidents.ts";
 import { play } from "../../robustness/incidents/play.ts";
 
+/**
+ * At this speed a row has one Alertmanager. Two check a group a moment apart, and if an alert resolves in between, the one
+ * that waits for the other sends it as firing again. The speed shortens their intervals, but not that moment.
+ */
 const SPEED = 15;
 /** The third Alertmanager has to notify within 5 s of its turn, or it repeats a page. A busy host needs more than a 15th of that. */
 const SPEED_OF_THREE = 5;
@@ -38,7 +42,6 @@ const incidents: readonly Incident[] = [
     name: "fenced",
     what: "a fenced node pages once and is resolved, although Alertmanager was restarted meanwhile",
     cluster: { nodes: 3 },
-    alertmanagers: 1,
     steps: [
       "cut 1",
       "lost 1",
@@ -89,7 +92,7 @@ test("each incident pages as documented", { concurrency: true }, async (t) => {
     incidents.map((incident) =>
       t.test(incident.what, async () => {
         const { wrong, summary, notifications } = await play(
-          incident,
+          { alertmanagers: 1, ...incident },
           incident.alertmanagers === 3 ? SPEED_OF_THREE : SPEED,
         );
         const text = [summary, ...notifications].join("\n");
