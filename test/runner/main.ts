@@ -1,4 +1,4 @@
-// main.ts SUITE [FILE...]: runs what this machine can run of a suite in selection.ts, or only these files. It ends with the
+// start.js SUITE [FILE...]: runs what this machine can run of a suite in selection.ts, or only these files. It ends with the
 // failures, and a line on what was skipped. With TEST_STRICT=1, a skip is a failure.
 import { execFile, spawnSync } from "node:child_process";
 import { delimiter, resolve } from "node:path";
@@ -106,7 +106,7 @@ async function runStage({ files, concurrency, prepare }: Stage, timeoutMs: numbe
   // In Node.js 20, run() gives its processes no other environment and flags than ours.
   const { env: ownEnvironment, execArgv: ownFlags } = process;
   process.env = { ...ownEnvironment, TEST_SHORT_WAITS: shortWaits.join(delimiter), ...prepare?.() };
-  process.execArgv = [...(areBundled ? ["--enable-source-maps"] : ownFlags), ...TEST_FLAGS];
+  process.execArgv = [areBundled ? "--enable-source-maps" : "--import=tsx", ...TEST_FLAGS];
   const tests = run({ files: [...programs.keys()], concurrency, timeout: timeoutMs });
   tests.on("test:fail", ({ name, details }) => {
     tally.failures.push(`${name}\n  ${details.error.message}`);

@@ -10,7 +10,7 @@ function runTests(t: TestContext, source: string, env: NodeJS.ProcessEnv = {}) {
     "a.test.mjs": `import { test } from "node:test"; import { needs } from "${resolve("test/helpers/needs.ts")}"; ${source}`,
   });
   const files = [join(folder, "a.test.mjs"), "test/e2e/losses.thorough.test.ts"];
-  return spawnSync(process.execPath, ["--import=tsx", "test/runner/main.ts", "unit", ...files], {
+  return spawnSync(process.execPath, ["test/runner/start.js", "unit", ...files], {
     env: { PATH: process.env["PATH"], TMPDIR: folder, ...env },
     encoding: "utf8",
   });
