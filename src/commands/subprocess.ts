@@ -3,14 +3,17 @@ import { execFile, type ExecFileException } from "node:child_process";
 
 const MAX_OUTPUT_BYTES = 8 * 1024 * 1024;
 
+/** A shell reports these failures of a program as exit codes. */
+const SHELL_CANNOT_EXECUTE = 126;
+const SHELL_SIGNALS = { first: 129, last: 192 };
+/** The shell's own code for a missing program, 127, is also that of a program that cannot load a library. */
+const NOT_FOUND = 128;
+
 /**
  * The deadline kills this shell in place of the program; the last command keeps the shell from replacing itself with it.
  * The program inherits the ignored signals, so it also survives Ctrl-C and the closing of its output.
  */
-const SHIELD_SCRIPT = 'trap "" HUP INT PIPE; "$0" "$@"; exit $?';
-/** A shell reports these failures of a program as exit codes. */
-const SHELL_CANNOT_EXECUTE = 126;
-const SHELL_NOT_FOUND = 127;
+const SHIELD_SCRIPT = `trap "" HUP INT PIPE; command -v "$0" >/dev/null || exit ${NOT_FOUND}; "$0" "$@"; exit $?`;
 
 /**
  * "failed" means an exit code that reports failure, and "aborted" that the program could not be started or was ended by a
@@ -57,9 +60,10 @@ export function createToolRunner(env: NodeJS.ProcessEnv, timeoutMs: number): Run
 }
 
 function classifyShellError(error: ExecFileException): ToolFailure {
-  if (error.code === SHELL_NOT_FOUND) return "not-installed";
-  // The codes above these two stand for signals.
-  return typeof error.code === "number" && error.code >= SHELL_CANNOT_EXECUTE ? "aborted" : classifyExecError(error);
+  const { code } = error;
+  if (code === NOT_FOUND) return "not-installed";
+  const isSignal = typeof code === "number" && code >= SHELL_SIGNALS.first && code <= SHELL_SIGNALS.last;
+  return isSignal || code === SHELL_CANNOT_EXECUTE ? "aborted" : classifyExecError(error);
 }
 
 function classifyExecError({ code }: ExecFileException): ToolFailure {

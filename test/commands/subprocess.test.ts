@@ -27,5 +27,8 @@ test("a program that must finish reports the same failures as any other", async 
     assert.equal((await run("false", [], options)).failure, "failed");
     assert.equal((await run("/nonexistent", [], options)).failure, "not-installed");
     assert.equal((await run("sh", ["-c", "kill -KILL $$"], options)).failure, "aborted");
+    // The dynamic loader exits with 127 if a library is missing, as a shell does if the program is.
+    assert.equal((await run("sh", ["-c", "exit 127"], options)).failure, "failed");
+    assert.equal((await run("sh", ["-c", "exit 255"], options)).failure, "failed");
   }
 });
