@@ -686,7 +686,7 @@ groups:
             (
               (path:corosync_knet_degraded:minutes > 5 and (path:corosync_knet_lossy:ratio or path:corosync_knet_slow:seconds))
               or count_over_time(ALERTS{alertname=~"Corosync(LinkFlapping|LinkDegraded|Retransmitting|MembershipStuck)", alertstate="firing"}[1h]) > 2
-              or ALERTS{alertname=~"Corosync(LinkFlapping|NotScheduled)"}
+              or ALERTS{alertname=~"Corosync(LinkFlapping|LinkDegraded|Retransmitting|MembershipStuck|NotScheduled)"}
               or min_over_time(votequorum_quorate[5m]) == 0
             )
             unless on (cluster_name) ALERTS{alertname="CorosyncTokenLate", alertstate="firing"}

@@ -83,6 +83,11 @@ const scenarios: readonly Scenario[] = [
     fires: [DEGRADED],
   },
   {
+    name: "constant retransmits raise one ticket, although the token was late just before them",
+    series: [...retransmits(during(5, 40, 60)), ...tokenGaps(during(4, 40, 0.6))],
+    fires: [RETRANSMITTING],
+  },
+  {
     name: "a flapping link raises one ticket, and no other follows when it resolves",
     series: [
       ...flaps(during(5, 40, 2)),
