@@ -323,7 +323,9 @@ groups:
                   0 * group by (cluster_name) (ALERTS{alertname="CorosyncClusterDown"})
                   or max by (cluster_name) (last_over_time(instance:votequorum_missing_voters:live[3m]))
                 )
-                unless on (cluster_name) votequorum_missing_voters == 0
+                unless on (cluster_name) (
+                  votequorum_missing_voters == 0 unless on (instance, cluster_name, node_name) instance:votequorum_silence:seconds > 0
+                )
               )
               and on (cluster_name) ALERTS{alertname="CorosyncQuorumAtRisk", alertstate="firing"}
             )
@@ -358,7 +360,12 @@ groups:
         expr: |
           cluster:votequorum_split_brain_pairs:count > 0
           or (
-            (last_over_time(cluster:votequorum_split_brain_pairs:count[3m]) unless on (cluster_name) votequorum_missing_voters == 0)
+            (
+              last_over_time(cluster:votequorum_split_brain_pairs:count[3m])
+              unless on (cluster_name) (
+                votequorum_missing_voters == 0 unless on (instance, cluster_name, node_name) instance:votequorum_silence:seconds > 0
+              )
+            )
             and on (cluster_name) ALERTS{alertname="CorosyncSplitBrain", alertstate="firing"}
           )
         for: 1m

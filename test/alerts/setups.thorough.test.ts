@@ -356,3 +356,32 @@ test("a dead node is not taken for the former name of others that have the same 
     { evaluationInterval: "1m" },
   );
 });
+
+test("the last pushed samples of a node that died before a page do not resolve it", withPrometheus, () => {
+  const diedFirst = { name: "n3", ...PUSHED_DEATH, metrics: margin("0x8", "2x8") };
+  const side = (name: string, peer: string, member: string, missing: string): Node => ({
+    cluster: "split",
+    name,
+    metrics: { [sees(peer)]: member, votequorum_missing_voters: missing },
+  });
+  const firing = (name: string) => `count(ALERTS{alertname="${name}",alertstate="firing"})`;
+  play(
+    [
+      { cluster: "risk", ...diedFirst },
+      {
+        cluster: "risk",
+        metrics: { ...margin("0x8 2x9 3x12 0x9", "2x8 0x22 2x9"), votequorum_quorate: "1x18 0x12 1x9" },
+      },
+      { cluster: "split", ...diedFirst },
+      side("n1", "n2", "1x8 0x31", "0x8 1x31"),
+      { ...side("n2", "n1", "1x8 0x7", "0x8 1x7"), up: "1x16", exporter: "1x16" },
+    ],
+    [
+      ...["4m", "6m"].flatMap((time) => [
+        valueAt(time, firing("CorosyncQuorumAtRisk"), 1),
+        valueAt(time, firing("CorosyncSplitBrain"), 1),
+      ]),
+      firingAt("8m30s", []),
+    ],
+  );
+});
