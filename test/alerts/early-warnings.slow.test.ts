@@ -88,6 +88,11 @@ const scenarios: readonly Scenario[] = [
     fires: [RETRANSMITTING],
   },
   {
+    name: "a membership that gets stuck just before a late token would be a ticket pages, and raises no ticket",
+    series: [...tokenGaps(at([5], 1.2)), gauge("votequorum_sync_blocked_seconds", during(15, 20, 40))],
+    fires: ['alertname="CorosyncMembershipStuck",node_name="n1"'],
+  },
+  {
     name: "a flapping link raises one ticket, and no other follows when it resolves",
     series: [
       ...flaps(during(5, 40, 2)),
