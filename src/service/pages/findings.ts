@@ -2,7 +2,7 @@
 import { problemsNotInFindings } from "../../api/health.ts";
 import { runbookFor } from "../../api/runbooks.ts";
 import type { StatusDocument } from "../../api/status.ts";
-import { severityOf } from "../../state/health/table.ts";
+import { hasCode, severityOf } from "../../state/health/table.ts";
 import type { Finding, Severity } from "../../state/health/finding.ts";
 import { type Html, html } from "./html.ts";
 import { withToneSymbol } from "./tone.ts";
@@ -27,7 +27,8 @@ export function renderFindings(status: StatusDocument, shown: readonly string[] 
 
 function renderFinding(finding: Finding): Html {
   const { code, message, nextSteps } = finding;
-  const runbook = runbookFor([], [code]);
+  // The runbook of a receiver depends on its kind, so the list of receivers has that link.
+  const runbook = hasCode(finding, "receiver-failing") ? undefined : runbookFor([], [code]);
   return html`<li>
     ${severityLabels[severityOf(finding)]}
     <p>

@@ -60,6 +60,20 @@ test("the headline names the most severe current problem, and links to its runbo
   }
 });
 
+test("a failing receiver is linked only to the runbook of its kind", async (t) => {
+  const runbooks = { alertmanager: "VotequorumAlertsNotDelivered", webhook: "VotequorumWebhookFailing" };
+  for (const [kind, runbook] of Object.entries(runbooks)) {
+    const receiver = { ...webhook, kind, error: "HTTP 503" };
+    const status = {
+      receivers: [receiver],
+      alertmanagers: kind === "alertmanager" ? [{ ...receiver, url: receiver.name, clockSkewSeconds: null }] : [],
+      findings: receiverFindings([receiver]),
+    };
+    const { body } = await (await serve(t, {}, scene({ status }))).get("/");
+    assert.deepEqual(new Set(body.match(/(?<=href="runbooks\/)\w+/g)), new Set([runbook]));
+  }
+});
+
 test("every link to a runbook or to the manual is served", async (t) => {
   const findings = Object.keys(healthTable).map((code) => ({ ...late, code }));
   const paths = new Set<string>();
