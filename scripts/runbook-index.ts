@@ -56,11 +56,11 @@ ${findingList()}
 
 ## Check a cluster
 
-Run these on any node. The first shows every node's view of the cluster, the second shows corosync's own view on this node.
+Run these on any node. The first shows every node's view of the cluster, the second shows corosync's own view on this node, or nothing if [corosync hangs](CorosyncMembershipStuck.md).
 
 \`\`\`sh
 votequorum-exporter status --cluster
-corosync-quorumtool -s
+timeout 10 corosync-quorumtool -s
 \`\`\`
 `;
 }
