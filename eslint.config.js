@@ -59,7 +59,7 @@ const pureParts = [
 
 for (const name of readdirSync(root)) {
   const role = name.endsWith(".ts") ? name : `${name}/`;
-  if (!["tsconfig.json", "README.md"].includes(name) && !roles.flat().includes(role)) {
+  if (!["tsconfig.json", "README.md", "GLOSSARY.md"].includes(name) && !roles.flat().includes(role)) {
     throw new Error(`Add src/${role} to the roles in eslint.config.js`);
   }
 }
