@@ -1,12 +1,16 @@
-// One attempt tries the addresses that the receiver's name has now, and then the one that last delivered. Either can be
-// a stranger: a second name server may give a wrong address, and a receiver that has moved leaves its old one behind.
+// Each attempt tries the addresses to which the receiver's name resolves now ("present"), and then the one that last
+// accepted a request ("former"). Either can be wrong: a second name server may return a wrong address, and after a
+// receiver has moved, its former address may belong to another host.
 import { type Connect, openConnection } from "../../net/connection.ts";
 import { withDeadline } from "../../net/deadline.ts";
 import type { HostNames } from "../../net/lookup.ts";
 import { errorText } from "../../text.ts";
 import { UnconfirmedError } from "./answer.ts";
 
-/** The second address is often switched off, and must not hold up the next attempt at the first. */
+/**
+ * The host at the second address is often switched off. A short timeout keeps it from delaying the next attempt at the
+ * first address.
+ */
 const SECOND_CONNECT_TIMEOUT_MS = 2_000;
 
 export interface Dialer {
@@ -19,7 +23,10 @@ interface Connection {
   readonly host: string;
   readonly address: string;
   readonly isFormer: boolean;
-  /** The former addresses if this is a present one, and the other way round. */
+  /**
+   * The addresses to try if this one fails: the former ones after a present address, and the present ones after a
+   * former address.
+   */
   readonly others: readonly string[];
 }
 
@@ -37,7 +44,10 @@ export async function tryKnownAddresses<Result>(
     return result;
   }
 
-  /** The former address comes last in the race, so that a present one that is dead costs no timeout. */
+  /**
+   * The former address is tried last within the same connection attempt, so that it is reached without a timeout if the
+   * present addresses are dead.
+   */
   const connectToAny: Connect = async (server, signal) => {
     let present: readonly string[] = [];
     let former: readonly string[] = [];
@@ -72,7 +82,8 @@ export async function tryKnownAddresses<Result>(
     if (failed === undefined) throw first;
     return sendAndRecord(connectToOthers(failed)).catch((second: unknown) => {
       const [atPresent, atFormer] = failed.isFormer ? [second, first] : [first, second];
-      // The former address cannot make a refusal final, but it may have stored the message.
+      // Report the error of the present address, because a refusal from the former one may come from another host. But
+      // if the former one did not answer, it may have stored the message, so the attempt counts as unconfirmed.
       throw atFormer instanceof UnconfirmedError ? new UnconfirmedError(errorText(atPresent)) : atPresent;
     });
   }

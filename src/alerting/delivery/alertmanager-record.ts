@@ -8,7 +8,10 @@ import { heldOpenAlertText } from "../rules/text.ts";
 import type { DueRequest } from "./dispatcher.ts";
 
 const RESEND_INTERVAL_MS = 60_000;
-/** How often to query Alertmanager while all is well, to find problems before they matter. */
+/**
+ * Alertmanager is queried this often even without an alert, so that a wrong URL or login is noticed before a page
+ * depends on it.
+ */
 const CHECK_INTERVAL_MS = 300_000;
 
 export interface AlertVersion extends Notification {
@@ -31,9 +34,12 @@ interface RecordedAlert {
   readonly hasRelapsed: boolean;
   /** What Alertmanager accepted last. */
   readonly accepted: AcceptedState;
-  /** When Alertmanager was last found up to date with `version`, on the monotonic clock. */
+  /** When a request last confirmed that Alertmanager has the current `version`, on the monotonic clock. */
   readonly upToDateAtMs: number | undefined;
-  /** When a request about any version last succeeded, on the wall clock. */
+  /**
+   * When a request about this alert last succeeded, on the wall clock. Unlike `upToDateAtMs`, this time is kept when
+   * the alert changes.
+   */
   readonly answeredAtMs: number | undefined;
   /** The error of the last attempt. */
   readonly error: string | undefined;
@@ -57,7 +63,8 @@ export function updateAlertmanagerRecord(
     const key = alertKey(alert);
     const known = before.get(key);
     const latest = routeOfAlert(alert, routes).toAlertmanagers ? toAlertVersion(alert) : undefined;
-    // An alert that an earlier process has resolved is idle until the cluster works. Its "resolved" may be undelivered too.
+    // After a restart, an alert that the previous process had resolved is idle until the cluster works. That process
+    // may not have delivered its "resolved", so treat the alert as possibly still open in Alertmanager.
     const restoredLabels = alert.phase.kind === "idle" ? alert.acceptedLabels : undefined;
     const wanted = latest ?? known?.version ?? (restoredLabels && heldOpen(alert, restoredLabels));
     if (wanted === undefined) continue;
@@ -141,8 +148,8 @@ export function recordAttempt(
 }
 
 /**
- * Whether the alert may be sent only after asking if Alertmanager has it. It may have lost an open one in a restart, and
- * would then page for the renewal.
+ * Whether Alertmanager has to be asked if it has this alert before the alert is sent. If it has lost an open alert in a
+ * restart, it would take the renewal for a new alert, and page although the alert no longer fires.
  */
 export function needsQueryBeforeSend({ version, accepted }: RecordedAlert): boolean {
   return !version.isFiring && (accepted.kind !== "open" || version.endsAtMs === undefined);
@@ -165,8 +172,8 @@ function sendableAlerts(recorded: AlertmanagerRecord): readonly RecordedAlert[] 
 
 function toAlertVersion({ text, phase, beganAt, life, acceptedLabels }: Alert): AlertVersion | undefined {
   if (text === undefined) return undefined;
-  // An alert that began counts even if no Alertmanager accepted it. One may have notified people of the previous
-  // incident, and still need "resolved" for that.
+  // An alert whose condition began counts as having fired, even if no Alertmanager accepted it. An Alertmanager may
+  // still have the alert open from the previous incident, and then needs this "resolved".
   const hasFired = acceptedLabels !== undefined || life !== undefined;
   return {
     ...text,

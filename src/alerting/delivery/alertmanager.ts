@@ -24,8 +24,8 @@ import type { ConfiguredReceiver, ReceiverDeps, Recorder } from "./receiver.ts";
 /** Alertmanager has no rate limit, and a repeated alert notifies nobody, so every failure is retried soon. */
 const MAX_RETRY_DELAY_MS = 5_000;
 /**
- * An Alertmanager that has answered this long after an alert resolved has sent its notification, by the default
- * `group_interval`. Until it has done so, the alert is resent after a restart, however long that took.
+ * With the default `group_interval`, Alertmanager has notified its receivers this long after an alert resolved. Until
+ * it has answered a request after that time, "resolved" is sent again whenever it has restarted.
  */
 const RESOLVED_IS_PASSED_ON_MS = 300_000;
 /** A test alert lasts longer than the usual `group_wait` of tickets and of pages, so that a notification is sent. */

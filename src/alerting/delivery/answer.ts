@@ -1,5 +1,5 @@
-// Whether a receiver has taken a request, and if not, what to do about it. An error is logged and served to anybody who
-// can read the status, so it never quotes an answer, which can repeat the secret part of a URL.
+// Decides whether a receiver has accepted a request, and otherwise words an error with advice. Errors are logged and
+// shown in the status, so they never quote the response, which can repeat the secret part of a URL.
 import { STATUS_CODES } from "node:http";
 import * as v from "valibot";
 import type { HttpProxy } from "../../config/client/http-client.ts";
@@ -125,7 +125,7 @@ export const adviceByNetworkError: Readonly<Record<RequestErrorCode, string | un
   other: undefined,
 };
 
-/** What a node meets if its network lets requests out only through a proxy. */
+/** These errors occur if the network lets requests out only through a proxy, and none is configured. */
 const codesWithoutProxy: readonly RequestErrorCode[] = ["unknown-host", "unreachable", "timeout"];
 
 /** The error for an HTTP request that got no response. @param wasSent whether the request has left this host */

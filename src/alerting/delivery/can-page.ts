@@ -1,4 +1,5 @@
-// Whether another node can page. A node leaves work to a peer only on this evidence: a duplicate is better than silence.
+// Decides from the status of another node whether it can page. A node leaves a page to a peer only if that status
+// proves it, because a duplicate does less harm than a lost page.
 import type { ReceiverStatus, StatusDocument } from "../../api/status.ts";
 import { hasCode } from "../../state/health/table.ts";
 
@@ -12,8 +13,9 @@ export type NamedReceiver = Pick<ReceiverStatus, "kind" | "id">;
 export type PeerStatusFetcher = (nodeId: number) => Promise<PeerStatus>;
 
 /**
- * The peer's status of this very receiver, if its exporter sees corosync and has no internal error in alerting. Names
- * do not tell, because they leave out the path of the URL. So an older version, which reports no IDs, proves nothing.
+ * Returns the peer's status of the same receiver, provided that the peer can read corosync and has no internal error in
+ * alerting. Receivers are matched by ID, because their names leave out the path of the URL. Older versions report no
+ * IDs, and so never match.
  * @param status undefined if the exporter has not answered
  */
 export function sameReceiverOfPeer(

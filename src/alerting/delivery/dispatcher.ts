@@ -17,8 +17,9 @@ interface RetryDelays {
 /** These stay below the rate limits of public services. ntfy allows one failed login a minute. */
 const usualDelays: RetryDelays = { firstMs: 250, longestMs: 30_000, rejectedMs: 60_000, rejectedAgainMs: 60_000 };
 /**
- * A quiet message can wait, and often reports that this very receiver fails. Servers ban a host that keeps sending a wrong
- * login, as fail2ban does after five in 10 minutes, and that ban would also stop its pages.
+ * Quiet messages are retried slowly. They can wait, and they often report that this same receiver is failing. Servers
+ * ban a host that keeps sending a wrong login, as fail2ban does after five in 10 minutes, and such a ban would also
+ * block its pages.
  */
 const quietDelays: RetryDelays = {
   firstMs: 60_000,
@@ -115,7 +116,8 @@ export function startDispatcher<Item extends DueRequest, Result extends Delivery
   }
 
   /**
-   * Includes the URL and client settings, so that correcting a URL or token ends the retry delay of a rejected request.
+   * Returns what has to change for a request to be retried at once. That includes the URL and the client settings, so
+   * that correcting a URL or token ends the delay after a rejection.
    */
   function versionOf({ version }: Item): unknown {
     const { url, client } = endpoint.target();
@@ -138,7 +140,10 @@ export function startDispatcher<Item extends DueRequest, Result extends Delivery
     return [...inFlight.values()].every((other) => other.key !== key || (isFiring && other.isFiring !== true));
   }
 
-  /** How long the item must wait even for the last attempt at shutdown. */
+  /**
+   * Returns how long the request must still wait. Unlike the retry delay, this wait also applies to the last attempt at
+   * shutdown.
+   */
   function holdMs({ notBeforeMs = -Infinity }: Item): number {
     return Math.max(notBeforeMs - nowMs(), endpoint.waitMs());
   }

@@ -47,7 +47,7 @@ export interface ReceiverEndpoint<To extends ReceiverTarget = ReceiverTarget> {
   readonly id: () => string;
   /** Returns the ID under which this receiver was saved, given all receiver IDs in the journal. */
   readonly savedId: (ids: readonly string[]) => string;
-  /** The settings in force. */
+  /** Returns the receiver's current settings. */
   readonly target: () => To;
   /** Takes new settings for the same URL. */
   readonly adopt: (config: EndpointConfig<To>) => void;
@@ -59,9 +59,12 @@ export interface ReceiverEndpoint<To extends ReceiverTarget = ReceiverTarget> {
   readonly count: <Result>(attempt: Promise<Result>) => Promise<Result>;
   /** Logs an error and shows it in the status. null reports that the receiver works. */
   readonly report: (error: string | null) => void;
-  /** Stops showing an error that no longer says anything about the receiver. */
+  /**
+   * Removes the error from the status without logging a recovery. Call it when the error is outdated, as after an
+   * outage of this node.
+   */
   readonly forgetError: () => void;
-  /** One whole attempt: reloads, sends, counts and reports. Never rejects. */
+  /** Makes one attempt: it reloads the secrets, calls `send`, and counts and reports the outcome. Never rejects. */
   readonly deliver: (send: (target: To) => Promise<DeliveryWarning>) => Promise<DeliveryOutcome>;
   /** How much longer `Retry-After` applies. */
   readonly waitMs: () => number;
@@ -77,7 +80,7 @@ export function createReceiverEndpoint<To extends ReceiverTarget>(
   const receiverLog = createReceiverLog(log, kind);
   let config = firstConfig;
   let target: To = config;
-  /** Each status needs this digest, which is too costly to compute at every poll. */
+  /** The digest of the URL is cached, because computing it for the status at every poll would be too costly. */
   let urlId = receiverIdOfUrl(target.url);
   let send = createClient(target, network);
   /** When `Retry-After` ends, on the monotonic clock. */
@@ -89,7 +92,7 @@ export function createReceiverEndpoint<To extends ReceiverTarget>(
 
   const readFiles = withBoundedWait(RELOAD_TIMEOUT_MS, async () => {
     const read = config.reload;
-    // The last valid settings stay in use.
+    // If the files cannot be read, the last valid settings stay in use.
     const next = await read?.().catch(() => undefined);
     // A slow read must not undo settings that were adopted meanwhile.
     if (next !== undefined && read === config.reload) use(next);

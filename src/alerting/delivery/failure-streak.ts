@@ -9,8 +9,9 @@ const PEER_TAKEOVER_MS = 15_000;
 /** Two attempts to send one message are never further apart than this. */
 const MAX_ATTEMPT_GAP_MS = 90_000;
 /**
- * If this many nodes get no answer, or both of two, the fault is taken to lie with the receiver. The turn of a fourth node
- * comes only after 3 minutes, so every shorter hang of the receiver would otherwise leave errors behind.
+ * If this many nodes get no answer, or both nodes of a cluster of two, the receiver is assumed to be at fault. A higher
+ * number would not work: a fourth node makes its attempt only after 3 minutes, so after any shorter hang of the
+ * receiver the first three would keep showing their errors.
  */
 const NODES_TO_BLAME_RECEIVER = 3;
 
@@ -20,7 +21,7 @@ export interface FailureStreak {
   readonly lastMs: number;
   /** Whether the last request was sent, and got no answer. */
   readonly isUnanswered: boolean;
-  /** Whether it has turned out since that request that enough other nodes got no answer either. */
+  /** Whether so many nodes are known to have got no answer that the receiver is assumed to be at fault. */
   readonly haveOthersFailed: boolean;
 }
 
@@ -39,8 +40,9 @@ export function extendFailureStreak(
 }
 
 /**
- * The nodes take turns at a message that gets no answer (turns.ts), so each attempt stands for another node.
- * @param unconfirmed only the attempts at messages that this node did not have to repeat alone
+ * Records whether enough nodes have failed to blame the receiver. The nodes take turns at repeating a message that gets
+ * no answer (turns.ts), so the number of attempts equals the number of nodes that have tried.
+ * @param unconfirmed only the attempts at messages that other nodes could send too
  */
 export function noteAttemptsInTurn(
   streak: FailureStreak,
@@ -54,8 +56,10 @@ export function noteAttemptsInTurn(
 }
 
 /**
- * Whether the fault lay with the receiver, and a peer has delivered something since. After a request without an answer, the
- * peers wait before they repeat it, so their delay proves nothing then.
+ * Whether this node's error is outdated, because the receiver was at fault and has since accepted a message from a
+ * peer. If the peers delivered only long after this node's first error, they must have been failing too. That reasoning
+ * does not work after a request without an answer, because the peers then wait on purpose, so the number of nodes that
+ * got no answer decides.
  */
 export function hasReceiverRecovered(
   { firstMs, lastMs, isUnanswered, haveOthersFailed }: FailureStreak,

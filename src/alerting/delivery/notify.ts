@@ -34,7 +34,10 @@ import type { ConfiguredReceiver, ReceiverDeps, Recorder } from "./receiver.ts";
 import { type PeerReportsFetcher, createSendLock } from "./send-lock.ts";
 import { type FailedAttempt, firstAttemptDelayMs, turnStartMs } from "./turns.ts";
 
-/** A peer's answer is used for this long. If it has held back a message, that message is then tried again. */
+/**
+ * A peer's answer is used for this long. If the answer made this node hold back a message, the node considers that
+ * message again afterwards.
+ */
 const PEER_ANSWER_TTL_MS = 10_000;
 /**
  * A mail server can accept a mail for some recipients and tell the sender to try the others later, as greylisting does for

@@ -89,7 +89,10 @@ function isStillResolved(key: string, alerts: readonly Alert[]): boolean {
   return isQuorumLossGone(alerts) && !hasFailedAgain;
 }
 
-/** The condition of CorosyncQuorumLost is gone only while the cluster works on this node. */
+/**
+ * Whether the cluster works on this node. The alerts show that, because the condition of CorosyncQuorumLost is `gone`
+ * only then.
+ */
 export function isQuorumLossGone(alerts: readonly Alert[]): boolean {
   return alerts.every(({ name, condition }) => name !== "CorosyncQuorumLost" || condition === "gone");
 }

@@ -41,7 +41,7 @@ export interface PagerDeps extends ReceiverDeps, Pick<NotifyDeps, "askPeer">, Pi
    * can seem to have expired.
    */
   readonly state?: () => State;
-  /** Adds to the journal what only the answers of other exporters show. */
+  /** Adds an event to the journal. It is used for a split brain, which only the answers of other exporters show. */
   readonly record?: (change: Change) => void;
   /** Names the cause of an alert. It must not throw. */
   readonly explainer: CauseExplainer;
@@ -64,7 +64,10 @@ export interface Pager {
    * the open alerts.
    */
   readonly reconfigure: (config: ReceiversConfig) => void;
-  /** Whether it asks other exporters. Alertmanagers need none, because Prometheus notices a dead exporter. */
+  /**
+   * Whether any receiver requires this node to query other exporters. An Alertmanager does not, because Prometheus then
+   * notices a dead exporter.
+   */
   readonly needsPeers: () => boolean;
   /** Reads the files of all receivers again. Neither rejects, nor waits for a stuck disk. */
   readonly reloadTargets: () => Promise<readonly ReceiverTarget[]>;
@@ -100,7 +103,10 @@ export interface Pager {
   readonly close: () => Promise<void>;
 }
 
-/** What one update is about. Its quorum is derived only once, because that is the most costly step of an idle poll. */
+/**
+ * The input of one update. It includes the current quorum, so that this is derived from the state only once: that is
+ * the most costly step of an idle poll.
+ */
 type Observation = Pick<RuleInput, "changes" | "state" | "quorum" | "now">;
 
 const CLOSE_TIMEOUT_MS = 2_000;
@@ -217,8 +223,8 @@ export function createPager(firstConfig: ReceiversConfig, deps: PagerDeps): Page
   }
 
   /**
-   * Whether all receivers except heartbeats keep failing. At least one must have a message waiting, because otherwise no
-   * request renews the errors.
+   * Whether all receivers except heartbeats keep failing. At least one must have a message waiting: without one, no
+   * requests are made, and the errors may be long outdated.
    */
   function isMute(): boolean {
     const paging = receivers().filter(({ kind }) => kind !== "heartbeat");

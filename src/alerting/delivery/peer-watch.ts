@@ -1,6 +1,6 @@
-// Notices a member whose exporter has stopped answering, or cannot page. Each node watches the next member by ID,
-// wrapping from the highest to the lowest, and also the following ones until it finds one that can page and watches in
-// turn. So it usually watches one member, in a cluster of any size.
+// Notices a member whose exporter has stopped answering, or cannot page. Each node watches the member with the next
+// higher ID, and the highest watches the lowest. If that member cannot page or does not watch its own successor, the
+// node also watches the next one, and so on. A node therefore usually watches one member, in a cluster of any size.
 import { silentExporterFindings } from "../../state/health/exporter-findings.ts";
 import { hasCode } from "../../state/health/table.ts";
 import type { CurrentQuorum, SeenNode } from "../../state/quorum/current.ts";
@@ -39,7 +39,10 @@ interface PeerWatch {
 
 export interface PeerWatchDeps {
   readonly askStatus: PeerStatusFetcher;
-  /** The receivers of this node that a peer needs, to take over from it. */
+  /**
+   * The receivers of this node. A peer can take over the watching of further members only if it can send to all of
+   * them.
+   */
   readonly receivers: () => readonly NamedReceiver[];
   /** The time on the monotonic clock. */
   readonly nowMs: () => number;

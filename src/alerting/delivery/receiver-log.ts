@@ -13,7 +13,10 @@ const logMessagesByKind = {
 
 interface ReceiverLog {
   readonly failed: (name: string, reason: string) => void;
-  /** Logs only the first doubt, because a receiver that works can cause one with every request. */
+  /**
+   * Logs that a response does not prove that the request has arrived. Only the first such response is logged, because a
+   * receiver that works can send one every time.
+   */
   readonly doubted: (name: string, reason: string) => void;
   readonly recovered: (name: string) => void;
 }

@@ -50,7 +50,10 @@ export function configureReceivers(
   return { receivers, unlisted: handOutRecords(added, collectRecords({ ...before, receivers: removed })) };
 }
 
-/** Hands each receiver its record, and returns the other records, as far as they are worth keeping. */
+/**
+ * Gives each receiver its saved record. Of the remaining records, it returns those whose receiver still has to be told
+ * that something has ended.
+ */
 export function handOutRecords(
   receivers: readonly AnyReceiver[],
   records: readonly ReceiverRecord[],

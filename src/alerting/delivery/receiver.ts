@@ -13,7 +13,7 @@ export type ReceiverKind = "alertmanager" | "webhook" | "notify" | "heartbeat";
 /** Each receiver has its own dispatcher, so that none can delay another. */
 export interface Receiver {
   readonly status: () => ReceiverStatus;
-  /** The settings in force. */
+  /** Returns the receiver's current settings. */
   readonly target: () => ReceiverTarget;
   /** Reads the receiver's files again. It neither rejects, nor waits for a stuck disk. */
   readonly reload: () => Promise<ReceiverTarget>;

@@ -69,7 +69,10 @@ export function restoreRecords(saved: unknown): readonly ReceiverRecord[] {
   return [...parse("webhooks"), ...parse("alertmanagers"), ...parse("messages")];
 }
 
-/** Chooses which of the records of receivers that are not configured are worth keeping. */
+/**
+ * Filters the records of receivers that are no longer configured. It keeps the newest of those whose receiver still has
+ * to be told that something has ended.
+ */
 export function keepOpenRecords(records: readonly ReceiverRecord[]): readonly ReceiverRecord[] {
   const isOpen = <Key extends RecordKey>({ key, value }: ReceiverRecord<Key>) => formats[key].isOpen(value);
   return records.filter(isOpen).slice(-MAX_UNCONFIGURED_RECORDS);

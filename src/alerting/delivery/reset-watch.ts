@@ -1,5 +1,6 @@
-// Finds out whether the cluster works elsewhere, while corosync has not been started here since a reset. pcs leaves every
-// fenced node like that, which is urgent only if no other node is known to work.
+// Asks the other nodes whether the cluster works there, while this host has been reset and corosync has not been
+// started since. With pcs, corosync does not start at boot by default, so every fenced node is in that state. It needs
+// a page only if no other node is known to work.
 import { conditionOfAnswer } from "../../api/verdict.ts";
 import { isDownSinceReset } from "../../state/health/down-reason.ts";
 import type { State } from "../../state/quorum/state.ts";
@@ -7,9 +8,12 @@ import { isWorking } from "../../state/verdict/condition.ts";
 import { noPeersAfterReset, type PeersAfterReset } from "../rules/availability.ts";
 import type { PeerWatchDeps } from "./peer-watch.ts";
 
-/** A fenced node can stay out for months, so it asks rarely. */
+/** A fenced node can stay out of the cluster for months, so it queries the others only this often. */
 const QUERY_INTERVAL_MS = 15_000;
-/** While its page comes due, it asks more often, so that the page names the nodes that have booted by then. */
+/**
+ * In the first minutes, when it is about to page, the node queries more often, so that the page names all nodes that
+ * have booted by then.
+ */
 const CONFIRM_INTERVAL_MS = 3_000;
 const CONFIRM_FOR_MS = 180_000;
 

@@ -32,7 +32,8 @@ export function restorePager(saved: unknown, { isStale }: RestoreOptions, now: I
 }
 
 /**
- * In a stale journal, an unsent alert may be long over. Only what may have been delivered is kept, so that it resolves.
+ * A journal is stale if the previous process could not write its last state, so an alert in it may be long over. Unsent
+ * alerts are therefore dropped. Those that may have been delivered are kept, so that they get their "resolved".
  */
 function keepOnlySentAlerts(restored: RestoredPager): RestoredPager {
   const { evaluation, records } = restored;

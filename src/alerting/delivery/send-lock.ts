@@ -6,7 +6,7 @@ import type { ReceiverReport, MessageTopic } from "../../api/messages.ts";
 import type { ClusterView, ClusterViewNode } from "../messages/view.ts";
 
 interface SendLockTiming {
-  /** How long the member with the lowest ID waits before it asks the others. */
+  /** How long the member with the lowest ID waits before it queries the other nodes and tries to take the lock. */
   readonly groupWaitMs: number;
   /**
    * The extra wait for each member with a lower ID, so that the first node usually holds the lock when the second asks.
@@ -14,7 +14,10 @@ interface SendLockTiming {
   readonly stepMs: number;
   readonly maxSteps: number;
   readonly answerMs: number;
-  /** The timeout for asking again. It is short, because the other node may have given up, and nobody has paged yet. */
+  /**
+   * The timeout for a repeated query to a node that was sending. It is short, because that node may have failed
+   * meanwhile, and then nobody has paged yet.
+   */
   readonly followUpAnswerMs: number;
   /** The timeout for asking a node whose answer to the last question is still missing. */
   readonly overdueAnswerMs: number;
@@ -23,9 +26,10 @@ interface SendLockTiming {
 }
 
 /**
- * A node without quorum may be fenced in seconds, and the other side of a partition may never answer. So it sends after
- * 1.4 s even if all other exporters are slow or dead, which leaves time to reach the receiver within 2 s. The first 100 ms
- * are for reading the new votes. If it gives way to a node that then goes down, it still sends within 2 s.
+ * A node without quorum may be fenced within seconds, and the exporters on the other side of a partition may never
+ * answer. With these times, it sends after at most 1.4 s even if no other exporter answers, which leaves time to reach
+ * the receiver within 2 s. It also sends within 2 s if it waits for a node that then goes down. The first 100 ms let it
+ * read the new votes.
  */
 const urgentMessageWaitTimes: SendLockTiming = {
   groupWaitMs: 100,
@@ -88,7 +92,10 @@ export function staggeredSendDelayMs(topic: MessageTopic, { self, nodes }: Clust
   return groupWaitMs + stepMs * Math.min(ahead.length, maxSteps);
 }
 
-/** The delay that puts this node ahead of all others, even if their polls make a message due a second earlier. */
+/**
+ * Returns a delay with which this node takes the lock before all others, even if the message became due on them a
+ * second earlier.
+ */
 export function firstSendDelayMs(topic: MessageTopic): number {
   return timingForTopic(topic).groupWaitMs / 2;
 }
@@ -123,8 +130,8 @@ export function createSendLock({ ask, isDue, nowMs }: SendLockDeps): SendLock {
     }
 
     /**
-     * Resolves with the peers that are sending. It does so at once for one with a lower ID, because that waits until this
-     * node stops listing the topic.
+     * Resolves with the peers that are sending this topic. If one of them has a lower ID, it resolves without waiting
+     * for the other answers, because that peer cannot send until this node has withdrawn its claim.
      */
     function findRivals(asked: readonly ClusterViewNode[], timeoutMs: number): Promise<readonly ClusterViewNode[]> {
       return new Promise((resolve, reject) => {
@@ -140,7 +147,10 @@ export function createSendLock({ ask, isDue, nowMs }: SendLockDeps): SendLock {
 
     const mayWait = () => isDue(topic) && nowMs() < deadlineMs;
 
-    /** Stays withdrawn while that node is sending, because another claim would hold it up. */
+    /**
+     * Withdraws this node's claim, and waits until the rival has finished. Claiming the topic again meanwhile would
+     * make the rival wait.
+     */
     async function giveWayTo(rival: ClusterViewNode): Promise<void> {
       claims.delete(topic);
       do await sleep(ASK_LOWER_ID_AGAIN_MS);

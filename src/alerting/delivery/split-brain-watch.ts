@@ -1,5 +1,5 @@
-// Notices a split brain. Neither side can see one in corosync, so a node on which the cluster works asks the exporters of
-// the nodes that it misses whether it works there too. A node that does not answer is no evidence.
+// Notices a split brain. corosync shows each side only its own members. So a node on which the cluster works asks the
+// exporters of the missing nodes whether it works there too. A node that does not answer does not count as a side.
 import { workingSideOfAnswer } from "../../api/verdict.ts";
 import type { CurrentQuorum } from "../../state/quorum/current.ts";
 import { findSplitBrainSides, type PartitionIds, workingSideOf } from "../../state/verdict/sides.ts";
@@ -12,8 +12,9 @@ const CONFIRM_INTERVAL_MS = 5_000;
 /** With two_node both sides have quorum until one is fenced, which needs no person. Prometheus' rule waits as long. */
 const LASTING_AFTER_MS = 60_000;
 /**
- * Each node counts from its own first answer, and the side that sends the message may be the one that is then powered
- * off. So the journal gets a split brain two queries before it lasts.
+ * A split brain is recorded in the journal after this time, which is two query intervals before it is reported. The
+ * nodes notice it at different times, and the side that reports it first may be powered off soon after. By then, the
+ * other side has to have recorded it too, for `why`.
  */
 const CONFIRMED_AFTER_MS = LASTING_AFTER_MS - 2 * QUERY_INTERVAL_MS;
 /**
@@ -25,7 +26,7 @@ const LONGEST_GAP_MS = 30_000;
 /** A split brain that the latest answers of the other side show. */
 interface ObservedSplitBrain {
   readonly sides: readonly PartitionIds[];
-  /** Whether it has lasted so long that fencing has not settled it. Only then do messages speak of it. */
+  /** Whether it has lasted longer than fencing normally takes to end it. Only then is a message sent about it. */
   readonly isLasting: boolean;
   /** How long ago the other side was asked. It may have been fenced since. */
   readonly ageMs: number;
@@ -34,9 +35,9 @@ interface ObservedSplitBrain {
 /** The times of one split brain, on the monotonic clock. */
 interface Episode {
   readonly sinceMs: number;
-  /** From the first answer that showed it to the latest. */
+  /** The time from the first answer that showed the split brain to the latest one that did. */
   readonly lengthMs: number;
-  /** Set while it does not show. */
+  /** Since when the answers have not shown the split brain. It is missing while they do. */
   readonly unseenSinceMs?: number;
 }
 

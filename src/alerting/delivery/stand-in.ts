@@ -8,13 +8,22 @@ import { type PeerStatusFetcher, sameReceiverOfPeer } from "./can-page.ts";
 
 /** The first check waits this long too, so that an exporter that is being restarted answers again. */
 const CHECK_INTERVAL_MS = 30_000;
-/** In effect at each poll. A webhook that comes back before all nodes have had their turn gets one page more. */
+/**
+ * While all members with lower IDs fail, this node queries the one before it this often, which in practice means at
+ * each poll. If the webhook comes back before every node has made its attempt, it gets one additional page.
+ */
 const FOLLOW_INTERVAL_MS = 500;
-/** A member that keeps retrying fails again within this time, even after a refusal. */
+/**
+ * A member that keeps retrying makes its next attempt within this time, even after a rejection. This node does not wait
+ * longer than that for it.
+ */
 const LONGEST_FOLLOW_MS = 65_000;
 
 interface WebhookStandIn {
-  /** Call after each evaluation of the rules, with whether this webhook lacks a page that is left to other nodes. */
+  /**
+   * Call after each evaluation of the rules. The argument says whether an open page is left to the reporters, and this
+   * node has not sent it to the webhook.
+   */
   readonly update: (isLeftToOthers: boolean) => void;
   /** Whether this node has to make an attempt at such a page. */
   readonly isNeeded: () => boolean;
@@ -44,9 +53,15 @@ interface FollowedSender extends Sender {
 
 interface Watch {
   nextCheckMs: number;
-  /** This node sends for as long as its own count of failures is below this. */
+  /**
+   * This node sends while its own count of failed attempts is below this limit. 0 leaves the page to the others, and
+   * the current count plus 1 allows a single attempt.
+   */
   failureLimit: number;
-  /** The member before this one, while all of them fail. */
+  /**
+   * The member whose next failure this node waits for, which is the one with the next lower ID. It is set only while
+   * all members with lower IDs fail to reach the webhook.
+   */
   followed?: FollowedSender | undefined;
 }
 

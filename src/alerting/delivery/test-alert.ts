@@ -32,7 +32,8 @@ export async function testReceiver(receiver: Receiver, alert: TestAlert): Promis
   } catch (error) {
     return { ...result, error: errorText(error) };
   }
-  // An answer that is good enough not to repeat a request can still be no proof that it has arrived.
+  // A response such as a web page counts as accepted in normal operation, to avoid a flood of retries. It does not
+  // prove that the request has arrived, so it fails the test.
   const { warning } = receiver.status();
   return warning === undefined ? result : { ...result, error: warning };
 }
@@ -40,7 +41,8 @@ export async function testReceiver(receiver: Receiver, alert: TestAlert): Promis
 function testNotification({ severity, nodeLabels, externalLabels, startsAtMs }: TestAlert): Notification {
   const period = { startsAtMs, endsAtMs: undefined };
   if (nodeLabels !== undefined) return { ...testAlertText(nodeLabels, severity), ...period };
-  // People set up their phone before the host joins a cluster, too.
+  // The names of cluster and node are unknown if somebody tests a receiver before the host has joined a cluster, so use
+  // the host name.
   const host = hostname();
   const { labels, annotations } = testAlertText({ ...externalLabels, node_name: host, source: "node" }, severity);
   const description = `Host ${host} can send alerts here. Its exporter has not seen a cluster yet.`;

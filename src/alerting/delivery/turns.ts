@@ -1,13 +1,17 @@
-// A node whose last attempt failed lets the others go first, because the fault may lie on its own path to the receiver.
-// The lock alone would give each attempt to the lowest ID, and all nodes share the attempts that get no answer. A node
-// only waits for a moment here, so it goes on trying if no other takes over.
+// Decides when this node may try to send a message, so that the nodes take turns after failures. The node that failed
+// may be the only one that cannot reach the receiver. The send lock alone would give every attempt to the lowest ID,
+// and that node would use up the repetitions that all nodes share. So a node whose last attempt failed waits a moment,
+// to let another go first. If none does, it tries again itself.
 import type { MessageTopic } from "../../api/messages.ts";
 import type { DueMessage } from "../messages/due.ts";
 import { isOutageOrFaultTopic } from "../messages/log.ts";
 import type { ClusterView } from "../messages/view.ts";
 import { firstSendDelayMs, handoverMs, lastSendDelayMs, staggeredSendDelayMs } from "./send-lock.ts";
 
-/** Versions up to 0.9.0 do not wait after their own failure, so a node without one has to start ahead of them. */
+/**
+ * Versions up to 0.9.0 do not wait after a failed attempt of their own. To get its turn beside such a node, a node that
+ * has not failed starts this much earlier.
+ */
 const HEAD_START_MS = 500;
 
 /** This node's last attempt at a message of one topic, if it has delivered nothing since. */
@@ -17,7 +21,7 @@ export interface FailedAttempt {
   readonly version: DueMessage["version"];
   /** How many attempts of all nodes had got no answer by then. */
   readonly unconfirmedCount: number;
-  /** Whether the answers of the peers showed one that could send instead. */
+  /** Whether a peer's answer showed that it could send a message of this topic instead. */
   readonly hasStandIn: boolean;
 }
 
@@ -30,10 +34,15 @@ interface Turn {
 }
 
 /**
- * How long a new message waits before this node tries to send it. After a plain error, the node keeps its place unless
- * the message is urgent. That costs the others little time, and only another attempt shows whether the error lasts and
- * needs a warning. After a request without an answer it goes last with bad news. It goes first with an all-clear or a
- * warning, which can wait for its timeout, because it would otherwise never find out whether it can deliver again.
+ * Returns how long a new message waits before this node tries to send it, which depends on how its last attempts
+ * failed.
+ *
+ * After an error, the node goes last with an urgent message, and keeps its usual place with any other. An error comes
+ * quickly, so the other nodes lose little time, and only another attempt shows whether the error lasts.
+ *
+ * After a request without an answer, it goes last with a message about an outage or a fault. It goes first with an
+ * all-clear or a warning, where a timeout does no harm, because otherwise it would never learn that it can deliver
+ * again.
  */
 export function firstAttemptDelayMs(topic: MessageTopic, view: ClusterView, failed: readonly FailedAttempt[]): number {
   const isUnanswered = ({ unconfirmedCount }: FailedAttempt) => unconfirmedCount > 0;
@@ -50,7 +59,8 @@ export function turnStartMs({ notBeforeMs, version }: DueMessage, turn: Turn): n
   if (!failed.hasStandIn) return notBeforeMs;
   const waitMs = handoverMs(topic, view);
   if (!isRepetition) return version === failed.version ? Math.max(notBeforeMs, failed.atMs + waitMs) : notBeforeMs;
-  // The wait shrinks with each attempt of another node. So if all have failed, they take turns.
+  // This node waits less with each attempt that another node has made since its own. If all nodes fail, the one whose
+  // attempt was longest ago therefore goes next.
   const attemptsSince = Math.max(0, unconfirmedCount - failed.unconfirmedCount);
   return Math.max(notBeforeMs, failed.atMs) + waitMs / (1 + attemptsSince);
 }

@@ -91,7 +91,10 @@ export function startWebhook(config: WebhookConfig, deps: WebhookDeps): Webhook 
   );
   const standIn = createWebhookStandIn({ status: endpoint.status, wake: dispatcher.wake }, deps, nowMs);
 
-  /** The routes of the rules, and those of all pages while this node stands in for the others. */
+  /**
+   * Returns the routes that the rules have chosen. While this node is a stand-in for the reporters, it also routes
+   * every critical alert to webhooks.
+   */
   function ownRoutes(forAlerts: readonly Alert[]): AlertRoutes {
     if (!standIn.isNeeded()) return routes;
     const pages = forAlerts.filter(({ name }) => isCriticalAlert(name));
@@ -219,7 +222,10 @@ export function startWebhook(config: WebhookConfig, deps: WebhookDeps): Webhook 
   };
 }
 
-/** Tells the messages about one alert apart: "firing" from "resolved", and one incident from the next. */
+/**
+ * Returns a string that identifies one message about an alert. It differs between "firing" and "resolved", and from one
+ * incident to the next.
+ */
 function periodOf({ startsAtMs, endsAtMs }: Notification): string {
   return `${startsAtMs} ${endsAtMs}`;
 }

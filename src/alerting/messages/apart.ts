@@ -1,6 +1,6 @@
-// Finds a split brain after it is over. Each node remembers when the cluster worked there without some of the others, and
-// whoever writes the all-clear compares those periods. That also finds one which was too short for a message of its own,
-// or in which the exporters could not reach each other.
+// Finds a split brain after it is over. Each node remembers its "periods apart", in which the cluster worked there
+// while other nodes were missing. The node that writes the all-clear compares the periods of all nodes. That also finds
+// a split brain that was too short for a message of its own, or during which the exporters could not reach each other.
 //
 // The periods are saved only when the exporter is stopped, so a side that was fenced has none.
 import {
@@ -16,7 +16,10 @@ import { missingNodeIds } from "../../state/verdict/voters.ts";
 import { findLogEntry } from "./log.ts";
 import { type ClusterView, isAbsent, PARTITIONS_SUBJECT, subjectOfNode } from "./view.ts";
 
-/** A node without a problem of its own keeps a period this long, for the all-clear of another node. */
+/**
+ * A node that tracks no problem will send no all-clear itself. It still keeps a period this long, because another node
+ * may need it for its all-clear.
+ */
 const KEEP_PERIOD_MS = 600_000;
 
 export interface PeriodsApart {
@@ -69,7 +72,7 @@ export function addRestoredPeriods(present: PeriodsApart, saved: readonly Period
 }
 
 /**
- * Returns a split brain of which no all-clear has told yet, once the nodes of its sides are members again.
+ * Returns a past split brain that no all-clear has mentioned yet, once the nodes of both sides are members again.
  * @param periods those of this node and of its peers
  */
 export function findPastSplitBrain(
@@ -99,15 +102,18 @@ export function findPastSplitBrain(
 
 function showSplitBrain(a: PeriodApart, b: PeriodApart): boolean {
   if (mayPrecede(a, b) || mayPrecede(b, a)) return false;
-  // Restored times rest on the wall clock. If that is wrong after a boot, the turns of a rolling reboot seem to overlap.
+  // The times of a period from the journal depend on the wall clock. If that is wrong after a boot, the periods of
+  // nodes that were rebooted in turn can seem to overlap. So require that both periods began with a failure or with
+  // forced quorum.
   if ((a.isRestored || b.isRestored) && !(a.followsFailure && b.followsFailure)) return false;
   const overlapMs = Math.min(a.untilMs, b.untilMs) - Math.max(a.fromMs, b.fromMs);
   return wasSplitBrain(overlapMs) && areSidesApart(a.members, b.members);
 }
 
 /**
- * Whether nodes of both sides were in one ring between the two periods. Times cannot show that, because the clock of a
- * paused virtual machine stands still, but a node's ring sequence only grows. Without a sequence, the order is open.
+ * Whether the first period may have ended before the second began, because nodes of both sides shared a ring in
+ * between. This compares ring sequence numbers, which only grow, rather than times, because the clock of a paused
+ * virtual machine stands still. If the sequence number is missing, the answer is true.
  */
 function mayPrecede({ nextRing }: PeriodApart, { members, ringSequence }: PeriodApart): boolean {
   if (ringSequence === undefined) return true;

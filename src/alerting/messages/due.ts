@@ -42,7 +42,10 @@ export interface DueMessage {
   readonly priority: MessagePriority;
   /** The earliest time for the message, on the monotonic clock. */
   readonly notBeforeMs: number;
-  /** When this changes, the message reports something new, and does not wait for the retry of a failed attempt. */
+  /**
+   * Identifies what the message reports. When it changes, the message is sent without waiting for the retry delay of a
+   * failed attempt.
+   */
   readonly version?: string;
   /** What to add to the log once the message is delivered. */
   readonly entries: readonly SentMessage[];
@@ -99,8 +102,9 @@ export function isMessageStillAccurate({ entries }: DueMessage, log: MessageLog)
 }
 
 /**
- * Whether the urgent message about a split brain is due, or has to remain the last word. The other side may still run when
- * its answers are lost, or while an exporter restarts.
+ * Whether a split brain is going on, or was announced and last seen only recently. In both cases no other message may
+ * follow the urgent one: the other side may still be running even if its answers are lost or its exporter is
+ * restarting.
  */
 function isSplitBrainReported({ log, nowMs }: MessageInput): boolean {
   return log.problems.some(
@@ -133,8 +137,8 @@ function outageMessage(input: MessageInput): DueMessage | undefined {
 }
 
 /**
- * The message that may be sent first. One that got no answer can wait for hours to be repeated, and must not hold up
- * another.
+ * Returns the message that may be sent first. A message whose attempt got no answer can wait hours for its repetition,
+ * and must not hold up the others.
  */
 function soonest(messages: readonly (DueMessage | undefined)[]): DueMessage | undefined {
   const due = messages.filter((message) => message !== undefined);
@@ -251,8 +255,8 @@ function unannouncedProblems(topic: MessageTopic, log: MessageLog): readonly Tra
 type ItemsWithSubject = readonly { readonly subject: string }[];
 
 /**
- * When the message may be sent after attempts that got no answer. It is not delayed if it reports anything that those
- * attempts did not.
+ * Returns the earliest time for a message whose earlier attempts got no answer. There is no delay if the message has a
+ * subject that those attempts did not have.
  */
 function earliestResendTimeMs(topic: MessageTopic, news: ItemsWithSubject, log: MessageLog): number {
   return Math.min(

@@ -34,7 +34,10 @@ export function updateMessageLog(
   return { ...log, problems: updateProblems(log.problems, view, onsets, nowMs) };
 }
 
-/** Adds the entries of a peer. Its problems stay its own, and only end the attempts that they have overtaken. */
+/**
+ * Merges the sent and unconfirmed entries of a peer's log into this one. The peer's problems are not copied. They are
+ * used only to drop the attempts at an all-clear whose subject has failed again since.
+ */
 export function mergeMessageLog(log: MessageLog, theirs: Partial<MessageLog>, nowMs: number): MessageLog {
   const sent = latestPerSubjectAndTopic([...log.sent, ...(theirs.sent ?? [])]);
   const unconfirmed = latestPerSubjectAndTopic([...log.unconfirmed, ...(theirs.unconfirmed ?? [])]).filter(
@@ -54,10 +57,10 @@ export function recordDelivered(log: MessageLog, entries: readonly SentMessage[]
 }
 
 /**
- * Records an attempt that got no answer, but may have arrived. All nodes share the count of attempts, so that the retries
- * do not multiply with the number of nodes.
- * @param ofPeers the attempts that the peers list. A message also covers problems that only they have, and this node's
- * log keeps the attempts at those for less time than lies between two repetitions.
+ * Records an attempt that got no answer, but may have arrived. All nodes share the count of attempts, so that the
+ * retries do not multiply with the number of nodes.
+ * @param ofPeers the attempts in the logs of the peers. A message can also cover problems that only a peer tracks. This
+ * node's own entries about those expire before the next repetition, so their count has to come from the peer.
  */
 export function recordUnconfirmed(
   log: MessageLog,
@@ -75,7 +78,7 @@ export function recordUnconfirmed(
   }, log);
 }
 
-/** The attempts to announce the problems that are firing on the node of this log. */
+/** Returns the unconfirmed attempts to announce those problems of the log that are still firing. */
 export function attemptsAtFiringProblems(log: MessageLog): MessageLog["unconfirmed"] {
   return log.unconfirmed.filter(({ subject, topic }) => isOutageOrFaultTopic(topic) && hasFiringProblem(subject, log));
 }
@@ -108,8 +111,8 @@ export function wasAllClearSent(problem: TrackedProblem, { sent }: MessageLog): 
 }
 
 /**
- * Leaves out the failures that an all-clear has told. A node learns of another's all-clear only when its own turn comes,
- * and the subject can fail again before that.
+ * Subtracts from a problem's count and duration the failures that an all-clear has already reported. A node learns of
+ * another node's all-clear only when it is about to send itself, and by then the subject can have failed again.
  */
 export function withoutClearedFailures(problem: TrackedProblem, { sent }: MessageLog): TrackedProblem {
   if (problem.earlier === undefined) return problem;
@@ -146,8 +149,8 @@ export function isAboutUnsafeQuorum({ kind }: TrackedProblem): boolean {
 }
 
 /**
- * Continues from what a previous process exported.
- * @param gapMs how long ago that was, by a clock that may have been set since
+ * Restores the log that a previous process has saved.
+ * @param gapMs how long ago it was saved, by the wall clock. It is negative if the clock has been set back.
  */
 export function resumeMessageLog(saved: ExportedMessageLog, gapMs: number, nowMs: number): MessageLog {
   const log = importMessageLog(saved, nowMs - Math.max(0, gapMs));
@@ -241,11 +244,15 @@ function isFollowedByAllClear({ subject, atMs }: LogEntry, { sent }: MessageLog)
   return (findLogEntry(sent, subject, "all-clear")?.atMs ?? -Infinity) > atMs;
 }
 
-/** Whether the message of an unconfirmed attempt has neither been delivered since, nor been overtaken by events. */
+/**
+ * Whether the message of an unconfirmed attempt is still needed. It is not if some node has delivered it since, or if
+ * it is an all-clear whose subject has failed again.
+ */
 function stillNeedsDelivery(entry: LogEntry, { sent, problems }: MessageLog): boolean {
   const { subject, topic, atMs } = entry;
   if (topic !== "all-clear") return findLogEntry(sent, subject, topic) === undefined;
-  // An all-clear also covers problems that only other nodes have. Those nodes need its attempts, or each makes its own.
+  // Keep the attempts at an all-clear even if this node does not track the problem. The nodes that do track it read the
+  // count here, and would otherwise each start again from the first attempt.
   return !sent.some((each) => each.subject === subject && each.atMs >= atMs) && !isOvertakenAllClear(entry, problems);
 }
 

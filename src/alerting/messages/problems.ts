@@ -23,8 +23,8 @@ export function updateProblems(
 }
 
 /**
- * Whoever reads that a node or the vote of the quorum device is still missing has to hear of its return. That may have
- * no problem yet, as after a clean stop, so it gets one that is not firing.
+ * Starts tracking the absences that an all-clear has named as still missing, so that another all-clear follows when
+ * they end. A node that was stopped cleanly has no problem yet, so it gets one that is not firing.
  */
 export function trackAbsences(
   problems: readonly TrackedProblem[],
@@ -37,7 +37,8 @@ export function trackAbsences(
     .map((absence): TrackedProblem => {
       const symptom: Symptom = { ...absence, firingSinceMs: nowMs };
       const problem = applySymptom(newProblem(symptom, nowMs), symptom, onsets, nowMs);
-      // The receiver can take so long to answer that the subject is back by now, and the start of its absence forgotten.
+      // If the receiver took long to answer, the subject may be back already. The start of its absence is then no
+      // longer known, and so neither is the duration.
       const lastedMs = onsets.get(absence.subject) === "none" ? null : problem.lastedMs;
       return { ...problem, phase: "unclear", wasAnnounced: true, lastedMs };
     });
@@ -75,7 +76,8 @@ function applySymptom(
 ): TrackedProblem {
   const isPast = firingSinceMs === undefined;
   const onset = onsets.get(subject);
-  // An alert that stays open through several failures can keep the start of the first, so later failures are dated now.
+  // `noticedMs` is used if the start of the failure was not observed. An alert that stays open through several failures
+  // can still have the start time of the first, so for a later failure use the present time.
   const noticedMs = known.count === 0 ? (firingSinceMs ?? nowMs) : nowMs;
   const beganMs = typeof onset === "number" ? onset : noticedMs;
   const kinds = [known.overallKind, known.kind, kind];

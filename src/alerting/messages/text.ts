@@ -156,8 +156,9 @@ export function allClearText(
 }
 
 /**
- * With two_node, each side of a cut reports that the other has vanished. If one of them went down before the end, as when
- * it was fenced, its report says nothing about the node that kept running.
+ * Leaves out absences that may not have happened. With two_node, each side of a cut records that the other has
+ * vanished. If one side then went down, for example by fencing, its record does not show that the surviving node was
+ * ever away.
  */
 function withoutDoubtfulAbsences(problems: readonly TrackedProblem[], view: ClusterView): readonly TrackedProblem[] {
   const certain = problems.filter(({ kind, lastedMs }) => kind !== "vanished" || lastedMs !== null);
@@ -185,7 +186,7 @@ function affectedNodesLine(problems: readonly TrackedProblem[], view: ClusterVie
   return isShortened ? [`Affected: ${listNames(problems)}.`] : [];
 }
 
-/** Which nodes were stopped while others had no quorum. */
+/** Returns a line that names the nodes that were stopped cleanly while others had no quorum, if there are any. */
 function cleanStopLine(problems: readonly TrackedProblem[], view: ClusterView): readonly string[] {
   const nodes = view.nodes.filter(({ subject }) => problems.some(({ stopped }) => stopped?.includes(subject)));
   if (nodes.length === 0) return [];
@@ -213,7 +214,7 @@ function quorumLossSentences(who: string, votes: string, view: ClusterView): rea
   ];
 }
 
-/** Tells the missing nodes that were seen to stop cleanly from the others, which may still run. */
+/** Divides the missing nodes into those that were seen to stop cleanly, and the others, which may still be running. */
 function missingNodes({ nodes, stopped }: ClusterView): Record<"stopped" | "silent", readonly NamedSubject[]> {
   const missing = nodes.filter(({ isMember }) => !isMember);
   return {
@@ -276,7 +277,7 @@ function problemDetailSentences(
   }
 }
 
-/** What a node on which corosync is down since a reset knows of the others. */
+/** Returns the sentence about the other nodes, for a node on which corosync has not been started since a reset. */
 function otherNodesSentence({ unanswered = [] }: ClusterView): string {
   return unanswered.length > 0
     ? `${listNames(unanswered)} could not be asked, and may be working.`

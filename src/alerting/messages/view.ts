@@ -49,8 +49,8 @@ export interface ClusterView {
   /** Whether the cluster works on this node. */
   readonly isWorking: boolean;
   /**
-   * Whether there is no sign of another failure, and no node has joined just now. A node that joins may be recovering
-   * from an outage of which this one knows nothing.
+   * Whether the cluster works here without a sign of another failure, and no node has joined within `FLAP_WINDOW_MS`. A
+   * node that has just joined may be recovering from an outage that this node does not know about.
    */
   readonly isSteady: boolean;
   /**
@@ -71,7 +71,7 @@ export interface ClusterView {
   readonly stopped: readonly string[];
   /** Whether corosync has had no quorum since it started, and none of the missing nodes has joined in that time. */
   readonly isWaitingSinceStart?: boolean;
-  /** Whether corosync has started so lately that it may just not have found the missing nodes yet. */
+  /** Whether corosync has started so recently that it may not have had time to find the missing nodes. */
   readonly isJoining?: boolean;
   /** The ring that corosync has announced last. */
   readonly ring?: Ring | undefined;
@@ -81,9 +81,9 @@ export interface ClusterView {
   readonly isClone?: boolean;
   /** Whether corosync has not been started since a reset of this host. */
   readonly isDownSinceReset?: boolean;
-  /** The nodes that this one has since tried in vain to ask whether they work. */
+  /** The nodes that did not answer when this node asked, after its reset, whether the cluster works there. */
   readonly unanswered?: readonly ClusterViewNode[];
-  /** How the votes are forced, in words. undefined unless this partition has quorum only because of that. */
+  /** A text that describes the forced votes. It is undefined unless this partition has quorum only because of them. */
   readonly forcedVotes?: string | undefined;
   /** The sides of a split brain that has lasted, such as "node1, node2 / node3". */
   readonly splitBrainSides?: string | undefined;
@@ -165,7 +165,10 @@ export function isHealthy(problem: TrackedProblem, view: ClusterView): boolean {
   return view.isWorking && !isAbsent(problem.subject, view) && !isInvolvedNodeAbsent(problem, view);
 }
 
-/** The other side of a split brain may still run when its exporters stop answering. */
+/**
+ * Whether a node from any side of a split brain is still not a member. Until all are, the split brain is not over: the
+ * other side may still be running even if its exporters have stopped answering.
+ */
 export function isInvolvedNodeAbsent({ involved = [] }: TrackedProblem, view: ClusterView): boolean {
   return involved.some((subject) => isAbsent(subject, view));
 }
@@ -221,13 +224,19 @@ function isJoining({ state, quorum }: ClusterViewSources): boolean {
   return observedMs < joinAfterStartMs(totemTimeoutsOrDefaults(state.config)) && haveMissingNodesNeverJoined(quorum);
 }
 
-/** corosync knows the votes of each node that has joined since its start. A node that was just added has not. */
+/**
+ * Whether no missing node has been a member since corosync started. That shows in their votes, which corosync learns
+ * only when a node joins. A node that was just added to the configuration has none either.
+ */
 function haveMissingNodesNeverJoined(quorum: CurrentQuorum | undefined): boolean {
   const missing = quorum?.nodes.filter(({ isMember }) => !isMember) ?? [];
   return missing.length > 0 && missing.every(({ votes }) => votes === undefined);
 }
 
-/** Forced votes that a majority does not need are left to the ticket, because the other nodes cannot have quorum too. */
+/**
+ * Whether this partition has quorum only because of forced votes. If it has a majority anyway, the other nodes cannot
+ * have quorum too, so no message is needed and Prometheus' ticket is enough.
+ */
 function isQuorumForced({ state, quorum }: ClusterViewSources): boolean {
   return quorum?.quorate === true && !quorum.isQuorumPending && currentForcedVotes(state)?.isMinority === true;
 }

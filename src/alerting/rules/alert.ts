@@ -54,14 +54,17 @@ export interface AlertSubject {
 }
 
 type AlertPhase =
-  /** The alert is not known to be open, although a previous process may have been killed before it could record it. */
+  /**
+   * The alert is not known to be open. A receiver may still have it, if a previous process sent it and was killed
+   * before it could save that.
+   */
   | { readonly kind: "idle" }
   /** The condition holds, but not yet for long enough. */
   | { readonly kind: "pending"; readonly since: Instant }
   | { readonly kind: "firing" }
   /**
-   * The condition is neither over nor known to continue, as after a restart of corosync or the exporter. The alert stays
-   * open for receivers that have it, but no other is told, because the node may work by now.
+   * It is not known whether the condition still holds, as after a restart of corosync or the exporter. The alert stays
+   * open for receivers that have it, but is not sent to others, because the node may have recovered.
    */
   | { readonly kind: "unconfirmed" }
   /** The condition is gone, but not yet for long enough. */
@@ -78,7 +81,10 @@ export interface Alert extends AlertSubject {
    * Labels and annotations, or undefined while there is nothing to send, or the names of cluster and node are unknown.
    */
   readonly text?: Pick<Notification, "labels" | "annotations"> | undefined;
-  /** When the condition first began in this incident. An idle alert resolves with this time as its end. */
+  /**
+   * When the condition first began in this incident, on the wall clock. If an idle alert is resolved, this time is also
+   * used as its end.
+   */
   readonly openedAtMs: number;
   /** When the condition last began. Alertmanager gets this time, because it skips `group_wait` for an older alert. */
   readonly beganAt: Instant;

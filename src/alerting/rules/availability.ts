@@ -32,13 +32,14 @@ export interface ClusterAvailability {
   /** Whether the outage has lasted longer than a normal cluster start, or corosync keeps crashing or hanging. */
   readonly isLasting: boolean;
   /**
-   * Whether corosync has declared in this outage that the node has no quorum. A page that has failed before, as during a
-   * stuck sync, is then tried at once. It stays true, so that further syncs do not repeat a refused login.
+   * Whether corosync has declared during this outage that the node has no quorum. When this becomes true, a page that
+   * could not be delivered earlier, as during a stuck sync, is retried at once. It then stays true, so that each
+   * further sync does not cause another retry, which with a wrong login could get the node banned.
    */
   readonly isLossDeclared: boolean;
   /**
-   * Replaces the condition of any alert whose own cause is gone, so that alerts resolve only while the cluster works and
-   * shows no sign of another failure.
+   * The condition that an alert gets when its own cause is gone. It is `gone` only while the cluster works and shows no
+   * sign of another failure, so that no alert resolves before then.
    */
   readonly condition: Exclude<AlertCondition, "present">;
   readonly failures: CorosyncFailures;
@@ -73,7 +74,7 @@ export function updateAvailability(
 ): ClusterAvailability {
   const failures = updateCorosyncFailures(before.failures, state, now);
   const isLeftDown = isDownSinceReset(state);
-  // The nodes that work report this one as missing, which need not wake anybody.
+  // If the cluster works on other nodes, they report this one as missing, and no page is needed.
   if (isLeftDown && hasWorkingPeer) return { ...unknownAvailability, condition: "unclear", failures };
   if (quorum ? !isWorking(conditionOf(quorum)) : hasCorosyncFailed(state) || isLeftDown) {
     const { downSince = now } = before;
@@ -91,7 +92,10 @@ export function updateAvailability(
     : { ...before, isWorking: false, condition: "unknown", failures };
 }
 
-/** A token that was lost before the exporter connected shows only when it has been watched for its timeout. */
+/**
+ * Whether the exporter has been connected for less than a token timeout. The token may have been lost before it
+ * connected, and it takes that long to notice.
+ */
 function hasJustConnected({ observedSeconds }: CurrentQuorum, { config }: State): boolean {
   return observedSeconds < totemTimeoutsOrDefaults(config).tokenMs / 1e3;
 }

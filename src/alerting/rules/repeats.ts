@@ -6,7 +6,10 @@ const RESEND_DELAYS_MS = [1_000, 30_000, 120_000, 900_000, 7_200_000];
 /** Together with the default request timeout of 9 s, this delay starts an attempt every 10 minutes. */
 const LONGEST_URGENT_DELAY_MS = 591_000;
 
-/** An urgent message is resent any number of times. That is safe, because it is dropped once its problem is over. */
+/**
+ * Only an urgent message is resent without limit. That cannot go on for ever, because the message is dropped once its
+ * problem is over.
+ */
 export interface MessageUrgency {
   readonly isUrgent: boolean;
 }

@@ -12,8 +12,8 @@ export interface AlertRoute {
   /** Whether this node is one of those that report the incident to webhooks. */
   readonly toWebhooks: boolean;
   /**
-   * Set if CorosyncNodeReset or the other nodes report this incident too. If the alert resolves before it could be sent,
-   * no late message about it is then needed.
+   * Set if webhooks also learn of this incident from CorosyncNodeReset or from other nodes. If the alert then resolves
+   * before it could be sent, this node sends no belated "resolved" for it.
    */
   readonly coveredBy?: "reset" | "peers" | undefined;
 }
@@ -93,8 +93,8 @@ function reportsToWebhooks({ name, phase }: Alert, hasBegun: boolean, { state }:
 function alsoReportedBy({ name }: Alert, { changes, state, quorum, vanished }: RuleInput): AlertRoute["coveredBy"] {
   if (name !== "CorosyncQuorumLost") return undefined;
   if (changes.some(isHostReset)) return "reset";
-  // If both nodes that report to webhooks are on the other side of the split, leave this loss to them. Otherwise every
-  // node would report a dead switch afterwards.
+  // If both previous reporters are on the other side of the split, they report the incident to webhooks. Without this
+  // exception, every node would send its own belated message after a dead switch.
   const isCutOff = quorum?.quorate === false && haveReportersVanished(state, vanished);
   return isCutOff ? "peers" : undefined;
 }

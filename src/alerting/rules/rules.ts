@@ -56,7 +56,10 @@ export interface RuleObservation extends AlertSubject {
   readonly beganAt: Instant | undefined;
   /** How long the condition must hold before the alert fires. */
   readonly forMs?: number;
-  /** Whether each new occurrence of the condition starts a new incident, even while the alert is open. */
+  /**
+   * Whether each new occurrence of the condition starts a new incident even while the alert is open, as a second reset
+   * does.
+   */
   readonly isEvent?: boolean;
   readonly details?: string | undefined;
   readonly returnedIds?: Alert["returnedIds"];
@@ -216,7 +219,7 @@ function observeReturnedPeers(
   return { condition, returnedIds: [...(alert.returnedIds ?? []), ...back] };
 }
 
-/** Observes the nodes that stay away, except those that have been reported as vanished. */
+/** Observes the nodes that are not members, except those that an open CorosyncPeerVanished already reports. */
 function observeNodeLost(input: RuleInput): readonly RuleObservation[] {
   const { quorum, alerts } = input;
   const name = "CorosyncNodeLost";

@@ -97,7 +97,10 @@ function alertEndTimeMs({ phase, openedAtMs }: Alert): number | undefined {
   return phase.kind === "idle" ? openedAtMs : undefined;
 }
 
-/** Continues from whatever a previous process saved. No alert fires before its rule has confirmed it. */
+/**
+ * Restores the alerts that a previous process has saved. None of them fires until its rule has seen the condition
+ * again.
+ */
 export function restoreEvaluation(input: unknown, now: Instant): AlertEvaluation {
   const { alerts, loss, missed } = v.parse(savedEvaluationSchema, input);
   const entries = Object.entries({ CorosyncQuorumLost: loss, ...alerts });
@@ -142,9 +145,9 @@ function restoreAlert(subject: AlertSubject, saved: SavedAlert, now: Instant): A
   const { startsAtMs, endsAtMs, acceptedLabels, life, details } = saved;
   const idle = idleAlert(subject, now);
   const accepted = { ...idle, acceptedLabels };
-  // Restore a resolved alert as idle, so that it is resolved once more. The previous process may have fired it again, and
-  // been killed before it could save that. It keeps its end, because a clock that is ahead after a boot would give it one
-  // in Alertmanager's future, and so make it fire.
+  // Restore a resolved alert as idle, so that "resolved" is sent once more. The previous process may have fired the
+  // alert again, and been killed before it could save that. The saved end time is reused: if the clock is ahead after a
+  // boot, a new one would lie in Alertmanager's future, and the alert would fire until then.
   if (endsAtMs !== undefined) {
     return now.realtimeMs - endsAtMs < KEEP_RESOLVED_MS ? { ...accepted, openedAtMs: endsAtMs } : idle;
   }
