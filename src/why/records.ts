@@ -32,7 +32,10 @@ export interface NodeRecord {
   readonly clockOffsetMs: number;
   /** When its CLOCK_MONOTONIC was 0, by its own clock as it is set now. */
   readonly monotonicZeroMs?: number;
-  /** Whether corosync has not been started since the boot. In a journal, that looks like a lack of access. */
+  /**
+   * Whether corosync has not been started since the boot. This comes from the node's status, because its journal shows
+   * only that the exporter cannot connect, which can also mean that it lacks access.
+   */
   readonly isNotStarted?: boolean;
   readonly view: CurrentNodeView | undefined;
 }

@@ -5,7 +5,10 @@ import { SAVE_INTERVAL_MS } from "../state/quorum/state.ts";
 /** Exporters poll, and hosts can be busy, so the records of one change are up to this far apart. */
 export const RECORDING_LAG_MS = 3_000;
 
-/** The allowance for past clock differences. Without a shared ring, two clocks can only be compared as they are today. */
+/**
+ * The clocks of two nodes may have differed by this much in the past without `why` knowing. Unless the nodes shared a
+ * ring at the time, only the present difference of their clocks can be measured.
+ */
 const PAST_CLOCK_ERROR_MS = 5_000;
 
 /** Times from the journals of different nodes that are closer than this can be the same moment. */

@@ -22,8 +22,8 @@ export function leaveMessageIfDropped({ startMs: exitMs }: Downtime, departure: 
   const wereLinksUp = drops.every(({ links }) => links.kind === "up" || links.kind === "down-later");
   const wereLinksDownBefore = (atMs: number) => drops.some(({ links }) => links.kind === "down" && links.downMs < atMs);
 
-  // A drop right at the exit suggests a clean stop, unless the links had failed earlier: then the timeouts of that
-  // failure may just have run out.
+  // If the others dropped the node just as corosync exited, that suggests a clean stop. It does not if the links had
+  // failed earlier, because the timeouts of that failure may have run out at the same moment by chance.
   const wasDroppedForIt = delay === "none" && (token === "kept" || !wereLinksDownBefore(exitMs));
   if (token !== "lost" && (wereLinksUp || wasDroppedForIt)) return "received";
 
@@ -37,8 +37,8 @@ export function leaveMessageIfDropped({ startMs: exitMs }: Downtime, departure: 
 }
 
 /**
- * Judges an exit for which no node dropped this one. corosync's leave message counts as missing if the ring worked and
- * another member was running that would have received it.
+ * Decides whether corosync's leave message was missing, for an exit after which nobody dropped the node. It was missing
+ * if the ring worked, and another member was running that would have received it.
  */
 export function leaveMessageIfNotDropped(exit: Downtime, timeline: Timeline): LeaveMessageStatus {
   const { startMs } = exit;

@@ -1,4 +1,5 @@
-// Classifies each membership change: which dropped nodes may have been down, and which were running but lost contact.
+// Groups separations into breakups, one for each membership change. For each breakup, it finds which dropped nodes may
+// have been down, and which were running but lost contact.
 import { groupByTime, periodLengthMs, nodesOf } from "../periods.ts";
 import type { NodePairSeparation, Timeline } from "../timeline/timeline.ts";
 import { CROSS_NODE_SKEW_MS } from "../tolerances.ts";

@@ -1,4 +1,5 @@
-// Edits of corosync.conf. They come before the leftovers, because they explain changes of votes and links.
+// Turns edits of corosync.conf into faults. This runs before leftovers.ts, so that the changes of votes and links that
+// an edit causes are not reported as faults of their own.
 import { groupBy } from "../../groups.ts";
 import { configEditText } from "../../state/cmap/config-edits.ts";
 import { nodesOf, type Period, periodLengthMs } from "../periods.ts";
@@ -13,11 +14,13 @@ import { groupSimultaneous } from "./repeats.ts";
 
 export function configChangeFaults({ faults, timeline }: KnownFaults): readonly Fault[] {
   const told = new Set(faults.all.flatMap(({ configChanges }) => configChanges));
-  // A change that is read after a long hang has no usable time.
+  // A change is only known to lie between two reads of the configuration. Skip it if those are far apart, as after a
+  // long hang.
   const changes = timeline.configChanges.all.filter(
     (change) => !told.has(change) && periodLengthMs(change) < ADMIN_STEP_GAP_MS,
   );
-  // First join the nodes that took over the same edit, then the edits of the same reload.
+  // First group the records that different nodes made of the same edit, and then group the edits that came with the
+  // same reload.
   const edits = groupSimultaneous(
     changes,
     ({ edit }) => configEditText(edit),

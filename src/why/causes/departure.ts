@@ -1,4 +1,5 @@
-// Finds departures: the other nodes dropped a node from the membership, but it did not record dropping them.
+// Finds departures. A node has departed if the other nodes dropped it from their membership, but it did not record
+// dropping them.
 import type { Group } from "../../groups.ts";
 import type { TotemTimers } from "../clocks/timers.ts";
 import { involvesNode } from "../periods.ts";

@@ -21,9 +21,12 @@ export interface MembershipDrop {
   /** When the node was first dropped. */
   readonly droppedMs: number;
   readonly timers: TotemTimers;
-  /** The losses of contact with this node that only its peers recorded. */
+  /** The separations from this node that its peers recorded, and the node itself did not. */
   readonly drops: Group<NodePairSeparation>;
-  /** Whether nobody else was separated at that time. */
+  /**
+   * Whether these are all the separations of the breakup, so that no other nodes lost contact with each other at that
+   * time.
+   */
   readonly isOnlyOne: boolean;
   readonly token: TokenStateBeforeDrop;
 }
@@ -64,12 +67,15 @@ const downtimeExclusionRules: readonly DowntimeExclusionRule[] = [
   { name: "pause-too-late", holds: isPauseTooLate },
 ];
 
-/** Finds why a node was dropped: the first of its downtimes around that time that none of `objections` rules out. */
+/**
+ * Finds why a node was dropped: the first of its downtimes around that time to which none of `downtimeExclusionRules`
+ * applies.
+ */
 export function findDowntimeBehindDrop(drop: MembershipDrop, timeline: Timeline): DowntimeMatch {
   const { node, drops, droppedMs, timers, token } = drop;
   const lastTokenMs = token === "kept" ? droppedMs : lastTokenTimeMs(drops, timeline);
-  // If the timeouts are unknown, they may be longer than assumed. Links fail before any timeout, so look back to their
-  // failure.
+  // If the timeouts are unknown, the node may have failed earlier than the default timeouts suggest. Its links went
+  // down before any timeout ran out, so search back to their failure.
   const [{ links }] = drops;
   const linksDownMs = links.kind === "down" && !timers.areKnown ? links.downMs : Infinity;
   const firstSignMs = Math.min(droppedMs, linksDownMs, lastTokenMs ?? Infinity);
@@ -110,8 +116,9 @@ export function isPartOfShutdown(downtime: Downtime, timeline: Timeline): boolea
 }
 
 /**
- * Rules out a downtime that ended before the token last circulated, because it cannot have caused the drop. A restart
- * must have ended `CROSS_NODE_SKEW_MS` earlier than a hang or pause, because corosync has to rejoin after it.
+ * Rules out a downtime that ended before the token last circulated, because the node was taking part in the ring again
+ * by then. After an exit or a boot, corosync first has to rejoin, so such a downtime must have ended
+ * `CROSS_NODE_SKEW_MS` earlier to be ruled out.
  */
 function wasOverBeforeLastToken(downtime: Downtime, { lastTokenMs = 0 }: DropContext): boolean {
   return downtime.endMs <= lastTokenMs - (isHangOrPause(downtime) ? 0 : CROSS_NODE_SKEW_MS);
@@ -161,8 +168,8 @@ function isFreezeTooShort(downtime: Downtime, { droppedMs, timers }: DropContext
 }
 
 /**
- * A short pause that begins just before the node is dropped cannot be the cause. A long one can, because the node's clock
- * may be off.
+ * Rules out a short pause that began less than half a token timeout before the drop, because the timeouts cannot have
+ * run out by then. A long pause is not ruled out, because the node's clock may be wrong.
  */
 function isPauseTooLate(downtime: Downtime, { droppedMs, timers }: DropContext): boolean {
   return (

@@ -60,7 +60,8 @@ const downtimeRules: RuleTable<DowntimeEvidence> = {
     { name: "unseen-reboot", when: ({ record }) => record === "rebooted", cause: "shut-down" },
     { name: "corosync-hung", when: ({ record }) => record === "hung", cause: "hung" },
     { name: "corosync-paused", when: ({ record }) => record === "paused", cause: "paused" },
-    // The remaining rules are about exits. The node's own PID file counts for more than what the others saw.
+    // The remaining rules are about exits of corosync. They go by the node's PID file if its state is known, and
+    // otherwise by whether the other nodes received a leave message.
     { name: "crash", when: isCrash, cause: "crashed" },
     { name: "stop-before-shutdown", when: isStartOfShutdown, cause: "shut-down" },
     { name: "clean-stop", when: isCleanStop, cause: "stopped" },
@@ -149,7 +150,7 @@ function exitEvidence(exit: Downtime, announcement: LeaveMessageStatus, timeline
   };
 }
 
-/** The first stall of another node that began with the downtime. */
+/** Returns the first stall that another node recorded during the downtime, unless it had begun well before it. */
 function firstStallOnOtherNode(
   { node, startMs, endMs }: Downtime,
   { stalls, timersAt }: Timeline,

@@ -77,7 +77,10 @@ function downtimesOfDroppedNodes(
   );
 }
 
-/** Exits of corosync are matched before boots, because an exit and the shutdown that follows it are one fault. */
+/**
+ * Collects the evidence for the downtimes that explain no drop. Exits of corosync are handled before boots, because an
+ * exit takes the shutdown that follows it into the same fault.
+ */
 function downtimesOfUndroppedNodes(
   dropped: readonly FaultExtent[],
   timeline: Timeline,
@@ -104,8 +107,9 @@ function isShortPauseWhileAbsent(
 }
 
 /**
- * Finds the fault to which a boot belongs, as with fencing: the one for which the node was dropped, if it had not
- * rejoined yet. The text will say "Then node3 was reset", so no other fault of the node may lie in between.
+ * Finds the earlier fault that a boot follows from, as when a node is cut off and then fenced. That is the fault for
+ * which the node was dropped, provided that it had not rejoined since. The text will say "Then node3 was reset", so no
+ * other fault of the node may lie in between.
  */
 function faultBeforeBoot(later: DowntimeWithEvidence, faults: PeriodIndex<FaultExtent>): FaultExtent | undefined {
   const boot = findBootDowntime(later);
@@ -119,7 +123,10 @@ function faultBeforeBoot(later: DowntimeWithEvidence, faults: PeriodIndex<FaultE
   return wasStillOut && isLatestFault ? fault : undefined;
 }
 
-/** Only a node's first boot belongs to the fault before it, so that each round of a fence loop gets its own time. */
+/**
+ * Returns the first boot of each node. Only that one is attached to the fault before it, so that a node that is fenced
+ * again and again gets a separate fault, with its own time, for each further reset.
+ */
 function firstBootOfEachNode(boots: readonly DowntimeWithEvidence[]): readonly DowntimeWithEvidence[] {
   const byNode = groupBy(sortByStart(boots), ({ downtimes }) => downtimes[0].node);
   return [...byNode.values()].map(([first]) => first);

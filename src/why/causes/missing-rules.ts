@@ -1,4 +1,4 @@
-// Nodes that are missing now, although nobody saw them leave and their own journals cannot be read.
+// Creates faults for nodes that are missing now, if nobody saw them leave and their own journals cannot be read.
 import { nodesOf } from "../periods.ts";
 import type { NodeId } from "../records.ts";
 import { runStateOf } from "../timeline/lookups.ts";

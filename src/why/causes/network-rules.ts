@@ -23,7 +23,7 @@ interface NetworkEvidence {
   /** The kind of partition to blame, or undefined if the nodes did not split into clear partitions. */
   readonly suspect: SuspectPartition["kind"] | undefined;
   readonly seemsRemoved: boolean;
-  /** The source from which the sides were derived, for `--debug`. */
+  /** The evidence from which the partitions were derived. It is kept only for `--debug`. */
   readonly sidesFrom?: "links" | "quorum-device" | "memberships";
   readonly signsOfLife: readonly string[];
 }
@@ -73,7 +73,8 @@ export function networkFaults(
   const linksUp = summarizeLinkStates(separations);
   const sides = linksUp === "all" ? undefined : findSuspectPartitions(separations, timeline);
   if (sides === undefined) {
-    // If only some pairs lost their links, the other separations merely follow from that.
+    // If only some pairs of nodes lost their links, blame those pairs. The other separations are a side effect of the
+    // new membership.
     const broken = linksUp === "all" ? separations : separations.filter((each) => !hadLinkUp(each));
     const evidence = { linksUp, suspect: undefined, seemsRemoved: false, signsOfLife };
     return [createFaultByRules(networkRules, evidence, { ...extentOfDropByTimeout(broken, timeline), separations })];

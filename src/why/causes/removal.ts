@@ -6,14 +6,17 @@ import type { ConfigChange, Timeline } from "../timeline/timeline.ts";
 import { ADMIN_STEP_GAP_MS, QUORUM_LAG_MS, RECORDING_LAG_MS } from "../tolerances.ts";
 import type { FaultExtent } from "./extent.ts";
 
-/** Whether the nodes left because they were removed, by a record of that or by what the votes did. */
+/**
+ * Whether the nodes seem to have left because they were removed: either a journal records their removal, or expected
+ * votes fell as they left.
+ */
 export function seemRemoved(extent: FaultExtent, timeline: Timeline): boolean {
   return recordedRemovals(extent, timeline).length > 0 || haveExpectedVotesFallen(extent, timeline);
 }
 
 /**
- * The records that all these nodes were removed as they left. Empty for a node that failed, and was removed
- * later.
+ * Returns the recorded edits that removed the nodes of the fault at the time at which they left. The result is empty
+ * unless every node has one, and so also for a node that failed first and was removed later.
  */
 export function recordedRemovals(extent: FaultExtent, { configChanges }: Timeline): readonly ConfigChange[] {
   const { startMs, noticedMs, separations } = extent;

@@ -1,4 +1,5 @@
-// Why several hosts went down together without a shutdown.
+// Decides the cause of resets. If several hosts went down together without a shutdown, that was a power failure, or the
+// work of their watchdogs.
 import type { Group } from "../../groups.ts";
 import { SAVE_INTERVAL_MS } from "../../state/quorum/state.ts";
 import { earliestStartMs, maxOf } from "../periods.ts";
@@ -11,7 +12,7 @@ import type { Fault } from "./fault.ts";
 import { groupSimultaneous } from "./repeats.ts";
 
 interface ResetEvidence {
-  /** Whether each of the hosts had lost the token by its last sign of life. */
+  /** Whether each of the hosts had lost the token when it last wrote its journal. */
   readonly wereAllBlocked: boolean;
 }
 

@@ -1,4 +1,4 @@
-// When the nodes of a fault are back: members again, and with quorum.
+// Finds when a fault ended, which is when its nodes are members again and have quorum.
 import { involvesNode, latestEndMs, maxOf, minOf, nodesOf } from "../periods.ts";
 import type { NodeId } from "../records.ts";
 import { contactLossesOf, nextQuorateTimeMs } from "../timeline/lookups.ts";
@@ -25,7 +25,7 @@ function nodeRecoveryTimeMs(node: NodeId, fault: Fault, timeline: Timeline): num
     maxOf(downtimes, ({ startMs }) => startMs),
   );
   const resumedMs = latestEndMs(downtimes);
-  // A node that nobody has dropped has nobody to rejoin. It is back as soon as it runs with quorum.
+  // If nobody dropped the node, no journal records it rejoining. It then counts as back as soon as it runs with quorum.
   const hasToRejoin =
     downtimes.length === 0 ||
     droppedMs >= fromMs - CROSS_NODE_SKEW_MS ||

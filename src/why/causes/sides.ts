@@ -23,7 +23,10 @@ export function partitionsToBlame(sides: NodePartitions): readonly SuspectPartit
   return smaller.map((nodes) => ({ kind: nodes.length > 1 ? "group" : "one-node", nodes }));
 }
 
-/** Groups the nodes that lost contact with the same nodes, because they still reached each other. */
+/**
+ * Derives the partitions from the losses of contact. Nodes that lost the same set of other nodes are assumed to have
+ * stayed together.
+ */
 export function partitionsFromMemberships(pairs: readonly Period[]): NodePartitions {
   const lostBy = (node: NodeId) =>
     nodesOf(pairs.filter(involvesNode(node)))

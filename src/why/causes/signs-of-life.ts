@@ -20,7 +20,9 @@ const signOfLifeChecks: readonly SignOfLifeCheck[] = [
   { name: "stayed-with-witness", holds: wasKeptByRunningPeer },
 ];
 
-/** The name of the first sign that shows that the node was running. */
+/**
+ * Returns the name of the first check that shows that the departed node was still running, or undefined if none does.
+ */
 export function findSignOfLife(departure: NodeDeparture, timeline: Timeline): string | undefined {
   const { isInUndatedPause, downtime, token } = departure;
   // If the node went down without a token loss, its leave message reached the others, so the network had not failed.
@@ -38,7 +40,8 @@ function sawLinksFail(departure: NodeDeparture, timeline: Timeline): boolean {
     const { reports, startMs, endMs } = links.lastFailure;
     const hasSeenIt = reports.some(({ by, atMs }) => by === node && atMs <= untilMs);
     const hadHealed = downtime !== undefined && endMs <= downtime.startMs;
-    // The link failure is no evidence against the network if one of its two nodes had another downtime at that time.
+    // If either end of the link had another downtime at that time, that can explain the link failure, which then does
+    // not show that the network failed.
     const hadEndFailed = otherDowntimes(departure, startMs, timeline).some((other) =>
       other.nodes.some((each) => nodes.includes(each)),
     );
@@ -98,7 +101,10 @@ function lastRecordBeforeFailureMs({ downtime, droppedMs, timers }: NodeDepartur
   return downtime.startMs + (downtime.kind === "paused" ? pauseOverestimateMs(timers) : 0);
 }
 
-/** The downtimes of all nodes from a given time until this node failed. */
+/**
+ * Returns the downtimes and undated pauses of all nodes between `fromMs` and the failure of this node, except the
+ * downtime that explains this departure.
+ */
 function otherDowntimes(
   departure: NodeDeparture,
   fromMs: number,

@@ -35,7 +35,8 @@ const unexplainedDropRules: RuleTable<UnexplainedDropEvidence> = {
       uncertainty: "stood-still",
     },
     {
-      // That the node recorded nothing does not prove that it ran: its clock may have stopped with it.
+      // The node's journal shows no trouble, but that does not prove that it was running. If it was paused together
+      // with its clock, it recorded nothing either.
       name: "dropped-without-noticing",
       when: ({ ownJournal }) => ownJournal === "claims-all-was-well",
       cause: "vanished",
@@ -127,7 +128,7 @@ function classifyOwnJournal(
   timeline: Timeline,
 ): OwnJournalEvidence {
   if (isInUndatedPause) return "undated-pause";
-  // Unknown timeouts may be longer than assumed, and the failure that much earlier.
+  // If the timeouts are unknown, they may be longer than the defaults, so the node may have failed that much earlier.
   const fromMs = timers.areKnown ? earliestFailureTimeMs(droppedMs, timers) : droppedMs - MAX_FAILURE_DETECTION_MS;
   const wasWell =
     wasRunningAndRecording(timeline, node, fromMs, droppedMs + OWN_FAILURE_RECORD_LAG_MS) &&
@@ -137,15 +138,16 @@ function classifyOwnJournal(
 
 function classifyAsSeenByPeers(departure: NodeDeparture, timeline: Timeline): DepartureSeenByPeers {
   const states = departure.drops.map(({ links }) => links.kind);
-  // Leaving without a token loss is a clean stop only if the links did not stay up, because a corosync that fails to
-  // receive messages also leaves that way. Ignore the links of a removed node: a reload can delete them before they are
-  // read as down.
+  // A node that leaves without a token loss has usually been stopped cleanly. But a corosync that fails to receive
+  // messages leaves in the same way, and its links stay up, so require that they went down. That does not apply to a
+  // removed node, because a reload can delete its links before they are read as down.
   const haveLinksStayedUp = states.includes("up") && timeline.nodeIds.includes(departure.node);
   if (departure.token === "kept" && !haveLinksStayedUp) return "clean-stop";
   // If the token was not recorded, a clean stop is recognized by the order: the node is dropped before its links go down.
   if (departure.token === "unknown" && states.every((state) => state === "down-later")) return "clean-stop";
   const stayedUp = states.every((state) => state === "up") && !hasLinkFailedInStall(departure, timeline);
-  // The links cannot be read for as long as corosync waits for the quorum device.
+  // The exporter cannot read the links while corosync waits for the quorum device. Shortly after a drop, "up" may
+  // therefore be an old reading.
   const mayBeUnread =
     timeline.syncTimeoutMs !== undefined && timeline.nowMs < departure.droppedMs + timeline.qdeviceWaitMs;
   return stayedUp && !mayBeUnread ? "links-up" : "unreachable";

@@ -63,7 +63,9 @@ function backdateToLinkFailure(loss: LossPeriod, { linksOf, timersAt }: Timeline
   return failure ? { ...loss, startMs: Math.min(startMs, failure.likelyMs) } : loss;
 }
 
-/** The first part of a loss of contact in which both nodes ran, and should have found each other. */
+/**
+ * Returns the first part of a loss of contact in which both nodes were running, and had enough time to find each other.
+ */
 function firstUnexplainedPart(loss: LossPeriod, known: KnownFaults): Period | undefined {
   const { timeline } = known;
   const timers = timeline.timersAt(loss.startMs);
@@ -112,15 +114,16 @@ function periodsPossiblyDown(period: Period, timeline: Timeline): readonly Perio
 }
 
 /**
- * Whether a node that was paused has still not rejoined. Its exporter answers, so the pause is over and cannot be why.
+ * Whether a node that was paused has still not rejoined. Its exporter answers, so the pause is over, and something else
+ * must be keeping the node out.
  */
 function isStillAbsentAfterPause({ uncertainty, endMs }: Fault): boolean {
   return uncertainty === "stood-still" && endMs === Infinity;
 }
 
 /**
- * Whether a fault explains why two nodes have no contact. Any network fault does, except that one between nodes A and B
- * does not explain why node C reaches neither of them.
+ * Whether a fault explains why two nodes have no contact. Any network fault does, with one exception: if A and B cannot
+ * reach each other, that does not explain why a third node C reaches neither of them.
  */
 function explainsContactLoss(fault: Fault, loss: LossPeriod, timeline: Timeline): boolean {
   if (fault.cause !== "apart") return canBeNetworkFailure[fault.cause];

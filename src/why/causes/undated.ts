@@ -11,7 +11,10 @@ import { downtimesWithoutFault, withLaterDowntimes } from "./history.ts";
 import { extendUntilNodesReturn } from "./returns.ts";
 
 interface UndatedDowntime extends Downtime {
-  /** What the node's own record says. Missing for a reboot that the exporter did not see. */
+  /**
+   * The cause according to the node's own journal. It is undefined for a reboot whose shutdown the exporter did not
+   * see.
+   */
   readonly cause: Cause | undefined;
 }
 
@@ -69,7 +72,10 @@ function pausesDuringOtherFaults(faults: PeriodIndex<Fault>, { undatedPauses }: 
     });
 }
 
-/** The latest fault of the node at the assumed beginning of the downtime, or else the first one during it. */
+/**
+ * Returns the node's latest fault that was going on when the downtime is assumed to have begun. If there is none, it
+ * returns the first fault during the downtime.
+ */
 function faultOverlappingDowntime({ node, startMs, endMs }: Downtime, faults: PeriodIndex<Fault>): Fault | undefined {
   return (
     faults.of(node, startMs, Math.min(startMs + RECORDING_LAG_MS, endMs)).at(-1) ?? faults.of(node, startMs, endMs)[0]

@@ -47,7 +47,7 @@ export function isStartWithoutSavedState({ event }: EntryWithEvent): boolean {
   return event.kind === "exporter-started" && event.since === undefined;
 }
 
-/** For a boot event, CLOCK_MONOTONIC of the previous boot at its last sign of life. */
+/** For a boot event, returns the uptime that the previous boot had reached at its last journal write. */
 export function previousUptimeSeconds({ event }: EntryWithEvent): number | undefined {
   return event.kind === "host-booted" ? event.sinceMonotonicSeconds : undefined;
 }

@@ -33,9 +33,10 @@ export function dateBootsWithoutSharedRing(
 }
 
 /**
- * Guesses the clock error in each of a node's earlier boots, and shifts the events accordingly. The clock may have been
- * as wrong as in the next boot, right at the end, or right at the beginning. The best guess makes this node's failures
- * coincide with those that other nodes recorded.
+ * Guesses the clock error in each of a node's earlier boots, and shifts the events accordingly. There are three
+ * candidates: the clock had the same error as in the next boot, it was correct at the end of this boot, or it was
+ * correct at its beginning. The one is chosen with which this node's failures best coincide with those that other nodes
+ * recorded.
  */
 export function guessEarlierClockOffsets(segments: readonly JournalSegment[], all: readonly JournalSegment[]): void {
   let others: readonly FailureMoment[] | undefined;
@@ -95,8 +96,8 @@ function keepBeforeLaterBoots(segments: readonly JournalSegment[], nowMs: number
   let next: JournalSegment | undefined;
   for (const segment of [...segments].reverse()) {
     const { first, isPlaced, endMs } = segment;
-    // If the next segment is not a new boot, the clock was set back there. It was ahead before, so this one
-    // must end first.
+    // If the next segment belongs to the same boot, it begins where the clock was set back. The clock was therefore
+    // ahead during this segment, which has to end before the next one begins.
     if (next && isBootEntry(first) && !isBootEntry(next.first)) limitMs = Math.min(limitMs, next.first.atMs);
     if (next && !isPlaced && endMs >= limitMs) {
       shiftSegmentTimes(segment, limitMs - endMs - 1);
@@ -109,7 +110,8 @@ function keepBeforeLaterBoots(segments: readonly JournalSegment[], nowMs: number
 }
 
 /**
- * Moves a boot that would begin before the previous one ended to when other nodes saw this node join, if it fits there.
+ * Corrects boots that would begin before the previous boot had ended. Each is moved to the time at which other nodes
+ * saw this node join, unless it would then overlap the next boot.
  */
 function keepAfterEarlierBoots(
   segments: readonly JournalSegment[],
@@ -175,8 +177,9 @@ function isBootTimeAmbiguous(
 }
 
 /**
- * How far a boot has to be moved forward, so that its first record of other members coincides with their next record of
- * its join. Both describe the same membership change. Returns Infinity if either record is missing.
+ * Returns how far a boot has to be moved forward, so that the node's first record of other members coincides with the
+ * next time that another node recorded it joining. Both records describe the same membership change. Returns Infinity
+ * if either is missing.
  */
 function delayUntilSeenJoiningMs({ by, entries }: JournalSegment, all: readonly JournalSegment[]): number {
   const own = entries.find(showsOtherMembers);

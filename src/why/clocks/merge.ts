@@ -1,5 +1,5 @@
-// Puts the events of all nodes on one clock. A node's own order comes from its journal and its monotonic clock; what its
-// wall clock showed counts only where nothing better is known.
+// Puts the events of all nodes on one clock. The order and spacing of one node's events come from its journal and its
+// monotonic clock. Its wall clock may have been wrong, and is used only where nothing better is known.
 import type { ClusterRecords } from "../records.ts";
 import { guessEarlierClockOffsets, dateBootsWithoutSharedRing } from "./lone-boots.ts";
 import { hasMonotonicTime } from "./clues.ts";

@@ -1,17 +1,20 @@
-// How far the clocks of the nodes are apart now.
+// Computes how far the clocks of the nodes are apart at the time of the call.
 
-/** A node's clock minus the caller's. */
+/** How far a node's clock is ahead of the clock of the host that runs `why`. */
 interface MeasuredClock {
   readonly offsetMs: number;
   readonly uncertaintyMs: number;
 }
 
-/** Smaller offsets are left alone, so that synchronized clocks give the same times in every call. */
+/**
+ * Smaller offsets are not corrected, so that on a cluster with synchronized clocks each run of `why` prints the same
+ * times.
+ */
 const NEGLIGIBLE_OFFSET_MS = 250;
 
 /**
- * Returns the median of the nodes' clocks, so that one wrong clock shifts nothing. A tie goes to the clock that is closer
- * to the caller's.
+ * Returns the median of the nodes' clocks, which serves as the cluster's clock, so that a single wrong clock does not
+ * shift any times. Of two middle clocks, it takes the one that is closer to the local clock.
  */
 export function medianClock(clocks: readonly MeasuredClock[]): MeasuredClock {
   const [median = { offsetMs: 0, uncertaintyMs: 0 }] = [...clocks]

@@ -1,5 +1,6 @@
-// Finds shutdowns that the other journals contradict: they show the node running while it says that it was off. Its clock
-// has then stood still before the shutdown, or corosync was started again without the exporter.
+// Finds shutdowns whose recorded time must be wrong, because other journals show the node running while its own says
+// that it was off. Either its clock stood still before the shutdown, or corosync was started again without the
+// exporter.
 import { indexPeriods } from "../periods.ts";
 import { RECORDING_LAG_MS } from "../tolerances.ts";
 import { endsWithCorosyncExit, isBootAfterStop, ringIdOf } from "./clues.ts";

@@ -94,8 +94,8 @@ function findClockPause(
   const { startMs: fromMs, endMs: untilMs } = periodBetweenComparisons(offsetChange);
   const isProven = isCertainlyPause(offsetChange) || isPauseProvenByPeers(offsetChange, unseen);
   if (wasClockWrongSinceBoot(offsetChange, unseen, isProven)) return undefined;
-  // The other nodes must have missed this node for as long as its clock fell behind. At the end of a boot require more,
-  // because going down also makes a node disappear.
+  // A pause requires that no other node saw this one for as long as its clock fell behind. At the end of a boot,
+  // require a longer absence, because a node that goes down disappears for the others too.
   const shortestMs = assumes === "end" ? lostMs + tokenHoldMs(timers) : lostMs - RECORDING_LAG_MS;
   const longEnough = unseen
     .during(fromMs, untilMs)
@@ -122,8 +122,8 @@ function findClockPause(
 }
 
 /**
- * Whether the other journals rule out that the clock was behind from the beginning: the node would then have been a
- * member at a time at which nobody saw it.
+ * Whether the other journals prove a pause, as opposed to a clock that was behind since the boot. If it had been behind
+ * all along, the node would have recorded other members at a time at which none of them saw it.
  */
 function isPauseProvenByPeers({ assumes, entries, lostMs }: ClockOffsetChange, unseen: PeriodIndex<Period>): boolean {
   const together = entries.find(showsOtherMembers);
@@ -146,7 +146,7 @@ function wasClockWrongSinceBoot(
 ): boolean {
   if (assumes !== "beginning" || !isBootEntry(first)) return false;
   if (previous?.isPlaced === true && first.wallMs <= previous.endMs + RING_TIMESTAMP_TOLERANCE_MS) return true;
-  // A proven pause cannot be contradicted by the other nodes' records, because it was proven from those records.
+  // The check below uses the same records of the other nodes that have proven the pause, so it could add nothing.
   if (isPauseProven) return false;
   const { atMs, sinceMs = atMs } = first;
   const lastSignMs = Math.min(sinceMs, atMs) - lostMs;
@@ -188,8 +188,9 @@ function hasNoSignOfLifeBetween({ entries }: ClockOffsetChange, fromMs: number, 
 }
 
 /**
- * Returns the entries that were recorded before the clock fell behind, and so have to be moved back. If falling behind
- * was only assumed and no pause fits, returns all or none, so that the one real clock comparison dates them all.
+ * Returns the entries that were recorded before the clock fell behind, and so have to be moved back. If the clock was
+ * only assumed to be right at one end of the segment, and no pause fits, that assumption was wrong. All entries then
+ * get the offset of the one real clock comparison, so this returns either all of them or none.
  */
 function entriesBeforeClockPause(
   { entries, untilMs, lostMs, assumes }: ClockOffsetChange,
@@ -198,7 +199,8 @@ function entriesBeforeClockPause(
   if (!clockPause && assumes !== "nothing") return assumes === "end" ? entries : [];
   const surely = entries.filter(({ atMs }) => clockPause && atMs - lostMs < clockPause.startMs);
   if (clockPause?.isDated === true) return surely;
-  // Events come in bursts that belong together, so put a pause of unknown time into the longest silence between them.
+  // Related events follow each other closely, and should not be torn apart. So assume that a pause of unknown time fell
+  // into the longest interval between two events.
   const silences = entries.map(({ atMs }, index) =>
     index < surely.length - 1 ? 0 : (entries[index + 1]?.atMs ?? untilMs) - atMs,
   );

@@ -97,8 +97,9 @@ function alignMemberToRingTime(member: RingEntry, formedMs: number): ClockOffset
   const { segment, next } = cursor;
   const wasPlaced = segment.isPlaced;
   if (!wasPlaced) {
-    // A clock that was right at this ring and was stepped forward later probably fell behind in a pause, so report the
-    // step as a `ClockOffsetChange`. But if the next boot's clock is ahead by just that much, the step itself was the error.
+    // If a clock was right at this ring and was stepped forward later, it probably fell behind in a pause, and the step
+    // corrected that. This is reported as a `ClockOffsetChange`. But if the clock is ahead by the same amount in the
+    // next boot, the step was a mistake and not a correction.
     const stepMs = segment.wallEndMs - segment.endMs + entry.atMs - entry.wallMs;
     const isLeftAhead = next !== undefined && areTimesClose(next.wallMs - next.atMs, stepMs);
     const isSetForward = stepMs > RING_TIMESTAMP_TOLERANCE_MS && areTimesClose(entry.wallMs, formedMs) && !isLeftAhead;
@@ -149,7 +150,10 @@ function sharedRings(cursors: readonly AlignmentCursor[]): readonly (readonly Ri
     .map(({ ring }) => ring);
 }
 
-/** Returns the journal segments whose clock agreed with the next member's about the time of at least one ring. */
+/**
+ * Returns the journal segments whose clock can be trusted, because for at least one ring it showed the same time as the
+ * clock of a neighbour in the list of that ring's members.
+ */
 function segmentsWithAgreeingClocks(rings: readonly (readonly RingEntry[])[]): ReadonlySet<JournalSegment> {
   const segments = new Set<JournalSegment>();
   for (const ring of rings) {
@@ -164,8 +168,8 @@ function segmentsWithAgreeingClocks(rings: readonly (readonly RingEntry[])[]): R
 }
 
 /**
- * Returns when a ring formed, by majority of its members. Each member offers its recorded wall time, and the time that
- * results from counting its monotonic clock back from now.
+ * Returns when a ring formed, which is the time on which most readings agree. Each member contributes two readings: the
+ * wall time that it recorded, and the time that results from counting its monotonic clock back from now.
  */
 function majorityRingTimeMs(members: readonly RingEntry[], onceRight: ReadonlySet<JournalSegment>): number {
   const placed = members.filter(({ cursor }) => cursor.segment.isPlaced);
@@ -184,8 +188,8 @@ function majorityRingTimeMs(members: readonly RingEntry[], onceRight: ReadonlySe
 }
 
 /**
- * Sorts the members' times for a ring by trust, earliest first: counting a paused clock back from now dates everything
- * before the pause too late.
+ * Returns the members' times for a ring, earliest first. The earliest is the most likely one, because counting back the
+ * clock of a node that was paused gives too late a time for everything before the pause.
  */
 function ringTimesEarliestFirst(members: readonly RingEntry[]): readonly number[] {
   return members.map(correctedTimeMs).sort((a, b) => a - b);

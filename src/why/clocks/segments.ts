@@ -11,13 +11,16 @@ import {
   previousUptimeSeconds,
 } from "./clues.ts";
 
-/** An event, who recorded it, and when by the cluster's clock. */
+/** An event with the node that recorded it, and its time on the cluster's clock. */
 export interface JournalEntry {
   readonly by: NodeId;
   readonly atMs: number;
   readonly sinceMs: number | undefined;
   readonly event: AnalyzedEvent;
-  /** Set if the clock was wrong by an unknown amount. For a boot event, this is about the end of the previous boot. */
+  /**
+   * Set if the time is only a guess, because the clock was wrong by an unknown amount. On a boot event, it means that
+   * the end of the previous boot is a guess.
+   */
   readonly isUndated?: boolean;
 }
 
@@ -85,8 +88,9 @@ function splitIntoSegments(by: NodeId, journal: readonly AnalyzedEvent[]): reado
 function belongsToSegment({ first, entries }: JournalSegment, entry: AdjustableEntry): boolean {
   if (isBootEntry(entry) || hasMonotonicTime(entry) !== hasMonotonicTime(first)) return false;
   if (hasMonotonicTime(entry)) return !isStartWithoutSavedState(entry);
-  // Without monotonic timestamps, start a new segment at each visible step of the wall clock: time runs backwards, or a
-  // clock that booted behind the end of the previous boot passes that time again.
+  // Without monotonic timestamps, start a new segment wherever the wall clock has visibly been stepped. That shows in
+  // two ways: the time runs backwards, or the host booted with its clock before the end of the previous boot, and the
+  // clock now passes that time.
   const { wallMs } = entry;
   const isSetBack = !isBackdated(entry) && wallMs < (entries.at(-1) ?? first).wallMs - MAX_OUT_OF_ORDER_MS;
   const { sinceMs: lastSignMs = 0 } = first;

@@ -6,8 +6,9 @@ import type { JournalEntry, JournalSegment } from "./segments.ts";
 import { pingTimeoutMs, type TotemTimersLookup } from "./timers.ts";
 
 /**
- * A time in which the node was seen running, so that any pause ended by `startMs` or began after `endMs`. The two are in
- * reverse order if the node is only known to have run at some moment between them.
+ * A period in which the node was seen running, so that any pause ended by `startMs` or began after `endMs`. If the node
+ * is only known to have run at some moment within a range, `endMs` is the beginning of that range and `startMs` its
+ * end.
  */
 type SeenRunningPeriod = Period;
 

@@ -1,4 +1,4 @@
-// corosync's timeouts as they were at the time, and the durations that follow from them.
+// Looks up the timeouts that corosync had at any time in the journals, and derives the durations that depend on them.
 import { defaultTotemTimeouts, type TotemSettings } from "../../state/cmap/cluster-config.ts";
 import { qdeviceSyncTimeoutMs } from "../../state/cmap/qdevice.ts";
 import { countStartedBy } from "../periods.ts";
@@ -69,7 +69,10 @@ export function maxRejoinDelayMs({ detectionMs }: TotemTimers): number {
   return detectionMs + CROSS_NODE_SKEW_MS;
 }
 
-/** By how much corosync can overstate a pause: the period of the timer that measures it. */
+/**
+ * Returns by how much the length of a pause that corosync reports can be too long, which is the interval of the timer
+ * that measures it.
+ */
 export function pauseOverestimateMs({ tokenMs }: TotemTimers): number {
   return Math.round(tokenMs / 3);
 }

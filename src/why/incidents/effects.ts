@@ -1,4 +1,5 @@
-// What the faults did to the cluster: losses of quorum, stalls, split brains, moves of quorum and blackouts.
+// Finds what the faults did to the cluster: losses of quorum, stalls, split brains, moves of quorum from one side to
+// the other, and times in which corosync ran on no node.
 import { groupBy } from "../../groups.ts";
 import { SAVE_INTERVAL_MS } from "../../state/quorum/state.ts";
 import { joinAfterStartMs, wasSplitBrain } from "../../state/verdict/past-split-brain.ts";
@@ -42,7 +43,7 @@ interface SplitBrain extends Period {
   readonly reset: readonly NodeId[];
 }
 
-/** `nodes` got quorum with the vote of the quorum device, which the other side had held. */
+/** The quorum device changed sides: `nodes` gained quorum with its vote, and the nodes in `from` lost quorum. */
 interface QuorumMove extends Period {
   readonly from: readonly NodeId[];
 }
@@ -96,8 +97,9 @@ function findSplitBrains(timeline: Timeline): readonly SplitBrain[] {
 function haveBothSidesWorked({ nodes, startMs, endMs, reset }: SplitBrain, timeline: Timeline): boolean {
   const { isTwoNode, expectedVotes, qdeviceWaitMs, nowMs } = timeline;
   const lengthMs = Math.min(endMs, nowMs) - startMs;
-  // The journals do not show a sync, in which a side keeps its old quorum without working. So a short overlap counts only
-  // if there is a reason why both sides have quorum.
+  // During a sync, a side still reports its old quorum although its services are blocked, and the journals do not
+  // record syncs. So if both sides had quorum for less time than a sync can last, that counts as a split brain only if
+  // two_node or forced votes explain it.
   const isForced = () =>
     nodes.some(
       (node) =>
@@ -105,11 +107,15 @@ function haveBothSidesWorked({ nodes, startMs, endMs, reset }: SplitBrain, timel
         timeline.quorumLosses.of(node, startMs, startMs).length > 0,
     );
   if (!isTwoNode && lengthMs < qdeviceWaitMs && !isForced()) return false;
-  // The length is open if it goes on, or if a node was reset at some time after its last record.
+  // Require the minimum length only if the length is known. It is not if the split brain is still going on, or if it
+  // ended with a reset, which happened some time after the node's last record.
   return endMs === Infinity || reset.length > 0 || wasSplitBrain(lengthMs);
 }
 
-/** A corosync that starts while it is cut off drops nobody, but can have quorum by its settings or by force. */
+/**
+ * Finds split brains that began with a start of corosync. A node that starts while it is cut off records no drop, but
+ * can still have quorum, through settings such as two_node or because it was forced.
+ */
 function periodsWithBothQuorateAfterStart(loss: LossPeriod, timeline: Timeline): readonly SplitBrain[] {
   const { nodes, startMs, endMs, foundBy = [] } = loss;
   if (foundBy.length === 0 || !nodes.every((node) => timeline.recordingStarts.has(node))) return [];
@@ -133,14 +139,18 @@ function periodsWithBothQuorateAfterStart(loss: LossPeriod, timeline: Timeline):
     .map((period) => ({ ...period, reset: [] }));
 }
 
-/** The end of a quorum loss is only a guess across restarts, so quorum has to be on record since the last gap. */
+/**
+ * Whether the node has recorded having quorum since the last gap in its journal. The end of a quorum loss is not
+ * enough, because across a restart that end is only a guess.
+ */
 function hasRecordedQuorum(node: NodeId, atMs: number, { gaps, quorumSightings }: Timeline): boolean {
   return quorumSightings.of(node, latestEndMs(gaps.of(node, 0, atMs)), atMs).length > 0;
 }
 
 /**
- * The repair of a split brain powers one side off, and its journals with it. What the other side has recorded still shows
- * that there was one, though not for how long.
+ * Finds the split brains that an exporter recorded as `split-brain-seen`, if the journal of one side cannot be read.
+ * That is usual, because the runbook has one side powered off. The event shows that there was a split brain, but not
+ * for how long.
  */
 function findSightedSplitBrains({ splitBrainSightings, answering }: Timeline): readonly SplitBrain[] {
   return splitBrainSightings
@@ -161,7 +171,8 @@ function periodsWithBothQuorate({ nodes, reports, endMs }: LossPeriod, timeline:
   const downtimes = nodes
     .flatMap((node) => timeline.downtimes.of(node, apartMs, endMs))
     .filter(({ kind }) => kind !== "paused");
-  // End the split brain at the first downtime, because a restarted corosync lacks quorum without recording a loss.
+  // End the split brain at the first downtime on either side. After a restart, corosync has no quorum at first, but no
+  // loss of quorum is recorded that would end it.
   const untilMs = Math.max(apartMs, Math.min(endMs, earliestStartMs(downtimes)));
   // A side that is blocked runs no services, even if it still reports quorum.
   const outOfService = nodes.flatMap((node): readonly Period[] => [
@@ -221,7 +232,10 @@ function findAllNodesDownPeriods(timeline: Timeline): readonly Downtime[] {
   });
 }
 
-/** A downtime ends with the boot. If no node has started corosync since, the cluster is still down after the last one. */
+/**
+ * Returns an ongoing period if corosync has not been started on any node that answers since its boot. The downtimes do
+ * not show that, because each ends with the boot of its host.
+ */
 function findUnstartedCluster({ downtimes, answering, notStarted }: Timeline): readonly Downtime[] {
   const lastBoot = downtimes.all.findLast(isHostReboot);
   return lastBoot && notStarted.length === answering.length ? [{ ...lastBoot, endMs: Infinity }] : [];

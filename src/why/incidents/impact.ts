@@ -1,4 +1,4 @@
-// The worst that an incident did to the cluster, and whether some node had quorum throughout.
+// Chooses the worst effect of an incident for its headline, and finds out whether some node had quorum throughout.
 import { type Group, groupBy } from "../../groups.ts";
 import type { Fault } from "../causes/fault.ts";
 import { earliestStartMs, latestEndMs, periodLengthMs, maxOf, nodesOf, type Period } from "../periods.ts";
@@ -89,7 +89,8 @@ export function worstImpact(faults: Group<Fault>, effects: FaultEffects, isKept:
 function findWaitForQuorum(faults: Group<Fault>, timeline: Timeline): WaitForQuorum | undefined {
   if (latestEndMs(faults) < Infinity) return undefined;
   const { quorumLosses, contactLosses, downtimes, nodeIds } = timeline;
-  // Without a downtime before it, the journal may just have begun during a loss.
+  // Count a loss only if a downtime precedes it. Otherwise the exporter may have been started during an ordinary quorum
+  // loss, long after corosync.
   const followsStart = ({ nodes, startMs }: Period) =>
     nodes.flatMap((node) => downtimes.of(node, 0, startMs)).some((downtime) => !isHangOrPause(downtime));
   const nodes = nodesOf(
@@ -100,7 +101,10 @@ function findWaitForQuorum(faults: Group<Fault>, timeline: Timeline): WaitForQuo
   return nodes.length > 0 && awaited.length > 0 ? { nodes, awaited } : undefined;
 }
 
-/** Nodes are on one side if they were separated from the same nodes. @param splitBrains one for each pair of nodes */
+/**
+ * Derives the sides of a split brain. Nodes are on the same side if they were separated from the same nodes.
+ * @param splitBrains one for each pair of nodes on different sides
+ */
 function sidesOf(splitBrains: readonly Period[]): readonly (readonly NodeId[])[] {
   const opponentsOf = (node: NodeId) =>
     nodesOf(splitBrains.filter(({ nodes }) => nodes.includes(node))).filter((other) => other !== node);
@@ -123,7 +127,8 @@ export function wasQuorumKept(
     timeline.answering.some((node) =>
       hasProvablyKeptQuorum(node, startMs, startMs + SAME_QUORUM_LOSS_WINDOW_MS, timeline),
     );
-  // While these losses last, the other nodes can go down or lose quorum too, in an incident of their own.
+  // While these losses last, the nodes that kept quorum can go down or lose it too. That may belong to another
+  // incident, but it still means that quorum was not kept throughout.
   const fromMs = earliestStartMs(quorumLosses);
   const laterFailures = [timeline.downtimes, timeline.quorumLosses]
     .flatMap<Period>((index) => index.during(fromMs, latestEndMs(quorumLosses)))

@@ -1,4 +1,4 @@
-// Incidents: faults at about the same time, and what they did to the cluster.
+// Groups faults that began at about the same time into incidents, and adds what they did to the cluster.
 import type { Group } from "../../groups.ts";
 import type { Fault } from "../causes/fault.ts";
 import { findFaults } from "../causes/faults.ts";
@@ -36,7 +36,10 @@ export interface Incident {
   readonly isKept: boolean;
   /** The longest known time in which corosync delivered no messages. Infinity if the token is still lost. */
   readonly blockedMs: number;
-  /** Whether a wait for the quorum device may have added to that. No event marks the end of a sync. */
+  /**
+   * Whether the cluster may have been blocked for longer than `blockedMs`, while corosync waited for the quorum device.
+   * No event records the end of that wait.
+   */
   readonly mayBeBlockedLonger: boolean;
 }
 
@@ -63,8 +66,8 @@ export function findIncidents(cluster: ClusterRecords): readonly Incident[] {
 }
 
 /**
- * A node that was found missing may have been off for days. Its fault only has the time at which another node started, so
- * it is grouped only with other faults of this kind.
+ * Whether the fault is about a node that was found missing, and that nobody saw leave. It may have been off for days,
+ * and the fault only has the time at which another node started. So it is grouped only with other faults of this kind.
  */
 function isUnobservedDeparture({ cause, uncertainty }: Fault): boolean {
   return cause === "vanished" && uncertainty === "found-late";
@@ -102,8 +105,8 @@ function createIncident(faults: Group<Fault>, effects: FaultEffects, timeline: T
 }
 
 /**
- * Returns `sync_timeout` if the remaining nodes waited that long for the quorum device, and otherwise 0. It shows in the
- * loss of the device's vote at just that time after the drop.
+ * Returns `sync_timeout` if the remaining nodes waited that long for the quorum device, and otherwise 0. Such a wait is
+ * recognized by a remaining node losing the device's vote exactly `sync_timeout` after the drop.
  */
 function expiredDeviceWaitMs(
   { nodes, noticedMs, blockedMs }: Fault,

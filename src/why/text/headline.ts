@@ -9,7 +9,8 @@ const ONGOING_SUFFIX = " (still going on)";
 
 export function incidentHeadline(incident: Incident, nameOf: NodeNameLookup): string {
   const text = impactText(incident, (nodes) => listText(nodes.map(nameOf)));
-  // A fault can outlast its impact: a node is still off, or a link still down.
+  // The impact on the cluster can be over while a node is still off or a link still down, and the headline has to say
+  // so.
   const isFaultLeft = incident.endMs === Infinity && !isImpactOngoing(incident);
   return isFaultLeft ? `${text} (not everything is back yet)` : text;
 }

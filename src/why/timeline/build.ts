@@ -86,7 +86,10 @@ function nodesWithEventKind(kind: AnalyzedEventKind, entries: readonly JournalEn
   return new Set(entries.filter(({ event }) => event.kind === kind).map(({ by }) => by));
 }
 
-/** A node that was off at the time records an addition only at its next start, so the earliest record counts. */
+/**
+ * Returns when each node was added to the cluster. The earliest record counts, because a node that was off at the time
+ * records the addition only at its next start.
+ */
 function firstAdditionTimes(entries: readonly JournalEntry[]): ReadonlyMap<NodeId, number> {
   const times = new Map<NodeId, number>();
   for (const { event, atMs } of entries) {

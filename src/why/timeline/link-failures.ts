@@ -28,8 +28,8 @@ export function findLinkFailures(
 }
 
 /**
- * Groups the failures of a link that follow each other closely. A link that goes down with its node is not grouped with
- * one that fails by itself.
+ * Groups the failures of a link that follow each other closely. A failure that is caused by a node leaving is not
+ * grouped with one of the link alone.
  * @param losses of one pair of nodes, oldest first
  */
 function groupFlaps(losses: readonly LossPeriod[], contacts: ContactLossTimeline): readonly Group<LossPeriod>[] {
@@ -47,9 +47,9 @@ function groupFlaps(losses: readonly LossPeriod[], contacts: ContactLossTimeline
 }
 
 /**
- * Whether a link failure follows the previous ones closely enough to count as flapping. If the other node reports it, it
- * must be close enough to be a late record of the same failure, because in a rolling restart both nodes report separate
- * failures one after the other.
+ * Whether a link failure follows the previous ones closely enough to count as flapping. The limit is much shorter if
+ * only the node at the other end reports the new failure: it then has to be a late record of the same failure. In a
+ * rolling restart, each of the two nodes reports the restart of the other, and those must stay separate.
  */
 function continuesFlapping(episodes: Group<LossPeriod>, next: LossPeriod): boolean {
   const [report] = next.reports;
@@ -59,8 +59,8 @@ function continuesFlapping(episodes: Group<LossPeriod>, next: LossPeriod): boole
 }
 
 /**
- * Whether a link went down because its node left. A node that stops cleanly is dropped at once, so a link that went down
- * before such a drop has failed by itself.
+ * Whether a link went down because one of its two nodes left. A node that stops cleanly is dropped at once. So if the
+ * link went down well before such a drop, the stop was not the reason.
  */
 function isCausedByNodeLeaving({ nodes, startMs, endMs }: LossPeriod, contacts: ContactLossTimeline): boolean {
   const untilMs = Math.min(endMs, startMs + contacts.timersAt(startMs).detectionMs);

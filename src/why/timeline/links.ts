@@ -32,8 +32,8 @@ export type LinkState =
 
 interface LinksDown {
   /**
-   * `down-later` means that one link was still read as up, but only for as long as knet takes to notice a node that is
-   * gone.
+   * `down-later` means that a link was still read as up at that time, but went down within the time that knet needs to
+   * notice that a node is gone.
    */
   readonly kind: "down" | "down-later";
   /** When the last link was first read as down. */
@@ -113,7 +113,10 @@ export function estimateLinkFailureTime(
   return { earliestMs, likelyMs: Math.round((earliestMs + latestMs) / 2) };
 }
 
-/** Whether no link was read as up after a drop, because the first reading came only after a long sync. */
+/**
+ * Whether every link was found down at its first reading after a drop. That reading can come late, after a long sync,
+ * so the links may have been down at the drop although they still counted as up.
+ */
 function wereDownAtNextReading(
   byLink: LossesByLink,
   dropMs: number,
@@ -157,9 +160,9 @@ function linkStateBeforeDrop(
 }
 
 /**
- * Returns the link state during the consensus timeout before a drop. Once that timeout runs, the node is dropped even if
- * its links come back, so an ended failure counts if it began with this token loss. Links that were down only while a
- * node started do not count.
+ * Returns the link state during the consensus timeout before a drop. Once that timeout has started, the node is dropped
+ * even if its links come back. So a failure that ended before the drop still counts, if it began within token +
+ * consensus before it. Links that were down only while a node was starting do not count.
  */
 function linkStateDuringConsensus(byLink: LossesByLink, dropMs: number, timers: TotemTimers): LinkState {
   const { areKnown, detectionMs, tokenMs } = timers;

@@ -1,5 +1,6 @@
-// Pairs the events that begin and end a loss: of contact or a link between two nodes, of quorum, or of a device's vote.
-// Either event can be missing, because the first value after a restart is not a change.
+// Pairs the events that begin and end a loss into periods. What is lost can be the contact or a link between two nodes,
+// or a node's quorum or its vote from the quorum device. Either event can be missing, because after a restart the
+// exporter has no earlier value to compare with, and so records no change.
 import { getOrAdd, maxOf, type Period } from "../periods.ts";
 import type { NodeId } from "../records.ts";
 
@@ -22,9 +23,12 @@ export interface LossPeriod extends Period {
   readonly reports: readonly LossReport[];
   /** For a loss of contact, whether the reporting nodes had lost the token before it. */
   readonly token: TokenStateBeforeDrop;
-  /** The nodes that found the loss without having seen it begin. */
+  /** The nodes that recorded that the loss exists, but did not see it begin, for example because they started later. */
   readonly foundBy?: readonly NodeId[] | undefined;
-  /** Whether this loss ends only because the next one begins. */
+  /**
+   * Whether no end was recorded for this loss, so that it was closed at the beginning of the next one. The nodes may
+   * not have recovered in between.
+   */
   readonly isContinued?: boolean;
 }
 
@@ -48,7 +52,7 @@ export interface LossTracker {
   readonly endedAt: (node: NodeId, peer?: NodeId) => number | undefined;
   /** Whether the node has seen a loss begin since its start, and so will record its end. */
   readonly isWatchedBy: (node: NodeId, peer?: NodeId) => boolean;
-  /** Records a state that a node sees now, without having seen it change. */
+  /** Opens or closes a loss to match what a node sees now, for a change that its journal has missed. */
   readonly settle: (isLost: boolean, node: NodeId, peer?: NodeId) => void;
 }
 

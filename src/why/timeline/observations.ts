@@ -27,7 +27,7 @@ interface Observations {
   readonly qdeviceLosses: readonly LossHistory[];
   /** The losses of links, by link number. */
   readonly linkLosses: ReadonlyMap<number, readonly LossHistory[]>;
-  /** By node: until when its journal lacks link events even during incidents. */
+  /** For each node, the time up to which its full journal has evicted even the link events around incidents. */
   readonly linksEvictedUntil: ReadonlyMap<NodeId, number>;
 }
 
@@ -45,11 +45,14 @@ interface NodeScanState {
   /** Set while the token is lost. */
   stall?: WithMutableEnd<TokenStall>;
   lastStall?: WithMutableEnd<TokenStall>;
-  /** Whether the token is back, and the stall lasts until votequorum announces a ring. */
+  /**
+   * Whether the token is back, but the stall is kept open until votequorum announces the new ring. See
+   * `prolongStall()`.
+   */
   isAwaitingRing?: boolean;
-  /** Early versions record no ring IDs. */
+  /** Whether this node's journal has had a ring ID so far. Early versions of the exporter record none. */
   recordsRings?: boolean;
-  /** The latest record of another node that this one joined. */
+  /** The latest entry in which another node recorded that this node joined. */
   lastJoin?: JournalEntry;
   /** The latest hang or pause. */
   freeze?: Downtime;
@@ -68,7 +71,7 @@ interface JournalScanState {
   readonly quorumSightings: Period[];
   readonly splitBrainSightings: Period[];
   readonly linksEvictedUntil: Map<NodeId, number>;
-  /** By node: until when any events may be missing from its full journal. */
+  /** For each node, the time up to which its full journal may have evicted events of any kind. */
   readonly evictedUntil: ReadonlyMap<NodeId, number>;
   readonly contact: LossTracker;
   readonly quorum: LossTracker;
@@ -126,7 +129,8 @@ export function periodsFromEvents(
     isBeforeExit: createBeforeExitCheck(entries),
     timersAt,
   };
-  // Pauses are sorted in just before their end, so that they are known when the node's next events are read.
+  // Each pause is applied just before the time of its end, so that it is already known when the events that the node
+  // recorded after resuming are read.
   const pauses = [
     ...clockPauses
       .filter(({ isDated }) => isDated)
@@ -323,8 +327,8 @@ function toTokenState(isTokenLost: boolean | undefined): TokenStateBeforeDrop {
 }
 
 /**
- * Whether a node records the loss of a peer only because it was frozen or unobserved when that happened. Such a record
- * does not show that the node ran at the time.
+ * Whether a node recorded the loss of a peer late, because it was frozen or its exporter was not watching when that
+ * happened. Unlike a timely record, it does not show that the node was running when contact was lost.
  */
 function isDelayedRecord(reading: JournalScanState, { by, atMs, sinceMs }: JournalEntry, peer: NodeId): boolean {
   const { freeze } = reading.node(by);
@@ -335,7 +339,8 @@ function isDelayedRecord(reading: JournalScanState, { by, atMs, sinceMs }: Journ
   if (hasRejoined) return false;
   const { tokenMs, detectionMs } = reading.timersAt(atMs);
   const frozenMs = periodLengthMs(freeze);
-  // A freeze that is too short to cost the token only delays the node's records by its length.
+  // After a freeze that is shorter than the token timeout, the node's records are late by at most the length of the
+  // freeze.
   if (frozenMs <= tokenMs) return atMs < freeze.endMs + frozenMs;
   // After a longer freeze, the node's own timeouts have to run out before it notices that it was dropped.
   const apartMs = reading.contact.lostSince(by, peer) ?? atMs;
@@ -385,7 +390,7 @@ function handleCorosyncLost(
   { call, code }: ConnectionFailure,
 ): void {
   const node = reading.node(by);
-  // A second report during a hang means that corosync has exited while it hung.
+  // If the connection is lost during a hang, corosync has exited while it hung.
   if (node.silence && node.silence === node.freeze && code !== "TIMEOUT") {
     node.silence.endMs = atMs;
     discardHangCausedByExit(reading, node, atMs);
@@ -514,8 +519,9 @@ function endStall(node: NodeScanState, atMs: number): void {
 }
 
 /**
- * Handles a node that was dropped without a ring ID: totem has formed a membership, but votequorum has not announced it.
- * Until it does, corosync still delivers no messages, and keeps its old flag "quorate".
+ * Reopens the node's last stall after a drop that was recorded without a ring ID. Such a drop means that totem has
+ * formed a membership, but votequorum has not announced it yet. Until it does, corosync delivers no messages, although
+ * it still reports its old quorum state.
  */
 function prolongStall(reading: JournalScanState, { by, atMs }: JournalEntry): void {
   const node = reading.node(by);
@@ -536,7 +542,8 @@ function handleSettledMembership(node: NodeScanState, { event, atMs, sinceMs = a
 function applyCurrentView(reading: JournalScanState, node: NodeId, view: CurrentNodeView): void {
   if (reading.node(node).silence) return;
   reading.quorum.settle(!view.isQuorate, node);
-  // Without a quorum device no vote is lacking, but a lost one has not come back either.
+  // If the quorum device was removed, the node reports that it lacks no vote. That must not count as the return of a
+  // vote that was lost before.
   if (!reading.node(node).qdeviceRemoval) reading.qdevice.settle(view.lacksQdeviceVote, node);
   for (const member of view.members) reading.contact.settle(false, node, member);
   for (const { nodeId, link, connected } of view.links) {

@@ -10,7 +10,10 @@ import type { NodeId } from "../records.ts";
 import type { LinkState, NodePairLinks } from "./links.ts";
 import type { LossPeriod } from "./losses.ts";
 
-/** 32 full journals have 320,000 events, so everything is indexed by node and time. See lookups.ts for common questions. */
+/**
+ * Every list of periods is indexed by node and time, because 32 full journals have 320,000 events. lookups.ts has the
+ * common queries.
+ */
 export interface Timeline {
   readonly nodeIds: readonly NodeId[];
   /** The nodes whose journal was read. */
@@ -42,7 +45,7 @@ export interface Timeline {
 
   /** Times in which two nodes were not in one partition. */
   readonly contactLosses: PeriodIndex<LossPeriod>;
-  /** The losses of contact that a node saw begin. */
+  /** The losses of contact whose beginning one of the two nodes recorded, by dropping the other. */
   readonly separations: PeriodIndex<NodePairSeparation>;
   /** A node's losses of contact that ended after a time, in the order of their ends. */
   readonly reunionsOf: (node: NodeId, afterMs: number) => Iterable<LossPeriod>;
@@ -107,15 +110,15 @@ export interface LinkFailure extends Period, Pick<LossPeriod, "reports"> {
 /** A time in which a node saw no token. */
 export interface TokenStall extends Period {
   /**
-   * The latest time at which the stall can have begun. A node that receives resent tokens only estimates `startMs`, and
-   * too early if another node joins or leaves meanwhile.
+   * The latest time at which the stall can have begun. A node that keeps receiving resent copies of the token can only
+   * estimate `startMs`, and that estimate is too early if another node joins or leaves meanwhile.
    */
   readonly latestStartMs: number;
   /** False if the token came back before its timeout. */
   readonly isTokenLost: boolean;
   /**
-   * How many late tokens this stall stands for. They are recorded in batches, with the start of the first and the length
-   * of the longest.
+   * How many late tokens this stall represents. Late tokens are recorded in batches, and the stall for a batch has the
+   * start of the first one and the length of the longest.
    */
   readonly times: number;
 }
@@ -136,7 +139,7 @@ export interface ExpectedVotesChange extends Period {
   readonly isDecrease: boolean;
 }
 
-/** A node took over an edit of corosync.conf at some time in this period. */
+/** A node applied an edit of corosync.conf at some time in this period. */
 export interface ConfigChange extends Period {
   readonly edit: ConfigEdit;
 }
