@@ -9,25 +9,26 @@ on:
 permissions:
   contents: read
 
+# The runners are named by version, because privileged tests depend on the kernel, cgroups and AppArmor of the host.
 jobs:
   test:
-    runs-on: ubuntu-latest
+    runs-on: ubuntu-24.04
     timeout-minutes: 90
     steps:
-      - uses: actions/checkout@v4
+      - uses: actions/checkout@v7
         with:
           # The tests build earlier releases.
           fetch-depth: 0
           persist-credentials: false
 
       # The newest that .ci/run tests, with its npm and its headers.
-      - uses: actions/setup-node@v4
+      - uses: actions/setup-node@v7
         with:
           node-version: 26
       - run: echo "NEWEST_PREFIX=$(dirname "$(dirname "$(command -v node)")")" >>"$GITHUB_ENV"
 
       # The oldest that the packages accept.
-      - uses: actions/setup-node@v4
+      - uses: actions/setup-node@v7
         with:
           node-version: "18.19"
 
@@ -56,14 +57,16 @@ jobs:
       fail-fast: false
       matrix:
         release: [trixie, testing]
-    runs-on: ubuntu-latest
+    runs-on: ubuntu-24.04
     timeout-minutes: 45
     # Debian testing changes daily, which must not hold up a release.
     continue-on-error: ${{ matrix.release == 'testing' && github.ref_type == 'tag' }}
     steps:
-      - uses: actions/checkout@v4
+      - uses: actions/checkout@v7
         with:
           persist-credentials: false
+      - name: Allow user namespaces without root
+        run: sudo sysctl --ignore --write kernel.apparmor_restrict_unprivileged_userns=0
       - name: Run the tests on Debian ${{ matrix.release }}
         run: |
           docker run --rm --privileged --init --volume "$PWD:/src" --workdir /src --env TEST_STRICT=1 \
@@ -71,10 +74,10 @@ jobs:
 
   # The newest LTS of Node.js, which no Debian has yet. docs/platforms.md names it.
   node-lts:
-    runs-on: ubuntu-latest
+    runs-on: ubuntu-24.04
     timeout-minutes: 30
     steps:
-      - uses: actions/checkout@v4
+      - uses: actions/checkout@v7
         with:
           persist-credentials: false
       - name: Allow user namespaces without root
@@ -87,9 +90,9 @@ jobs:
               npm run test:platform'
 
   image:
-    runs-on: ubuntu-latest
+    runs-on: ubuntu-24.04
     steps:
-      - uses: actions/checkout@v4
+      - uses: actions/checkout@v7
         with:
           persist-credentials: false
       - run: docker build --tag votequorum-exporter .

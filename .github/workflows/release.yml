@@ -10,9 +10,9 @@ permissions:
 
 jobs:
   tag:
-    runs-on: ubuntu-latest
+    runs-on: ubuntu-24.04
     steps:
-      - uses: actions/checkout@v4
+      - uses: actions/checkout@v7
         with:
           persist-credentials: false
       - run: sh scripts/check-tag.sh "$GITHUB_REF_NAME"
@@ -31,7 +31,7 @@ jobs:
           - { arch: arm64, runner: ubuntu-24.04-arm }
     runs-on: ${{ matrix.runner }}
     steps:
-      - uses: actions/checkout@v4
+      - uses: actions/checkout@v7
         with:
           # The number of commits is part of the version.
           fetch-depth: 0
@@ -42,7 +42,7 @@ jobs:
         run: |
           docker build --platform linux/${{ matrix.arch }} --target build --tag votequorum-build .
           docker run --rm votequorum-build tar -c build/packages | tar -xv
-      - uses: actions/upload-artifact@v4
+      - uses: actions/upload-artifact@v7
         with:
           name: packages-${{ matrix.arch }}
           path: build/packages
@@ -52,7 +52,7 @@ jobs:
           docker build --tag votequorum-exporter:${{ matrix.arch }} .
           docker run --rm votequorum-exporter:${{ matrix.arch }} --version
           docker save --output image.tar votequorum-exporter:${{ matrix.arch }}
-      - uses: actions/upload-artifact@v4
+      - uses: actions/upload-artifact@v7
         with:
           name: image-${{ matrix.arch }}
           path: image.tar
@@ -64,19 +64,19 @@ jobs:
       packages: write
       pages: write
       id-token: write
-    runs-on: ubuntu-latest
+    runs-on: ubuntu-24.04
     # It rejects tags by default: see "Releases" in CONTRIBUTING.md.
     environment: github-pages
     env:
       GH_TOKEN: ${{ github.token }}
     steps:
-      - uses: actions/checkout@v4
-      - uses: actions/download-artifact@v4
+      - uses: actions/checkout@v7
+      - uses: actions/download-artifact@v8
         with:
           pattern: packages-*
           merge-multiple: true
           path: build/packages
-      - uses: actions/download-artifact@v4
+      - uses: actions/download-artifact@v8
         with:
           pattern: image-*
           path: build
@@ -110,7 +110,7 @@ jobs:
       - name: Publish the packages, SBOMs and checksums
         run: gh release create "$GITHUB_REF_NAME" --generate-notes build/packages/*
 
-      - uses: actions/upload-pages-artifact@v3
+      - uses: actions/upload-pages-artifact@v5
         with:
           path: build/repository
-      - uses: actions/deploy-pages@v4
+      - uses: actions/deploy-pages@v5
