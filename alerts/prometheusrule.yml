@@ -89,6 +89,7 @@ spec:
             or on (instance, cluster_name, node_name) min by (instance, cluster_name, node_name) (
               time() - (timestamp(votequorum_up) < time() - 60) and on (job, instance) up{} offset 10s == 0
             )
+            or on (instance, cluster_name, node_name) 0 * (instance:votequorum_silence:seconds > 0)
         - record: cluster:votequorum_namesakes_down:count
           expr: |
             count by (cluster_name) (
@@ -180,7 +181,10 @@ spec:
             group by (cluster_name) (ALERTS{alertname="CorosyncClusterDown", alertstate="firing"})
             and on (cluster_name) (
               (
-                ALERTS_FOR_STATE{alertname="CorosyncClusterDown"} > time() - 180
+                (
+                  ALERTS_FOR_STATE{alertname="CorosyncClusterDown"} > time() - 180
+                  unless on () ALERTS_FOR_STATE{alertname="CorosyncManyClustersDown"} < time() - 300
+                )
                 and on () count(
                   (ALERTS_FOR_STATE{alertname="CorosyncClusterDown"} == ALERTS_FOR_STATE{alertname="CorosyncClusterDown"} offset 65s)
                   > time() - 180
@@ -251,10 +255,10 @@ spec:
               )
             ) != 1
             unless on (cluster_name) instance:votequorum_node_failures_tolerated:live > 0
+            unless on (cluster_name) votequorum_finding{code="expected-votes-lowered"}
             unless on (cluster_name) (
               (
-                votequorum_finding{code="expected-votes-lowered"}
-                or count by (cluster_name) (
+                count by (cluster_name) (
                   ALERTS{alertname="CorosyncQuorumLost"} and on (cluster_name, node_name) instance:votequorum_missing_voters:live
                 ) >= min by (cluster_name) (instance:votequorum_missing_voters:live)
                 or cluster:votequorum_split_brain_pairs:count
@@ -646,7 +650,7 @@ spec:
               max by (cluster_name, peer_name) (last_over_time(votequorum_node_state{state="member"}[3m])) == 1,
               "node_name", "$1", "peer_name", "(.+)"
             )
-            unless on (cluster_name, node_name) votequorum_up == 1
+            unless on (cluster_name, node_name) label_replace(votequorum_up == 1, "node_name", "$1", "exported_node_name", "(.+)")
           for: 10m
           labels:
             severity: warning
@@ -670,6 +674,16 @@ spec:
             summary: An exporter does not know its cluster's name.
             description: The exporter at {{ $labels.instance }} has never reached corosync, or totem.cluster_name is not set. The alerting rules do not cover this node.
             runbook_url: https://github.com/votequorum-exporter/votequorum-exporter/blob/main/docs/runbooks/VotequorumClusterUnknown.md
+        - alert: VotequorumLabelsClash
+          expr: |
+            group by (job) (last_over_time(votequorum_up{exported_cluster_name!=""}[3m]) or last_over_time(votequorum_up{exported_node_name!=""}[3m]))
+          for: 10m
+          labels:
+            severity: warning
+          annotations:
+            summary: A target label replaces the name of a cluster or node.
+            description: Targets of job {{ $labels.job }} have a label cluster_name or node_name, which replaces the one from corosync. The rules can then miss a split brain or a dead cluster. Drop that label from the targets.
+            runbook_url: https://github.com/votequorum-exporter/votequorum-exporter/blob/main/docs/runbooks/VotequorumLabelsClash.md
         - alert: VotequorumAlertsNotDelivered
           expr: max by (cluster_name, node_name, alertmanager) (last_over_time(votequorum_alerts_pending[3m])) > 0
           for: 10m

@@ -107,9 +107,10 @@ groups:
       # A node is silent once no sample has arrived for a minute. This is then the age of its newest sample, and otherwise 0.
       # It has to be in the group of the pages, so that a dead node is silent before an alert with `for: 1m` fires.
       #
-      # The last clause is for a scraped node that dies while Prometheus restarts, which gets no stale markers either.
+      # The third clause is for a scraped node that dies while Prometheus restarts, which gets no stale markers either.
       # `up == 0` alone proves nothing, because nodes can share an `instance`. The offset lets the :live rules record the
       # node once more after the restart, because Prometheus ends only those series that it has written since it started.
+      # For the same reason the last clause ends this series with a 0. Otherwise its last value would outlast a restart.
       - record: instance:votequorum_silence:seconds
         expr: |
           time() - (instance:votequorum_newest_sample:timestamp_seconds == instance:votequorum_newest_sample:timestamp_seconds offset 1m)
@@ -117,6 +118,7 @@ groups:
           or on (instance, cluster_name, node_name) min by (instance, cluster_name, node_name) (
             time() - (timestamp(votequorum_up) < time() - 60) and on (job, instance) up{} offset 10s == 0
           )
+          or on (instance, cluster_name, node_name) 0 * (instance:votequorum_silence:seconds > 0)
 
       # Count the dead clusters among those that share a name: configurations with which no node reports quorum. A single
       # node with a configuration of its own is not a cluster. It was off when the others got a new one.
@@ -245,12 +247,16 @@ groups:
       # A cluster counts after 65 s. That is longer than one failed scrape, and before the first of them pages alone. One
       # that was down before does not count, although a restart of Prometheus begins its `for` again.
       # The 65 s are an offset, because a ruler that evaluates late moves `time()` back, but not the start of an alert.
+      # No cluster joins a page that has been open for 5 minutes, because an update of an acknowledged page alerts nobody.
       - alert: CorosyncManyClustersDown
         expr: |
           group by (cluster_name) (ALERTS{alertname="CorosyncClusterDown", alertstate="firing"})
           and on (cluster_name) (
             (
-              ALERTS_FOR_STATE{alertname="CorosyncClusterDown"} > time() - 180
+              (
+                ALERTS_FOR_STATE{alertname="CorosyncClusterDown"} > time() - 180
+                unless on () ALERTS_FOR_STATE{alertname="CorosyncManyClustersDown"} < time() - 300
+              )
               and on () count(
                 (ALERTS_FOR_STATE{alertname="CorosyncClusterDown"} == ALERTS_FOR_STATE{alertname="CorosyncClusterDown"} offset 65s)
                 > time() - 180
@@ -307,8 +313,8 @@ groups:
       # a small cluster can reboot a node. The value is the number of missing voters, or 0 while the whole cluster is down,
       # through which an open alert goes on.
       #
-      # It does not start if quorum was forced, because whoever did that knows that voters are missing, and gets the ticket
-      # CorosyncQuorumForced. Nor does it start for what has a page of its own: missing nodes that all report that they have
+      # It does not fire while quorum is forced, because whoever did that knows that voters are missing, and gets the ticket
+      # CorosyncQuorumForced. It does not start for what has a page of its own: missing nodes that all report that they have
       # no quorum, a split brain, and a cluster that was down and whose last nodes are still booting.
       - alert: CorosyncQuorumAtRisk
         expr: |
@@ -331,10 +337,10 @@ groups:
             )
           ) != 1
           unless on (cluster_name) instance:votequorum_node_failures_tolerated:live > 0
+          unless on (cluster_name) votequorum_finding{code="expected-votes-lowered"}
           unless on (cluster_name) (
             (
-              votequorum_finding{code="expected-votes-lowered"}
-              or count by (cluster_name) (
+              count by (cluster_name) (
                 ALERTS{alertname="CorosyncQuorumLost"} and on (cluster_name, node_name) instance:votequorum_missing_voters:live
               ) >= min by (cluster_name) (instance:votequorum_missing_voters:live)
               or cluster:votequorum_split_brain_pairs:count
@@ -791,14 +797,15 @@ groups:
           description: "The nodes of cluster {{ $labels.cluster_name }} are scraped less than once a minute, so the rules can page falsely or miss a quorum loss. Set scrape_interval to 60s or less."
           runbook_url: https://github.com/votequorum-exporter/votequorum-exporter/blob/main/docs/runbooks/VotequorumScrapesTooRare.md
 
-      # Other nodes see this one as a member, so corosync runs there, but there is no data from its exporter.
+      # Other nodes see this one as a member, so corosync runs there, but there is no data from its exporter. If a target label
+      # has replaced node_name, corosync's name for the node is in exported_node_name.
       - alert: VotequorumExporterDown
         expr: |
           label_replace(
             max by (cluster_name, peer_name) (last_over_time(votequorum_node_state{state="member"}[3m])) == 1,
             "node_name", "$1", "peer_name", "(.+)"
           )
-          unless on (cluster_name, node_name) votequorum_up == 1
+          unless on (cluster_name, node_name) label_replace(votequorum_up == 1, "node_name", "$1", "exported_node_name", "(.+)")
         for: 10m
         labels: { severity: warning }
         annotations:
@@ -822,6 +829,17 @@ groups:
           summary: An exporter does not know its cluster's name.
           description: "The exporter at {{ $labels.instance }} has never reached corosync, or totem.cluster_name is not set. The alerting rules do not cover this node."
           runbook_url: https://github.com/votequorum-exporter/votequorum-exporter/blob/main/docs/runbooks/VotequorumClusterUnknown.md
+
+      # If a target has a label of the same name as one of ours, Prometheus renames ours to exported_NAME.
+      - alert: VotequorumLabelsClash
+        expr: |
+          group by (job) (last_over_time(votequorum_up{exported_cluster_name!=""}[3m]) or last_over_time(votequorum_up{exported_node_name!=""}[3m]))
+        for: 10m
+        labels: { severity: warning }
+        annotations:
+          summary: A target label replaces the name of a cluster or node.
+          description: "Targets of job {{ $labels.job }} have a label cluster_name or node_name, which replaces the one from corosync. The rules can then miss a split brain or a dead cluster. Drop that label from the targets."
+          runbook_url: https://github.com/votequorum-exporter/votequorum-exporter/blob/main/docs/runbooks/VotequorumLabelsClash.md
 
       - alert: VotequorumAlertsNotDelivered
         expr: max by (cluster_name, node_name, alertmanager) (last_over_time(votequorum_alerts_pending[3m])) > 0

@@ -9,6 +9,7 @@ import { WITH_PUSH_RULES } from "./promtool.ts";
 import { groupsIn, type Rule } from "./shipped.ts";
 
 const TESTS = [
+  "test/alerts/states.thorough.test.ts",
   "test/alerts/restarts.thorough.test.ts",
   "test/alerts/split-brain.thorough.test.ts",
   "test/alerts/pages.thorough.test.ts",

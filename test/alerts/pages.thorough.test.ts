@@ -1,7 +1,7 @@
 // What starts and what holds back each page when Prometheus scrapes the nodes, and how often it has to scrape them.
 import { test } from "node:test";
 import { needs } from "../helpers/needs.ts";
-import { finding, firedUntil, firingAt, margin, type Node, play, sees, seriesOf } from "./nodes.ts";
+import { finding, firedUntil, firingAt, margin, type Node, play, sees, seriesOf, valueAt } from "./nodes.ts";
 import { assertRuleTests, WITH_PUSH_RULES, WITHOUT_PUSH_RULES } from "./promtool.ts";
 
 const withPrometheus = needs("prometheus");
@@ -80,7 +80,7 @@ test(
   },
 );
 
-test("forced quorum starts no CorosyncQuorumAtRisk, and resolves none that is open", withPrometheus, () => {
+test("forced quorum starts no CorosyncQuorumAtRisk, and resolves one that is open", withPrometheus, () => {
   const noMargin = margin("0x8 2x71", "2x8 0x71");
   play(
     [
@@ -88,7 +88,8 @@ test("forced quorum starts no CorosyncQuorumAtRisk, and resolves none that is op
       { cluster: "later", metrics: { ...noMargin, [finding("expected-votes-lowered")]: "_x20 1x60" } },
     ],
     [
-      firingAt("8m", ["CorosyncQuorumAtRisk later"]),
+      firingAt("4m50s", ["CorosyncQuorumAtRisk later"]),
+      firingAt("5m", []),
       firedUntil("14m", ["CorosyncQuorumAtRisk later", "CorosyncQuorumForced forced"]),
     ],
     scraped,
@@ -225,6 +226,30 @@ test("five clusters that are scraped at different times are many as soon as the 
     scraped,
   );
 });
+
+test(
+  "clusters that go down again join no old page about many, and open a new one once it has ended",
+  withPrometheus,
+  () => {
+    // The first outage lasts from 0:15 to 3:00, the second from 7:00 to 10:00, and the third begins at 11:00.
+    const returning = ["a", "b", "c", "d", "e"].map((cluster) => ({
+      cluster,
+      up: "1 0x10 1x15 0x11 1x3 0x20",
+      exporter: "1 stale _x10 1x15 stale _x11 1x3 stale",
+    }));
+    const count = (alert: string) => `count(ALERTS{alertname="${alert}", alertstate="firing"})`;
+    play(
+      [...returning, { cluster: "slow", up: "1 0x38 1x30", exporter: "1 stale _x38 1x30" }],
+      [
+        valueAt("2m30s", count("CorosyncManyClustersDown"), 6),
+        valueAt("9m", count("CorosyncManyClustersDown"), 1),
+        valueAt("9m", count("CorosyncClusterDown"), 6),
+        valueAt("13m", count("CorosyncManyClustersDown"), 5),
+      ],
+      scraped,
+    );
+  },
+);
 
 test("clusters that were down before a restart of Prometheus do not become many", withPrometheus, () => {
   const names = ["a", "b", "c", "d", "e"];

@@ -80,6 +80,13 @@ test("a record of quorum from before the restart does not hide that a pushing cl
   );
 });
 
+test("a record from before the restart that a node was silent does not page once it answers", withPrometheus, () => {
+  const silence = 'instance:votequorum_silence:seconds{instance="n1.c",cluster_name="c",node_name="n1"}';
+  const input_series = [{ series: silence, values: "_ 200" }, ...seriesOf({ cluster: "c" })];
+  const promql_expr_test = [firedUntil("3m", [])];
+  assertRuleTests([{ interval: "15s", input_series, promql_expr_test }], "10s");
+});
+
 function playWithLeftover(leftover: InputSeries, node: Node, expected: QueryTest): void {
   const input_series = [leftover, ...seriesOf(node)];
   assertRuleTests([{ interval: "15s", input_series, promql_expr_test: [expected] }], "10s", WITH_PUSH_RULES);

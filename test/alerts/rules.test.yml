@@ -489,6 +489,34 @@ tests:
               description: "Node without of cluster c is running, but there is no data from its exporter. A quorum loss there may go unnoticed."
               runbook_url: VotequorumExporterDown.md
 
+  - name: VotequorumLabelsClash names each job whose targets replace a name, and their exporters do not count as down
+    interval: 1m
+    input_series:
+      - series: 'votequorum_up{job="nodes",cluster_name="c",node_name="n1.example.com",exported_node_name="n1"}'
+        values: "1x10 stale 1"
+      - series: 'votequorum_node_state{job="nodes",cluster_name="c",node_name="n1.example.com",exported_node_name="n1",peer_name="n1",state="member"}'
+        values: "1x10 stale 1"
+      - series: 'votequorum_up{job="clusters",cluster_name="prod",node_name="n1",exported_cluster_name="d"}'
+        values: "1x10 stale 1"
+      - series: 'votequorum_up{job="plain",cluster_name="e",node_name="n1"}'
+        values: "1x12"
+    alert_rule_test:
+      - { eval_time: 9m, alertname: VotequorumLabelsClash, exp_alerts: [] }
+      - { eval_time: 11m, alertname: VotequorumExporterDown, exp_alerts: [] }
+      - eval_time: 11m
+        alertname: VotequorumLabelsClash
+        exp_alerts:
+          - exp_labels: { severity: warning, job: nodes }
+            exp_annotations:
+              summary: A target label replaces the name of a cluster or node.
+              description: "Targets of job nodes have a label cluster_name or node_name, which replaces the one from corosync. The rules can then miss a split brain or a dead cluster. Drop that label from the targets."
+              runbook_url: VotequorumLabelsClash.md
+          - exp_labels: { severity: warning, job: clusters }
+            exp_annotations:
+              summary: A target label replaces the name of a cluster or node.
+              description: "Targets of job clusters have a label cluster_name or node_name, which replaces the one from corosync. The rules can then miss a split brain or a dead cluster. Drop that label from the targets."
+              runbook_url: VotequorumLabelsClash.md
+
   - name: VotequorumTargetsNeverScraped has an alert for each target, so that an open one hides no other
     interval: 15s
     input_series:

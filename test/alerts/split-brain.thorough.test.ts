@@ -73,6 +73,18 @@ test(
   },
 );
 
+test(
+  "a finding counts only while it is less than 30 s older than the newest sample of its node",
+  withPrometheus,
+  () => {
+    // The last sample of the finding is that of 45 s.
+    const pairs = "sum(cluster:votequorum_split_brain_pairs:count) or vector(0)";
+    play([survivor("c", "_x2 1 1")], [valueAt("1m10s", pairs, 1), valueAt("1m20s", pairs, 0)], {
+      files: WITHOUT_PUSH_RULES,
+    });
+  },
+);
+
 // promtool cannot show the difference. `npm run incidents -- two-node-split --setup=vm-scrape` does.
 test("evidence of a split brain is never read by timestamp() alone, which outlasts it in VictoriaMetrics", () => {
   const { expr } = rules.find(({ record }) => record === "cluster:votequorum_split_brain_pairs:count") ?? assert.fail();

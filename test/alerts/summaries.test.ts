@@ -20,6 +20,7 @@ test("the summary of each rule about one cluster names it, and nothing that diff
     "CorosyncManyClustersDown",
     "CorosyncQnetdDown",
     "VotequorumClusterUnknown",
+    "VotequorumLabelsClash",
     "VotequorumTargetsNeverScraped",
   ]);
   for (const [alert, summary] of summaries) assert.doesNotMatch(summary, /\{\{/, alert);
