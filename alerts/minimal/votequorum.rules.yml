@@ -32,10 +32,14 @@ groups:
           runbook_url: https://github.com/votequorum-exporter/votequorum-exporter/blob/main/docs/runbooks/CorosyncMembershipStuck.md
 
       # A cluster was scraped in the last day, and none of its nodes reports quorum now. A cluster that you retire or
-      # rename looks the same, so silence it first.
+      # rename looks the same, so silence it first. A newly installed Debian node starts as a cluster "debian" of its
+      # own, so that name counts only for a target that has had no other in the last day.
       - alert: CorosyncClusterDown
         expr: |
-          group without (instance, node_name) (last_over_time(votequorum_up{cluster_name!=""}[1d]))
+          group without (instance, node_name) (
+            last_over_time(votequorum_up{cluster_name!="", cluster_name!="debian"}[1d])
+            or ignoring (cluster_name, node_name) last_over_time(votequorum_up{cluster_name="debian"}[1d])
+          )
           unless on (cluster_name) votequorum_quorate == 1
         for: 80s
         labels: { severity: critical }
@@ -45,7 +49,8 @@ groups:
           runbook_url: https://github.com/votequorum-exporter/votequorum-exporter/blob/main/docs/runbooks/CorosyncClusterDown.md
 
       # An exporter has found the other side. Or nodes that work with quorum, but without some voters, name different
-      # leaders of their partitions: stddev is 0 only if all values are equal.
+      # leaders of their partitions: stddev is 0 only if all values are equal. A node that stopped while Prometheus was
+      # restarting keeps its last samples for 5 minutes, so targets that are down are left out.
       - alert: CorosyncSplitBrain
         expr: |
           group without (instance, node_name) (votequorum_quorate) and on (cluster_name) (
@@ -53,6 +58,7 @@ groups:
             or stddev by (cluster_name) (
               votequorum_ring_representative_node_id
               and votequorum_quorate == 1 and votequorum_missing_voters > 0 and votequorum_sync_blocked_seconds == 0
+              unless ignoring (cluster_name, node_name) up == 0
             ) > 0
           )
         for: 80s
@@ -65,23 +71,38 @@ groups:
 
       # ---- Tickets ---------------------------------------------------------------------------------------------------
 
-      # A node counts each quorum loss that it has not sent to an Alertmanager itself, also one between two scrapes.
+      # A node counts each quorum loss, also one between two scrapes. A page about a short loss can end before it is sent,
+      # so this ticket comes for every loss, paged or not. The count has risen in the last 15 minutes, or since the last
+      # scrape before them, as on a node that was fenced. It becomes the label `losses`, so that an open ticket does not
+      # hide the next loss. The last line adds other outages whose page the node did not send, such as a crash of corosync.
       - alert: CorosyncQuorumLostUnnoticed
-        expr: increase(votequorum_alerts_missed_total[15m]) > 0
+        expr: |
+          count_values without (to) ("losses",
+            last_over_time(votequorum_quorum_changes_total{to="inquorate"}[15m])
+            > min_over_time(votequorum_quorum_changes_total{to="inquorate"}[15m])
+            or last_over_time(votequorum_quorum_changes_total{to="inquorate"}[15m])
+            > last_over_time(votequorum_quorum_changes_total{to="inquorate"}[6h] offset 15m)
+          )
+          or ignoring (losses) increase(votequorum_alerts_missed_total[10m]) > 0
         labels: { severity: warning }
         annotations:
-          summary: "A node of cluster {{ $labels.cluster_name }} lost quorum and could not send an alert in time."
-          description: "Node {{ $labels.node_name }} of cluster {{ $labels.cluster_name }} lost quorum and has regained it, and no Alertmanager got an alert from the node itself. Run 'votequorum-exporter why' on a node to see what happened."
+          summary: "A node of cluster {{ $labels.cluster_name }} lost quorum, at least briefly."
+          description: "Node {{ $labels.node_name }} of cluster {{ $labels.cluster_name }} lost quorum, and may have regained it since. This ticket comes for every loss, whether or not it has paged. Run 'votequorum-exporter why' on a node to see what happened."
           runbook_url: https://github.com/votequorum-exporter/votequorum-exporter/blob/main/docs/runbooks/CorosyncQuorumLostUnnoticed.md
 
-      # No node sees the node peer_name as a member. Its name is copied to node_name, which a silence for it matches.
+      # No node sees the node peer_name as a member. The alert has that node's own labels if it was scraped in the last
+      # day. Otherwise it has those of the other nodes, without `rack`: add there any other label that differs between nodes.
       - alert: CorosyncNodeLost
         expr: |
-          label_replace(
-            max without (instance, node_name, peer_id, state) (last_over_time(votequorum_node_state{state="member"}[3m]) == 0)
-            unless on (cluster_name, peer_name) votequorum_node_state{state="member"} == 1,
-            "node_name", "$1", "peer_name", "(.+)"
+          (
+            label_replace(group without (instance) (last_over_time(votequorum_up[1d])), "peer_name", "$1", "node_name", "(.+)")
+            or on (cluster_name, peer_name) label_replace(
+              group without (instance, node_name, peer_id, state, rack) (last_over_time(votequorum_node_state{state="member"}[3m])),
+              "node_name", "$1", "peer_name", "(.+)"
+            )
           )
+          and on (cluster_name, peer_name) last_over_time(votequorum_node_state{state="member"}[3m]) == 0
+          unless on (cluster_name, peer_name) votequorum_node_state{state="member"} == 1
         for: 10m
         labels: { severity: warning }
         annotations:
@@ -126,15 +147,29 @@ groups:
           description: "Cluster {{ $labels.cluster_name }} expects votes that belong to none of its known nodes, and needs {{ $value }} for quorum. It can lose quorum sooner than it should, possibly with the next reboot."
           runbook_url: https://github.com/votequorum-exporter/votequorum-exporter/blob/main/docs/runbooks/CorosyncExpectedVotesTooHigh.md
 
-      # A target gives no data about a named cluster. The second line adds those that were not scraped in the last day,
-      # which only their job or port identifies.
+  # Reading a day of samples takes time, and this ticket is not urgent.
+  - name: votequorum-minimal-targets
+    interval: 2m
+    rules:
+      # A target gives no data about a named cluster, or one of its labels has replaced ours, which Prometheus then renames
+      # to exported_NAME. The last line adds targets that were not scraped in the last day, which only their job or port
+      # identifies.
       - alert: VotequorumExporterDown
         expr: |
-          (last_over_time(votequorum_up[1d]) unless on (job, instance) votequorum_up{cluster_name!=""} == 1) and on (job, instance) up
+          (
+            last_over_time(votequorum_up[1d])
+            unless on (job, instance) votequorum_up{cluster_name!="", exported_cluster_name="", exported_node_name=""} == 1
+          )
+          and on (job, instance) up
           or on (job, instance) (up{job="votequorum"} == 0 or up{instance=~".+:10064"} == 0)
         for: 10m
         labels: { severity: warning }
         annotations:
           summary: "{{ if $labels.cluster_name }}A node of cluster {{ $labels.cluster_name }} is not monitored.{{ else }}A cluster node is not monitored.{{ end }}"
-          description: "The exporter at {{ $labels.instance }} does not answer, cannot read corosync, or does not know its cluster's name. A quorum loss there may go unnoticed."
+          description: |-
+            {{ if or $labels.exported_cluster_name $labels.exported_node_name -}}
+            The target {{ $labels.instance }} has a label cluster_name or node_name, which replaces the one from corosync. Drop that label from the target.
+            {{- else -}}
+            The exporter at {{ $labels.instance }} does not answer, cannot read corosync, or does not know its cluster's name.
+            {{- end }} A quorum loss there may go unnoticed.
           runbook_url: https://github.com/votequorum-exporter/votequorum-exporter/blob/main/docs/runbooks/VotequorumExporterDown.md

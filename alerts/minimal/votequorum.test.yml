@@ -64,6 +64,30 @@ tests:
         eval_time: 64m
         exp_samples: []
 
+  - name: A reinstalled node leaves no cluster "debian" behind, also when it reboots, but a cluster of that name pages
+    interval: 1m
+    input_series:
+      - series: votequorum_quorate{cluster_name="shop", node_name="n1", instance="n1", team="db", rack="r1"}
+        values: 1x10
+      - series: votequorum_up{cluster_name="debian", node_name="node1", instance="n3", team="db", rack="r3"}
+        values: 1 stale
+      - series: votequorum_quorate{cluster_name="debian", node_name="node1", instance="n3", team="db", rack="r3"}
+        values: 1 stale
+      - series: votequorum_up{cluster_name="shop", node_name="n3", instance="n3", team="db", rack="r3"}
+        values: _ 1 1 stale _x3 1x3
+      - series: votequorum_up{cluster_name="debian", node_name="node1", instance="n9", team="db", rack="r9"}
+        values: _x8 1 stale
+      - series: votequorum_quorate{cluster_name="debian", node_name="node1", instance="n9", team="db", rack="r9"}
+        values: _x8 1 stale
+    promql_expr_test:
+      - expr: &fired group by (alertname, cluster_name) (last_over_time(ALERTS{alertstate="firing"}[1h]))
+        eval_time: 8m
+        exp_samples: []
+      - expr: *fired
+        eval_time: 10m40s
+        exp_samples:
+          - { labels: '{alertname="CorosyncClusterDown", cluster_name="debian"}', value: 1 }
+
   - name: Two partitions with quorum page through a failed scrape, although they are in different racks
     interval: 1m
     input_series:
@@ -105,6 +129,34 @@ tests:
         exp_samples:
           - { labels: '{alertname="CorosyncSplitBrain", team="db"}', value: 1 }
 
+  - name: The last samples of a leader that stopped while Prometheus was restarting are no split brain
+    interval: 1m
+    input_series:
+      - series: votequorum_quorate{cluster_name="shop", node_name="n1", instance="n1", team="db", rack="r1"}
+        values: 1
+      - series: votequorum_ring_representative_node_id{cluster_name="shop", node_name="n1", instance="n1", team="db", rack="r1"}
+        values: 1
+      - series: votequorum_missing_voters{cluster_name="shop", node_name="n1", instance="n1", team="db", rack="r1"}
+        values: 1
+      - series: votequorum_sync_blocked_seconds{cluster_name="shop", node_name="n1", instance="n1", team="db", rack="r1"}
+        values: 0
+      - series: up{instance="n1", team="db", rack="r1"}
+        values: 1 0x5
+      - series: votequorum_quorate{cluster_name="shop", node_name="n2", instance="n2", team="db", rack="r2"}
+        values: 1x6
+      - series: votequorum_ring_representative_node_id{cluster_name="shop", node_name="n2", instance="n2", team="db", rack="r2"}
+        values: 1 2x5
+      - series: votequorum_missing_voters{cluster_name="shop", node_name="n2", instance="n2", team="db", rack="r2"}
+        values: 1 2x5
+      - series: votequorum_sync_blocked_seconds{cluster_name="shop", node_name="n2", instance="n2", team="db", rack="r2"}
+        values: 0x6
+      - series: up{instance="n2", team="db", rack="r2"}
+        values: 1x6
+    promql_expr_test:
+      - expr: *fired
+        eval_time: 6m
+        exp_samples: []
+
   - name: Another leader is no split brain on a node that has all voters, has no quorum, or is blocked
     interval: 1m
     input_series:
@@ -137,21 +189,83 @@ tests:
         exp_samples:
           - { labels: '{alertname="CorosyncMembershipStuck", node_name="n2", team="db"}', value: 1 }
 
-  - name: A loss between two scrapes is a ticket for 15 minutes, also if a scrape failed with it
+  - name: Each loss is a ticket of its own for 15 minutes, also if a scrape failed with it
+    interval: 1m
+    input_series:
+      - series: votequorum_quorum_changes_total{cluster_name="shop", node_name="n1", instance="n1", team="db", rack="r1", to="inquorate"}
+        values: 3 3 stale 4 4 5x20
+      - series: votequorum_alerts_missed_total{cluster_name="shop", node_name="n1", instance="n1", team="db", rack="r1"}
+        values: 3 3 stale 3 4 4 5x20
+    promql_expr_test:
+      - expr: &losses group by (node_name, team, losses) (ALERTS{alertname="CorosyncQuorumLostUnnoticed", alertstate="firing"})
+        eval_time: 2m
+        exp_samples: []
+      - expr: *losses
+        eval_time: 3m
+        exp_samples:
+          - { labels: '{node_name="n1", team="db", losses="4"}', value: 1 }
+      - expr: *losses
+        eval_time: 5m
+        exp_samples:
+          - { labels: '{node_name="n1", team="db", losses="5"}', value: 1 }
+      - expr: *losses
+        eval_time: 18m
+        exp_samples:
+          - { labels: '{node_name="n1", team="db", losses="5"}', value: 1 }
+      - expr: *losses
+        eval_time: 20m
+        exp_samples: []
+
+  - name: A loss is a ticket if the node is fenced before the next scrape and returns much later, or has a new journal
+    interval: 1m
+    input_series:
+      - series: votequorum_quorum_changes_total{cluster_name="shop", node_name="n1", instance="n1", team="db", rack="r1", to="inquorate"}
+        values: 0 stale _x38 1x20
+      - series: votequorum_quorum_changes_total{cluster_name="shop", node_name="n2", instance="n2", team="db", rack="r2", to="inquorate"}
+        values: 7x38 0 1x20
+    promql_expr_test:
+      - expr: *fired
+        eval_time: 39m
+        exp_samples: []
+      - expr: *losses
+        eval_time: 40m
+        exp_samples:
+          - { labels: '{node_name="n1", team="db", losses="1"}', value: 1 }
+          - { labels: '{node_name="n2", team="db", losses="1"}', value: 1 }
+      - expr: *losses
+        eval_time: 56m
+        exp_samples: []
+
+  - name: An outage that is no counted loss, and whose page the node did not send, is a ticket too
     interval: 1m
     input_series:
       - series: votequorum_alerts_missed_total{cluster_name="shop", node_name="n1", instance="n1", team="db", rack="r1"}
         values: 3 3 stale 4x20
     promql_expr_test:
-      - expr: *firing
-        eval_time: 2m
-        exp_samples: []
-      - expr: *firing
+      - expr: *losses
         eval_time: 3m
         exp_samples:
-          - { labels: '{alertname="CorosyncQuorumLostUnnoticed", node_name="n1", team="db"}', value: 1 }
-      - expr: *firing
-        eval_time: 18m
+          - { labels: '{node_name="n1", team="db"}', value: 1 }
+      - expr: *losses
+        eval_time: 12m
+        exp_samples: []
+
+  - name: A reboot, a new or older journal, a new target and a gain of quorum are no loss
+    interval: 1m
+    input_series:
+      - series: votequorum_quorum_changes_total{cluster_name="shop", node_name="n1", instance="n1", team="db", rack="r1", to="inquorate"}
+        values: 3 stale _x3 3x2 stale _x20 3x5
+      - series: votequorum_quorum_changes_total{cluster_name="shop", node_name="n2", instance="n2", team="db", rack="r2", to="inquorate"}
+        values: 3x5 0x30
+      - series: votequorum_quorum_changes_total{cluster_name="shop", node_name="n3", instance="n3", team="db", rack="r3", to="inquorate"}
+        values: 3x5 2x30
+      - series: votequorum_quorum_changes_total{cluster_name="shop", node_name="n4", instance="n4", team="db", rack="r4", to="inquorate"}
+        values: _x5 3x30
+      - series: votequorum_quorum_changes_total{cluster_name="shop", node_name="n1", instance="n1", team="db", rack="r1", to="quorate"}
+        values: 3x5 4x30
+    promql_expr_test:
+      - expr: *fired
+        eval_time: 35m
         exp_samples: []
 
   - name: A missing node is a ticket, but not one that reboots, or that a node in another rack sees
@@ -173,6 +287,26 @@ tests:
       - expr: *firing
         eval_time: 13m
         exp_samples: []
+
+  - name: A missing node is one ticket with its own rack, or with none if it was never scraped
+    interval: 1m
+    input_series:
+      - series: votequorum_up{cluster_name="shop", node_name="n3", instance="n3", team="db", rack="r3"}
+        values: 1 stale
+      - series: votequorum_node_state{cluster_name="shop", node_name="n1", instance="n1", team="db", rack="r1", peer_name="n3", peer_id="3", state="member"}
+        values: 1 0x11
+      - series: votequorum_node_state{cluster_name="shop", node_name="n2", instance="n2", team="db", rack="r2", peer_name="n3", peer_id="3", state="member"}
+        values: 1 0x11
+      - series: votequorum_node_state{cluster_name="shop", node_name="n1", instance="n1", team="db", rack="r1", peer_name="n4", peer_id="4", state="member"}
+        values: 0x12
+      - series: votequorum_node_state{cluster_name="shop", node_name="n2", instance="n2", team="db", rack="r2", peer_name="n4", peer_id="4", state="member"}
+        values: 0x12
+    promql_expr_test:
+      - expr: count by (node_name, peer_name, team, rack) (ALERTS{alertname="CorosyncNodeLost", alertstate="firing"})
+        eval_time: 11m
+        exp_samples:
+          - { labels: '{node_name="n3", peer_name="n3", team="db", rack="r3"}', value: 1 }
+          - { labels: '{node_name="n4", peer_name="n4", team="db"}', value: 1 }
 
   - name: A quorum device that does not vote is a ticket, but only where one is configured
     interval: 1m
@@ -240,6 +374,8 @@ tests:
         values: 1 stale
       - series: up{instance="new:10064", team="db"}
         values: 0x11 1
+      - series: up{job="votequorum", instance="new:443", team="mail"}
+        values: 0x11 1
       - series: up{instance="n1:9100"}
         values: 0x12
     promql_expr_test:
@@ -252,6 +388,33 @@ tests:
           - { labels: '{alertname="VotequorumExporterDown", node_name="n1", team="db"}', value: 1 }
           - { labels: '{alertname="VotequorumExporterDown", node_name="n2", team="db"}', value: 1 }
           - { labels: '{alertname="VotequorumExporterDown", team="db"}', value: 1 }
+          - { labels: '{alertname="VotequorumExporterDown", team="mail"}', value: 1 }
       - expr: *firing
         eval_time: 12m
         exp_samples: []
+
+  - name: A target label that replaces the name of a cluster or node is a ticket, until it is dropped
+    interval: 1m
+    input_series:
+      - series: votequorum_quorate{cluster_name="shop"}
+        values: 1x12
+      - series: votequorum_up{cluster_name="shop", node_name="n1.example.com", exported_node_name="n1", instance="n1"}
+        values: 1x10 stale
+      - series: votequorum_up{cluster_name="shop", node_name="n1", instance="n1"}
+        values: _x11 1
+      - series: up{instance="n1"}
+        values: 1x12
+      - series: votequorum_up{cluster_name="shop", node_name="n2", exported_cluster_name="mail", instance="n2"}
+        values: 1x12
+      - series: up{instance="n2"}
+        values: 1x12
+    promql_expr_test:
+      - expr: *firing
+        eval_time: 10m
+        exp_samples:
+          - { labels: '{alertname="VotequorumExporterDown", node_name="n1.example.com"}', value: 1 }
+          - { labels: '{alertname="VotequorumExporterDown", node_name="n2"}', value: 1 }
+      - expr: *firing
+        eval_time: 11m
+        exp_samples:
+          - { labels: '{alertname="VotequorumExporterDown", node_name="n2"}', value: 1 }
