@@ -112,6 +112,25 @@ test("the manual's steps lead to a page through an existing Alertmanager, and ea
     await passes("scrape", 3);
   });
 
+  await t.test(
+    "a target label that replaces one of ours fails the check of the labels, until it is dropped",
+    async () => {
+      const runbook = readFileSync("docs/runbooks/VotequorumLabelsClash.md", "utf8");
+      const cure = parse(/```yaml\n(.*?)```/s.exec(runbook)?.[1] ?? assert.fail()) as object;
+      const targets = cluster.nodes.map(({ name }) => `${name}:10064`);
+      for (const label of ["node_name", "cluster_name"]) {
+        const static_configs = [{ targets, labels: { [label]: "discovered" } }];
+        await loadPrometheus({}, { static_configs });
+        await fails("labels");
+        const printed = await monitor.run(`${blockAfter("**Check the labels").trim()} || true`);
+        assert.match(printed, new RegExp(`^FAILED .*exported_${label}=`));
+        await loadPrometheus({}, { static_configs, ...cure });
+        await passes("labels", 1);
+        await passes("scrape", 3);
+      }
+    },
+  );
+
   await t.test("the checks of the rules and of the way to Alertmanager fail until Prometheus has both", async () => {
     await assert.rejects(check("rules"));
     await assert.rejects(check("way to Alertmanager"), /no URL specified/);
@@ -176,5 +195,23 @@ test("the manual's steps lead to a page through an existing Alertmanager, and ea
     const { receiver, alerts } = await until("Alertmanager has sent something", () => webhook.notifications[0]);
     const sent = alerts.map(({ labels }) => [receiver, labels["alertname"], labels["datacenter"]]);
     assert.deepEqual(sent, [["pager", "CorosyncTestAlert", "north"]]);
+    await check("receiver");
+  });
+
+  await t.test("with routes by team, the check of the receiver fails while the node lacks that label", async () => {
+    async function testWith(nodeConfig: string): Promise<void> {
+      await write(monitor, NODE_CONFIG, nodeConfig);
+      await monitor.run(blockAfter("## 3."));
+      await check("page");
+    }
+    // The test alert from before would take the new route too, but a restart makes Alertmanager forget it.
+    await writeRoutes([{ matchers: ['team="db"'], receiver: "pager" }], []);
+    await monitor.run("systemctl restart prometheus-alertmanager");
+    await until("Alertmanager is ready", () => monitor.run("curl -fs am1:9093/-/ready"));
+    const withTeam = await monitor.run(`cat ${NODE_CONFIG}`);
+    await testWith(withTeam.replace("  team: db\n", ""));
+    await assert.rejects(check("receiver"));
+    await testWith(withTeam);
+    await check("receiver");
   });
 });
