@@ -74,7 +74,7 @@ export function judgeMessages({ expected }: WebhookIncident, recording: Recordin
   return outcomeOf([total, ...differences], recording);
 }
 
-/** The outcome of plain scraping, with those of other setups below it. */
+/** Combines the outcome of the default setup, in which Prometheus scrapes the nodes, with those of the further setups. */
 export function combine(
   plain: Outcome,
   setups: readonly { readonly name: string; readonly outcome: Outcome }[],
