@@ -25,7 +25,8 @@ lab='corosync corosync-qnetd corosync-qdevice iproute2 nftables'
 monitoring='prometheus prometheus-alertmanager systemd-journal-remote openssl'
 pacemaker='pacemaker pacemaker-cli-utils iputils-ping'
 packaging='git rpm binutils dpkg-dev apt-utils createrepo-c gnupg'
-all="$packaging clang-format shellcheck chromium fonts-dejavu-core systemd-sysv curl wget debootstrap podman crun $pacemaker victoria-metrics python3-aiosmtpd apache2-utils"
+# Tests install our .deb on a copy of this host. It depends on the package nodejs, even if another Node.js runs the tests.
+all="$packaging nodejs clang-format shellcheck chromium fonts-dejavu-core systemd-sysv curl wget debootstrap podman crun $pacemaker victoria-metrics python3-aiosmtpd apache2-utils"
 case "${1-}" in
   none) packages= ;;
   debian) packages=debootstrap ;;
