@@ -4,6 +4,7 @@ import assert from "node:assert/strict";
 import { test, type TestContext } from "node:test";
 import type { CmapSample } from "../../src/corosync/addon.ts";
 import { createCmapReader } from "../../src/corosync/cmap.ts";
+import { NEWEST_PAUSE_KEY, pauseKeys } from "../../src/state/cmap/cmap-stats.ts";
 import { at, connected, disconnected, nodelist, poll, quorum } from "../helpers/events.ts";
 import { simulateCorosync } from "./simulation.ts";
 
@@ -176,4 +177,13 @@ test("a missing addon is logged, and used as soon as it is installed", async (t)
   assert.equal(reader.isRunning(), true);
   reader.stop();
   assert.equal(reader.isRunning(), false);
+});
+
+test("the list of pauses is read again only when it has a new entry", async (t) => {
+  const { corosync, read } = start(t);
+  const readsPauses = async () => (await read()).includes(pauseKeys.at(-1) ?? assert.fail());
+  corosync.values[NEWEST_PAUSE_KEY] = 1_000;
+  assert.deepEqual([await readsPauses(), await readsPauses(), await readsPauses()], [true, false, false]);
+  corosync.values[NEWEST_PAUSE_KEY] = 2_000;
+  assert.equal(await readsPauses(), true);
 });

@@ -1,7 +1,8 @@
 // Opening a journal that an earlier process has left.
 import assert from "node:assert/strict";
 import { spawnSync } from "node:child_process";
-import { fstatSync, realpathSync } from "node:fs";
+import { fstatSync, promises as fs, realpathSync, truncateSync } from "node:fs";
+import { syncBuiltinESMExports } from "node:module";
 import { test } from "node:test";
 import { readJournalFile, replaceJournal } from "../../src/journal/file.ts";
 import { MAX_GROWTH_BYTES } from "../../src/journal/size.ts";
@@ -37,4 +38,37 @@ test("writing a journal anew leaves no descriptor open but that of the new file"
   t.after(() => file.close());
   const search = [`/proc/${process.pid}/fd`, "-ignore_readdir_race", "-lname", `${folder}*`, "-printf", "%l\n"];
   assert.equal(spawnSync("find", search, { encoding: "utf8" }).stdout, `${folder}/journal\n`);
+});
+
+test("a file that starts with zeroes is a damaged journal up to 32 MiB, and beyond that is refused as something else", async (t) => {
+  async function keptAs(bytes: number): Promise<string | undefined> {
+    const path = `${folderOf(t, { journal: "" })}/journal`;
+    truncateSync(path, bytes);
+    const journal = await readJournalFile(path, () => true);
+    await journal.file?.close();
+    return journal.keptAs;
+  }
+  assert.match((await keptAs(32 * 2 ** 20)) ?? "", /journal\.damaged$/);
+  await assert.rejects(keptAs(32 * 2 ** 20 + 1), /is not a journal of this exporter/);
+});
+
+test("a journal on a read-only file system counts as stale, because its last exporter could not write either", async (t) => {
+  const path = `${folderOf(t, { journal: HEADER })}/journal`;
+  async function opened(): Promise<object> {
+    const { file, isStale, canAppend } = await readJournalFile(path, () => true);
+    await file?.close();
+    return { isStale, canAppend };
+  }
+  assert.deepEqual(await opened(), { isStale: false, canAppend: true });
+  // The mode of the file would not keep root from writing.
+  const { open } = fs;
+  const readOnly = t.mock.method(fs, "open", (file: string, flags: string | number) =>
+    flags === "r" ? open(file, flags) : Promise.reject(new Error("EROFS")),
+  );
+  syncBuiltinESMExports();
+  t.after(() => {
+    readOnly.mock.restore();
+    syncBuiltinESMExports();
+  });
+  assert.deepEqual(await opened(), { isStale: true, canAppend: false });
 });

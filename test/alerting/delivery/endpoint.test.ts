@@ -155,3 +155,22 @@ for (const [retryAfterMs, expected] of [
     assert.deepEqual(requests, expected);
   });
 }
+
+test("an internal error at the end of a webhook's test alert is reported, and does not end the process", async (t) => {
+  t.mock.timers.enable({ apis: ["setTimeout"] });
+  const bug = new Error("a bug");
+  const errors: unknown[] = [];
+  const now = t.mock.fn(realDeps.now);
+  const webhook = startWebhook(webhookUrlFormat.parse("https://hooks.example/a") ?? assert.fail(), {
+    ...answering({ status: 200 }),
+    now,
+    onError: (error) => errors.push(error),
+  });
+  t.after(webhook.remove);
+  await webhook.test(notification);
+  now.mock.mockImplementationOnce(() => {
+    throw bug;
+  });
+  t.mock.timers.tick(30_000);
+  assert.deepEqual(errors, [bug]);
+});

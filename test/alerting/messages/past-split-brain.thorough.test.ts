@@ -95,6 +95,15 @@ test("periods that overlap only by the delay of an answer, or by the clock after
   assert.equal(isSplitWith({}, { ...working, absent: ["node/2"] }), false, "it is not over while a side is away");
 });
 
+test("a period from before a restart makes a split brain only if both sides have followed a failure", () => {
+  const period = { ringSequence: 8, fromMs: 0, untilMs: 60_000, isRestored: true };
+  const isSplit = (...followFailure: readonly boolean[]) => {
+    const periods = followFailure.map((followsFailure, index) => ({ ...period, members: [index + 1], followsFailure }));
+    return findPastSplitBrain(periods, working, emptyMessageLog) !== undefined;
+  };
+  assert.deepEqual([isSplit(true, true), isSplit(true, false), isSplit(false, true)], [true, false, false]);
+});
+
 type Sight = readonly [seconds: number, ringSequence: number, members: readonly number[]];
 
 /** What a node with quorum remembers of these rings. Its corosync has started at 0 s, with a token timeout of 10 s. */

@@ -43,8 +43,8 @@ export async function play(
   const faults = schedule(history.faults);
   const all = [...faults, lastCut(history, faults)];
   const times = new Set(all.flatMap(({ fromMs, untilMs }) => [fromMs, untilMs]));
-  // A quick series of faults must not put off the first poll after each, because only a poll shows that membership has
-  // settled.
+  // Schedule a poll shortly after every start and end of a fault, even if the next fault comes first. Only a poll shows
+  // the exporter that membership has settled, so without these a quick series of faults would look like stuck membership.
   const firstPolls = [...times].map((ms) => ms + Math.min(...pollsAfterSeconds) * 1_000);
   for (const nextMs of [...times].sort((a, b) => a - b)) {
     const ms = clock.nowMs();
