@@ -96,6 +96,8 @@ export default defineConfig(
       "project/import-borders": "error",
       "project/no-import-cycles": "error",
       "@typescript-eslint/explicit-module-boundary-types": "error",
+      // A value that may be missing would reach a person as the word "undefined".
+      "@typescript-eslint/restrict-template-expressions": ["error", { allowNumber: true, allowNullish: false }],
       "no-restricted-syntax": [
         "error",
         {

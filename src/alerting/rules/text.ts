@@ -139,10 +139,11 @@ export function heldOpenAlertText(name: AlertName, labels: Labels): NonNullable<
 
 /** @param labels from `nodeLabels` */
 export function testAlertText(labels: Labels, severity: Severity): NonNullable<Alert["text"]> {
+  const cluster = labels["cluster_name"];
   return {
     labels: { ...labels, alertname: "CorosyncTestAlert", severity },
     annotations: {
-      summary: `This is a test from cluster ${labels["cluster_name"]}.`,
+      summary: cluster === undefined ? "This is a test." : `This is a test from cluster ${cluster}.`,
       description: `${ownNodePhrase(labels)} can send alerts here. No action is needed.`,
     },
   };

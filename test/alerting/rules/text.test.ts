@@ -44,6 +44,12 @@ test("an alert has the labels of its node, which external labels do not replace,
   assert.match(tried.annotations.description, /node1 .* No action is needed/);
 });
 
+test("a test alert names the cluster only if the host has joined one", () => {
+  const summaryOf = (labels: Record<string, string>) => testAlertText(labels, "critical").annotations.summary;
+  assert.equal(summaryOf({ node_name: "node1" }), "This is a test.");
+  assert.equal(summaryOf({ node_name: "node1", cluster_name: "prod" }), "This is a test from cluster prod.");
+});
+
 test("a cluster without a name is named after its first node, and nothing is sent before the name is known", () => {
   const node = scriptedNode({ ownId: 2, settings: { clusterName: "" } });
   assert.equal(node.alert(LOSS).text?.labels["cluster_name"], "node1");
