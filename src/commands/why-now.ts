@@ -1,6 +1,7 @@
 // What `why` says of the present: whatever `status` finds wrong, unless an incident that is not over has named it. A
 // journal knows only what began while it was written.
 import type { Cause } from "../api/incidents.ts";
+import type { StatusLink } from "../api/status.ts";
 import type { Finding } from "../state/health/finding.ts";
 import { type FindingCode, hasCode, needsAttention, sortFindingsWorstFirst } from "../state/health/table.ts";
 import type { Incident } from "../why/incidents/incidents.ts";
@@ -47,7 +48,8 @@ export function presentStateNotes(
   ];
 }
 
-function isNamedBy(ongoing: readonly Incident[], finding: Finding, { nodeId, quorum, members }: NodeView): boolean {
+function isNamedBy(ongoing: readonly Incident[], finding: Finding, view: NodeView): boolean {
+  const { nodeId, quorum, members, status } = view;
   const faults = ongoing.flatMap((incident) => incident.faults).filter(({ endMs }) => endMs === Infinity);
   const namedIds = [...ongoing.flatMap(({ quorumLost }) => quorumLost), ...faults.flatMap(({ nodes }) => nodes)];
   if (hasCode(finding, "no-quorum")) return namedIds.includes(nodeId);
@@ -55,5 +57,19 @@ function isNamedBy(ongoing: readonly Incident[], finding: Finding, { nodeId, quo
     const missing = quorum.nodes.filter((node) => !members.includes(node.nodeId));
     return namedIds.includes(nodeId) || missing.every((node) => namedIds.includes(node.nodeId));
   }
-  return faults.some(({ cause }) => hasCode(finding, ...(findingsByCause[cause] ?? [])));
+  const alike = faults.filter(({ cause }) => hasCode(finding, ...(findingsByCause[cause] ?? [])));
+  // A fault of the same kind can be about other nodes than the finding.
+  const names = (id: NodeId, among = alike) => among.some(({ nodes }) => nodes.includes(id));
+  if (hasCode(finding, "qdevice-not-voting", "qdevice-not-running")) return names(nodeId);
+  if (hasCode(finding, "qdevice-not-voting-for-peer"))
+    return alike.length > 0 && quorum.nodes.every((node) => node.qdeviceVoting !== false || names(node.nodeId));
+  if (hasCode(finding, "link-down")) {
+    const down = status.links.filter((link) => !link.connected && members.includes(link.nodeId));
+    const isNamed = ({ link, nodeId: peerId }: StatusLink) => {
+      const ofLink = alike.filter(({ links }) => links.includes(link));
+      return names(nodeId, ofLink) || names(peerId, ofLink);
+    };
+    return alike.length > 0 && down.every(isNamed);
+  }
+  return alike.length > 0;
 }

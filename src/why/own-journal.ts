@@ -14,7 +14,7 @@ import { findFaults } from "./causes/faults.ts";
 import { findIncidents } from "./incidents/incidents.ts";
 import { isAnalyzedEvent } from "./events.ts";
 import { createNodeNameLookup } from "./names.ts";
-import { sortByStart } from "./periods.ts";
+import { involvesNode, sortByStart } from "./periods.ts";
 import {
   type ClusterRecords,
   type CurrentNodeView,
@@ -60,7 +60,22 @@ export function faultsOfMissingNodes(
     cause === "alone" || (causesVisibleToPeers.includes(cause) && nodes.some((node) => missing.includes(node)));
   return faultsIn(cluster)
     .filter((fault) => fault.endMs === Infinity && fault.uncertainty === undefined && isRelevant(fault))
+    .map((fault) => withoutReturnedNodes(fault, missing))
+    .filter(({ nodes }) => nodes.length > 0)
     .map((fault) => ({ cause: fault.cause, nodeIds: fault.nodes, message: explainFault(fault, nameOf).message }));
+}
+
+/** Nodes that have left together are one fault, which lasts until the last of them is back. */
+function withoutReturnedNodes(fault: Fault, missing: readonly NodeId[]): Fault {
+  const { cause, nodes, separations } = fault;
+  // The nodes of these faults are not the ones that have left.
+  if (cause === "alone" || cause === "link") return fault;
+  // A node that has returned can be missing again, for another reason.
+  const hasReturned = (node: NodeId) => {
+    const own = separations.filter(involvesNode(node));
+    return own.length > 0 && own.every(({ endMs }) => endMs < Infinity);
+  };
+  return { ...fault, nodes: nodes.filter((node) => missing.includes(node) && !hasReturned(node)) };
 }
 
 /** What happened before the latest reset of this host. */

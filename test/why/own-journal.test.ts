@@ -3,7 +3,7 @@ import assert from "node:assert/strict";
 import { test } from "node:test";
 import { applyCorosyncEvent } from "../../src/state/quorum/apply.ts";
 import { explainMissingNodes, explainReset } from "../../src/why/own-journal.ts";
-import { cmap, healthy } from "../helpers/events.ts";
+import { cmap, config as configOf, healthy } from "../helpers/events.ts";
 import { absence, type Lines, recorded, timeOf } from "../helpers/journals.ts";
 
 const { state: read } = applyCorosyncEvent(healthy, cmap(2000));
@@ -64,4 +64,15 @@ test("a reset after losing all peers is explained as probable fencing, and a res
     explainReset(state, recorded(boot)).join(" "),
     /^node1 went down without a clean shutdown: power failure, kernel crash or freeze, or a reset/,
   );
+});
+
+test("of nodes that have left together, only those that have not been back are named", () => {
+  const five = { ...state, config: configOf([1, 2, 3, 4, 5]) };
+  const stopped: Lines = ["node4", "node5"].map((nodeName) => [100, "node-left", { nodeName, isTokenLost: false }]);
+  const back: Lines = [...stopped, [160, "node-joined", { nodeName: "node4" }]];
+  const said = (missing: readonly number[], lines: Lines) => explainMissingNodes(missing, five, recorded(lines));
+  assert.match(said([4, 5], stopped).join(), /^node4 and node5 left as if/);
+  assert.deepEqual(said([5], back), ["node5 left as if corosync had been stopped cleanly."]);
+  const [ofStop] = said([4, 5], [...back, [900, "node-left", { nodeName: "node4", isTokenLost: true }]]);
+  assert.equal(ofStop, "node5 left as if corosync had been stopped cleanly.");
 });

@@ -61,8 +61,8 @@ test("each change by pcs is named, and leaves no incident open", async () => {
     ["quorum device remove", `${changed} two_node was set to 1 and the quorum device was removed.`],
     ["cluster stop --all; quorum update wait_for_all=1", stopped, `${changed} wait_for_all was set to 1.`],
     ["cluster stop --all; cluster start; quorum unblock", stopped],
-    ["quorum expected-votes 3", "Expected votes were changed, as seen by n1 and n2."],
-    ["quorum expected-votes 2", "Expected votes were changed, as seen by n1 and n2."],
+    ["quorum expected-votes 3", "Expected votes were changed from 2 to 3, as seen by n1 and n2."],
+    ["quorum expected-votes 2", "Expected votes were changed from 3 to 2, as seen by n1 and n2."],
   ];
   assert.deepEqual(
     faults.map(({ message }) => message),

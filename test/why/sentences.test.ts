@@ -13,9 +13,10 @@ import { explainFault } from "../../src/why/text/text.ts";
 import { shortName } from "../helpers/journals.ts";
 
 const period = { nodes: [3], startMs: 0, endMs: 1 };
+const raise = { ...period, from: 3, to: 5, isDecrease: false };
 const faultOf = (cause: Cause) => createFaultWithCause({ name: "", cause }, faultExtentOf([period]));
 const message = (cause: Cause, more: Partial<Fault> = {}) =>
-  explainFault({ ...faultOf(cause), links: [1], ...more }, shortName).message;
+  explainFault({ ...faultOf(cause), links: [1], expectedVotes: [raise], ...more }, shortName).message;
 
 /** What each must say, and the possibilities that it must leave open. */
 const sentences: Readonly<Record<Cause, RegExp>> = {
@@ -41,7 +42,7 @@ const sentences: Readonly<Record<Cause, RegExp>> = {
   stalled: /^The token stopped circulating without any node leaving: .*network.*host/,
   link: /^n3 lost link 1; no node left/,
   qdevice: /^The quorum device stopped voting for n3/,
-  expected: /^Expected votes were changed, as seen by n3/,
+  expected: /^Expected votes were changed from 3 to 5, as seen by n3/,
   quorum: /^n3 lost quorum for an unknown reason/,
   reconfigured: /^The configuration changed on n3: /,
 };

@@ -186,6 +186,26 @@ test("forced quorum and a later shutdown of that node are told in the order in w
   assert.match(messages.map(({ message }) => message).join("\n"), /Quorum was restored on n3 .* Then n3 was shut down/);
 });
 
+test("the list of incidents gives the expected votes, and says that quorum was forced unless they were only corrected", () => {
+  const summaries = (to: number) => {
+    const votes: Lines = [
+      [10, "expected-votes-changed", { from: 3, to: 5 }],
+      [100, "quorum-lost"],
+      [200, "expected-votes-changed", { from: 5, to }],
+      [200, "quorum-gained"],
+    ];
+    const cluster = clusterOf({ n1: merged(gone("n3"), votes), n2: null, n3: null }, totemOf(3));
+    return findIncidents(cluster).flatMap((each) =>
+      explainIncident(each, shortName).faults.map(({ summary }) => summary),
+    );
+  };
+  assert.deepEqual(summaries(2), [
+    "Expected votes were changed from 3 to 5, as seen by n1",
+    "Contact with n3 was lost; quorum was forced on n1 by lowering expected votes from 5 to 2",
+  ]);
+  assert.equal(summaries(3)[1], "Contact with n3 was lost");
+});
+
 test("lowering expected votes is named if it restored quorum, also long after the fault began", () => {
   const messages = (...later: Lines) =>
     findIncidents(clusterOf({ n1: merged(gone("n2"), [[100, "quorum-lost"]], later), n2: null }, totemOf(3))).flatMap(

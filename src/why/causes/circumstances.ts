@@ -10,7 +10,9 @@ import { canBeNetworkFailure, type Fault } from "./fault.ts";
 export function addDegradationAndForcedQuorum(faults: readonly Fault[], timeline: Timeline): readonly Fault[] {
   const known = { faults: indexPeriods(faults), timeline };
   const forced = groupBy(
-    timeline.expectedVotes.all.filter((change) => hasRestoredQuorum(change, timeline)),
+    timeline.expectedVotes.all
+      .filter((change) => hasRestoredQuorum(change, timeline))
+      .map((change) => ({ ...change, isForced: change.to < timeline.nodeIds.length })),
     (change) => faultBehindExpectedVotes(change, known),
   );
   return faults.map((fault) => ({

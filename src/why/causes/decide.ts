@@ -41,6 +41,7 @@ export function createFaultWithCause(
     decisions: [{ rule: name, nodes: extent.nodes, evidence }],
     degradations: [],
     forcedQuorum: [],
+    expectedVotes: [],
     configChanges: [],
   };
 }

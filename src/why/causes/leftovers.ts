@@ -167,9 +167,10 @@ function lastingQdeviceLossFaults(known: KnownFaults): readonly Fault[] {
 function expectedVotesFaults(known: KnownFaults): readonly Fault[] {
   const { timeline } = known;
   const changes = timeline.expectedVotes.all.filter((change) => !isRaisedByNewVoter(change, timeline));
-  return groupUnexplainedPeriods(changes, faultBehindExpectedVotes, known).map((group) =>
-    createFaultWithCause({ name: "expected-votes-changed", cause: "expected" }, faultExtentOf(group)),
-  );
+  return groupUnexplainedPeriods(changes, faultBehindExpectedVotes, known).map((group) => ({
+    ...createFaultWithCause({ name: "expected-votes-changed", cause: "expected" }, faultExtentOf(group)),
+    expectedVotes: group,
+  }));
 }
 
 function unexplainedQuorumLossFaults(known: KnownFaults): readonly Fault[] {

@@ -167,6 +167,7 @@ export function explainFault(
     was: who.length > 1 ? "were" : "was",
     links: listText(fault.links.map(linkName)),
     edits: listText([...new Set(fault.configChanges.map(({ edit }) => configEditText(edit)))]),
+    votes: listText([...new Set(fault.expectedVotes.map(({ from, to }) => `from ${from} to ${to}`))]),
     commands: diagnosticCommandsByManager[manager],
     hasWatchdogEvidence: facts.some(({ kind }) => kind === "watchdog"),
   });
@@ -199,7 +200,7 @@ export function explainFault(
     cause,
     startMs,
     endMs,
-    summary: wording.summary + laterResetClause(fault, subject),
+    summary: wording.summary + laterResetClause(fault, subject) + forcedQuorumClause(fault, subject),
     message: sentences.join(" "),
     nextSteps,
     quotes: [...new Set(facts.flatMap(({ quotes }) => quotes))],
@@ -212,6 +213,15 @@ function laterResetClause(fault: Fault, subject: (nodes: readonly NodeId[]) => F
   if (resets.length === 0) return "";
   const { nodes, was } = subject(nodesOf(resets));
   return `, and ${nodes} ${was} reset`;
+}
+
+/** Without this clause, a list of incidents would not show that somebody has forced quorum. */
+function forcedQuorumClause({ forcedQuorum }: Fault, subject: (nodes: readonly NodeId[]) => FaultTextParams): string {
+  const forced = forcedQuorum.filter(({ isForced }) => isForced);
+  const [first] = forced;
+  if (first === undefined) return "";
+  const { nodes } = subject(nodesOf(forced));
+  return `; quorum was forced on ${nodes} by lowering expected votes from ${first.from} to ${first.to}`;
 }
 
 /** The boots and the forcing of quorum that followed a fault, in the order in which they happened. */

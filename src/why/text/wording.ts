@@ -18,6 +18,8 @@ export interface FaultTextParams {
   readonly links: string;
   /** For example "link 1 was added". Empty if no edit of corosync.conf is recorded. */
   readonly edits: string;
+  /** For example "from 3 to 5". Empty unless the fault is a change of expected votes. */
+  readonly votes: string;
   readonly commands: DiagnosticCommands;
   /** Whether the system log points to a watchdog as what reset one of the nodes. */
   readonly hasWatchdogEvidence: boolean;
@@ -158,8 +160,8 @@ export const wordingsByCause: Readonly<Record<Cause, (subject: FaultTextParams) 
     nextSteps: [`corosync-qnetd, and "systemctl status corosync-qdevice" on ${nodes}`],
   }),
   // corosync passes expected votes on to all members, so no journal shows on which node they were set.
-  expected: ({ nodes }) => ({
-    summary: `Expected votes were changed, as seen by ${nodes}`,
+  expected: ({ nodes, votes }) => ({
+    summary: `Expected votes were changed ${votes}, as seen by ${nodes}`,
     nextSteps: ['corosync.conf, and who ran "corosync-quorumtool -e"'],
   }),
   quorum: ({ nodes }) => ({
