@@ -20,12 +20,13 @@ export function hasFlag(flags: number, flag: VotequorumFlag): boolean {
   return (flags & flagBits[flag]) !== 0;
 }
 
-/** Whether the votes can be enough for quorum. With auto_tie_breaker, half of them can. */
+/** Whether the votes can be enough for quorum. With auto_tie_breaker, half of them can, which corosync rounds down. */
 export function mayHaveEnoughVotes(
   votes: { readonly totalVotes: number; readonly quorumVotes: number; readonly expectedVotes: number },
   hasTieBreaker: boolean,
 ): boolean {
-  return votes.totalVotes >= votes.quorumVotes || (hasTieBreaker && 2 * votes.totalVotes >= votes.expectedVotes);
+  const isTie = votes.totalVotes === Math.floor(votes.expectedVotes / 2);
+  return votes.totalVotes >= votes.quorumVotes || (hasTieBreaker && isTie);
 }
 
 /** CAST_VOTE is only valid while a quorum device is registered. */

@@ -108,3 +108,12 @@ test("a quorum loss is marked mayBeQdeviceStop only if the device was voting, wi
   assert.ok(!mayBeStop(voting, nodelist(2_000, [1])));
   assert.ok(!mayBeStop(voting, tokenAway(2_200, 1_100)));
 });
+
+test("during a sync, auto_tie_breaker keeps quorum with half of the votes, rounded down as corosync does", () => {
+  const isPending = (totalVotes: number, expectedVotes: number, flags = flagBits.auto_tie_breaker as number) =>
+    currentAfter(
+      nodelist(2_000, [1, 2]),
+      poll(2_000, [1, 2], { totalVotes, expectedVotes, quorum: 3, flags: flagBits.quorate | flags }),
+    ).isQuorumPending;
+  assert.deepEqual([isPending(2, 4), isPending(2, 5), isPending(1, 5), isPending(2, 5, 0)], [false, false, true, true]);
+});
