@@ -1,16 +1,15 @@
 // `reload`: what `systemctl reload` runs. Unlike SIGHUP, it waits for the result.
 import { flagTable } from "../config/flags/flag-table.ts";
-import { failureText } from "../peers/failure.ts";
 import type { Command } from "../runtime/command.ts";
 import { printable } from "../text.ts";
-import { requestReload } from "./service-config.ts";
+import { controlSocketFailureText, requestReload } from "./service-config.ts";
 
 export const command: Command<"reload"> = {
   flags: flagTable.reload,
   async run(_line, { env, print }) {
     const { value, failure } = await requestReload(env);
     if (failure) {
-      print(`Cannot query the exporter: ${printable(failureText(failure))}`);
+      print(printable(controlSocketFailureText(failure)));
       return 1;
     }
     if (value.error !== undefined) {

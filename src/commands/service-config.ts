@@ -1,7 +1,9 @@
 // Asks the service of this host about its configuration files, which it reads with its own user and in its sandbox.
+import { dirname } from "node:path";
 import { type ConfigReport, configReportSchema } from "../api/config.ts";
 import type { Environment } from "../config/flags/command-line.ts";
 import { type QueryResult, queryExporter, controlSocketTarget } from "../peers/ask.ts";
+import { failureText, type QueryFailure } from "../peers/failure.ts";
 
 /** This timeout stays below the 10 s after which the exporter's server closes an idle connection. */
 const TIMEOUT_MS = 9_000;
@@ -13,6 +15,13 @@ export const NOT_RELOADED_WARNING =
 
 export function configLoadErrorText(reason: string): string {
   return `The service cannot load its configuration: ${reason}`;
+}
+
+/** Only systemd creates the folder of the control socket, so an exporter that was started by hand may run without it. */
+export function controlSocketFailureText(failure: QueryFailure): string {
+  const text = `Cannot query the exporter: ${failureText(failure)}`;
+  if (failure.code !== "no-socket") return text;
+  return `${text} If the exporter runs without systemd, create the folder ${dirname(failure.where)} for its user, and start the exporter again.`;
 }
 
 export function requestReload(env: Environment): Promise<QueryResult<ConfigReport>> {

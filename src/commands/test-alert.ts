@@ -3,9 +3,13 @@ import * as v from "valibot";
 import type { ConfigReport } from "../api/config.ts";
 import { type TestResult, testResultSchema } from "../api/test-alert.ts";
 import { queryExporter, controlSocketTarget } from "../peers/ask.ts";
-import { failureText } from "../peers/failure.ts";
 import { flagTable } from "../config/flags/flag-table.ts";
-import { fetchConfigReport, configLoadErrorText, NOT_RELOADED_WARNING } from "./service-config.ts";
+import {
+  fetchConfigReport,
+  configLoadErrorText,
+  controlSocketFailureText,
+  NOT_RELOADED_WARNING,
+} from "./service-config.ts";
 import { wrapParagraph } from "./help/layout.ts";
 import type { Severity } from "../state/health/finding.ts";
 import type { Command } from "../runtime/command.ts";
@@ -31,7 +35,7 @@ export const command: Command<"test-alert"> = {
       timeoutMs: TIMEOUT_MS + 2 * (config?.timeoutMs ?? 0),
     });
     const verdicts = failure
-      ? [{ isOk: false, text: `Cannot query the exporter: ${failureText(failure)}` }]
+      ? [{ isOk: false, text: controlSocketFailureText(failure) }]
       : receiverTestVerdicts(results, severity, config);
     const warnings = new Set([
       ...(config ? configWarnings(config) : []),

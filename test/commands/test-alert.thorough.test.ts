@@ -71,3 +71,16 @@ test("nobody can send a test alert over the network", async (t) => {
   const response = await fetch(`http://127.0.0.1:${port}/-/test-alert`, { method: "POST" });
   assert.ok([404, 405].includes(response.status), String(response.status));
 });
+
+test("without a control socket, test-alert says which folder an exporter without systemd needs", async (t) => {
+  const folder = join(folderOf(t), "missing");
+  const lines: string[] = [];
+  const exitCode = await command.run(readCommandLine([], command.flags), {
+    env: { RUNTIME_DIRECTORY: folder },
+    addonDirectory: "",
+    build: { version: "", revision: "" },
+    print: (line) => lines.push(line.trim()),
+  });
+  assert.equal(exitCode, 1);
+  assert.ok(lines.join(" ").includes(`create the folder ${folder} for its user`), lines.join("\n"));
+});
