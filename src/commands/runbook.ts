@@ -5,7 +5,7 @@ import { withoutSecrets } from "../config/flags/command-line.ts";
 import { flagTable } from "../config/flags/flag-table.ts";
 import { UsageError } from "../config/usage-error.ts";
 import type { Command } from "../runtime/command.ts";
-import type { ManualPage } from "./help/manual.ts";
+import { type ManualPage, withCommandsForLinks } from "./help/manual.ts";
 import { showMarkdown } from "./help/pager.ts";
 import { PROGRAM } from "./help/topics.ts";
 
@@ -37,7 +37,8 @@ export const command: Command<"runbook"> = {
       const unknown = page === undefined ? "runbook" : "section";
       throw new UsageError(`Unknown ${unknown} "${withoutSecrets(name)}": expected a name from the list above`);
     }
-    await showMarkdown(markdown.includes("](") ? `${markdown}\n\n${LINK_HINT}` : markdown, deps);
+    const withHint = markdown.includes("](") ? `${markdown}\n\n${LINK_HINT}` : markdown;
+    await showMarkdown(deps.terminal?.() ? withCommandsForLinks(markdown, pages) : withHint, deps);
     return 0;
   },
 };

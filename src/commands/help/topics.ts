@@ -86,7 +86,7 @@ export const topics: Readonly<Record<ProgramMode, HelpTopic>> = {
   runbook: {
     summary: "Print a runbook, or one of its sections",
     description:
-      "Prints a page of the installed manual as Markdown, without a running exporter or a network. NAME has the form of the links in the runbooks. Without it, the names are listed. In a terminal, the text is wrapped, and a long one is shown by `$PAGER`, `less` or `more`. If `status`, `why`, `doctor` or `ok-to-stop` find something wrong, their last line is this command for the worst of it.",
+      "Prints a page of the installed manual as Markdown, without a running exporter or a network. NAME has the form of the links in the runbooks. Without it, the names are listed. In a terminal, each link becomes the command that opens it, and a long text is shown by `$PAGER`, `less` or `more`. If `status`, `why`, `doctor` or `ok-to-stop` find something wrong, their last line is this command for the worst of it.",
     exitCodes: { 0: "The text or the list was printed", 2: "Unknown name or section" },
     example: { purpose: "Read how to start a node safely", arguments: "runbook CorosyncNodeLost.md#start-a-node" },
     page: "runbooks/README.md",

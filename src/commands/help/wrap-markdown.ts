@@ -1,4 +1,4 @@
-// Wraps the prose of a page between words. Commands and the targets of links stay on one line, so that they can be pasted.
+// Wraps the prose of a page between words. A command stays on one line, even a longer one, so that it can be pasted.
 
 /** The indentation of a line, with its bullet or number. */
 const MARKER = /^ *(?:- |\d+\. )?/;
@@ -16,10 +16,7 @@ export function wrapMarkdown(markdown: string, columns: number): readonly string
 
 function wrapLine(text: string, columns: number): readonly string[] {
   const [marker = ""] = MARKER.exec(text) ?? [];
-  const words = (text.slice(marker.length).match(WORD) ?? []).flatMap((word) =>
-    // A link that is longer than a line is broken between its text and its target.
-    marker.length + word.length > columns ? word.split(/(?<=\])(?=\()/) : [word],
-  );
+  const words = text.slice(marker.length).match(WORD) ?? [];
   const lines: string[] = [];
   let line = marker;
   for (const word of words) {

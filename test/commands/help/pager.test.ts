@@ -2,7 +2,7 @@
 import assert from "node:assert/strict";
 import { chmodSync, readFileSync } from "node:fs";
 import { test } from "node:test";
-import type { ManualPage } from "../../../src/commands/help/manual.ts";
+import { type ManualPage, withCommandsForLinks } from "../../../src/commands/help/manual.ts";
 import { showMarkdown } from "../../../src/commands/help/pager.ts";
 import { wrapMarkdown } from "../../../src/commands/help/wrap-markdown.ts";
 import type { Environment } from "../../../src/config/flags/command-line.ts";
@@ -28,19 +28,33 @@ async function printed(text: string, terminal: Terminal | undefined, env: Enviro
   return lines;
 }
 
-test("each runbook fits the width, loses no word, and keeps each command and each link on one line", () => {
-  const wordsOf = (text: string) => text.replaceAll("](", "] (").split(/\s+/);
-  for (const { file, markdown } of runbooks) {
+test("each runbook fits the width, loses no word, and keeps each command on one line, even a longer one", () => {
+  const wordsOf = (text: string) => text.split(/\s+/);
+  for (const page of runbooks) {
+    const markdown = withCommandsForLinks(page.markdown, pages);
     const text = wrapMarkdown(markdown, SCREEN.columns).join("\n");
-    assert.equal(/^.{81,}/m.exec(text)?.[0], undefined, file);
-    assert.deepEqual(wordsOf(text), wordsOf(markdown), file);
+    assert.equal(/^(?! *\(`votequorum-exporter runbook \S+$).{81,}/m.exec(text)?.[0], undefined, page.file);
+    assert.doesNotMatch(text, /\]\(/, page.file);
+    assert.deepEqual(wordsOf(text), wordsOf(markdown), page.file);
     for (const code of markdown.match(/```[^]*?```|`[^`]+`/g) ?? []) assert.ok(text.includes(code), code);
   }
 });
 
+test("a link into the manual becomes the command that opens it, and any other link keeps its target", () => {
+  const shown = (target: string) => withCommandsForLinks(`See [this](${target}).`, pages);
+  assert.equal(
+    shown("../operate/maintenance.md#silences"),
+    "See this (`votequorum-exporter runbook maintenance.md#silences`).",
+  );
+  for (const target of ["https://example.com/maintenance.md", "../../src/why/README.md", "../openapi.yaml"])
+    assert.equal(shown(target), `See this (${target}).`);
+});
+
 test("the first step of each section is on the first screen", () => {
   for (const { anchor, markdown } of runbooks.flatMap(({ sections }) => sections)) {
-    const row = wrapMarkdown(markdown, SCREEN.columns).findIndex((line) => line.startsWith("1. "));
+    const row = wrapMarkdown(withCommandsForLinks(markdown, pages), SCREEN.columns).findIndex((line) =>
+      line.startsWith("1. "),
+    );
     assert.ok(row < SCREEN.rows - 2, `${anchor}: row ${row}`);
   }
 });
