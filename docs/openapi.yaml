@@ -400,6 +400,9 @@ components:
           items:
             type: string
           description: Of the exporter itself
+        journalFailing:
+          type: boolean
+          description: Set if one of `problems` is that the journal cannot be read or written
         nodeId:
           anyOf:
             - type: integer
@@ -1470,6 +1473,10 @@ components:
                   - type: integer
                     minimum: 0
                   - type: "null"
+              configuredVotes:
+                type: integer
+                minimum: 0
+                description: "Only if it is missing: its votes in the node list. `votes` are those with which it has left"
               expectedVotes:
                 anyOf:
                   - type: integer

@@ -11,6 +11,7 @@ export type ManualLink = `${string}.md` | `${string}.md#${string}`;
 
 export const NO_EXPORTER_RUNBOOK: ManualLink = "VotequorumExporterDown.md";
 export const START_NODE_RUNBOOK: ManualLink = "CorosyncNodeLost.md#start-a-node";
+const STUCK_RUNBOOK = "CorosyncMembershipStuck.md";
 
 /** The code of a finding, of a failed check, or of what a comparison of the nodes has shown. */
 type LinksByCode = Readonly<Record<string, ManualLink>>;
@@ -35,9 +36,11 @@ const linksByCause: LinksByCode = {
   "majority-waits": "CorosyncClusterDown.md#a-majority-is-connected-but-there-is-no-quorum",
 };
 
-/** These runbooks say when a missing node may be started, so they come before the steps that start it. */
+/** These decide when a missing node may be started, so they come before the steps that start it. */
 const linksBeforeStart: LinksByCode = {
   "expected-votes-lowered": "CorosyncQuorumForced.md",
+  // The services of all members hang meanwhile, and a node that joins can split the cluster.
+  "retransmit-storm": "CorosyncRetransmitting.md",
   "quorum-at-risk": "CorosyncQuorumAtRisk.md",
 };
 
@@ -45,11 +48,7 @@ const linksBeforeStart: LinksByCode = {
  * No cause comes before these. Its repair could reconnect two sides that both have quorum, or take longer than the
  * watchdogs of a blocked cluster wait.
  */
-const linksBeforeCauses: readonly ManualLink[] = [
-  "CorosyncSplitBrain.md",
-  "CorosyncPeerVanished.md",
-  "CorosyncMembershipStuck.md",
-];
+const linksBeforeCauses: readonly ManualLink[] = ["CorosyncSplitBrain.md", "CorosyncPeerVanished.md", STUCK_RUNBOOK];
 
 /** What a comparison of the nodes says about those that are not members. */
 const linksByAbsence: LinksByCode = {
@@ -58,8 +57,8 @@ const linksByAbsence: LinksByCode = {
 };
 
 const linksByDownReason: Readonly<Record<DownCode, ManualLink>> = {
-  frozen: "CorosyncMembershipStuck.md",
-  connecting: "CorosyncMembershipStuck.md",
+  frozen: STUCK_RUNBOOK,
+  connecting: STUCK_RUNBOOK,
   crashed: START_NODE_RUNBOOK,
   exited: START_NODE_RUNBOOK,
   stopped: START_NODE_RUNBOOK,
@@ -77,6 +76,7 @@ const linksByCheck: LinksByCode = {
   "corosync-conf-edited": "CorosyncConfigMismatch.md#change-corosyncconf",
   "node-list": "CorosyncConfigMismatch.md",
   "node-lists-differ": "CorosyncConfigMismatch.md",
+  "node-list-lacks-member": "CorosyncConfigMismatch.md",
   "config-versions-differ": "CorosyncConfigMismatch.md",
   "expected-votes-differ": "CorosyncConfigMismatch.md",
   "qdevices-differ": "CorosyncConfigMismatch.md",
@@ -120,6 +120,8 @@ export function runbookFor(
   if (isMajorityWaiting(statuses)) found.add("majority-waits");
   const firstFound = (links: readonly CodeWithLink[]) => links.find(([code]) => found.has(code))?.[1];
   const worst = firstFound(rankedLinks);
+  if (found.has("node-list-lacks-member") && found.has("membership-stuck") && worst === STUCK_RUNBOOK)
+    return `${STUCK_RUNBOOK}#if-the-node-lists-differ`;
   if (worst !== undefined && linksBeforeCauses.includes(worst)) return worst;
   // All kinds of receivers share one finding, but Alertmanager has a runbook of its own.
   const link =
@@ -134,14 +136,14 @@ function hasFailingAlertmanager({ alertmanagers }: StatusDocument): boolean {
   return alertmanagers.some(({ error }) => error !== null);
 }
 
-function codesOf({ quorum, downReason = "error", findings }: StatusDocument): readonly string[] {
+function codesOf({ quorum, downReason = "error", findings, journalFailing }: StatusDocument): readonly string[] {
   const relevant = findings.filter((finding) => needsAttention(finding) || Object.hasOwn(linksByCause, finding.code));
   const codes = relevant.map((finding) => {
     const { effect, runbook } = findingDefinitionOf(finding);
     // An outage that only a newer exporter knows gets the most general runbook, which begins with a look at all nodes.
     return effect === "outage" && runbook === null ? "no-quorum" : finding.code;
   });
-  return [...(quorum === null ? [downReason] : []), ...codes];
+  return [...(quorum === null ? [downReason] : []), ...codes, ...(journalFailing === true ? ["journal"] : [])];
 }
 
 /** Every node without quorum reports wait_for_all. That is the cause only if it has the votes, and no other node works. */

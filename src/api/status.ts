@@ -33,6 +33,12 @@ const nodeSchema = v.looseObject({
   name: v.string(),
   state: enumWithFallback(["member", "dead", "leaving", "unknown"], "unknown"),
   votes: v.nullable(countSchema),
+  configuredVotes: v.exactOptional(
+    described(
+      "Only if it is missing: its votes in the node list. `votes` are those with which it has left",
+      countSchema,
+    ),
+  ),
   expectedVotes: v.nullable(countSchema),
   qdeviceVoting: v.exactOptional(
     described("Whether the quorum device votes for it. Only for members, and if there is a device", v.boolean()),
@@ -199,6 +205,9 @@ export const statusSchema = v.looseObject({
   ),
   alertmanagers: v.array(alertmanagerSchema),
   problems: described("Of the exporter itself", stringListSchema),
+  journalFailing: v.exactOptional(
+    described("Set if one of `problems` is that the journal cannot be read or written", v.boolean()),
+  ),
   nodeId: v.exactOptional(v.nullable(countSchema)),
   hostname: v.exactOptional(v.string()),
   listeners: v.exactOptional(described("The TCP ports of this exporter", v.array(listenerSchema))),

@@ -4,7 +4,7 @@ import { conditionOf, type NodeCondition } from "../state/verdict/condition.ts";
 import { type PartitionIds, workingSideOf } from "../state/verdict/sides.ts";
 import type { PartitionView } from "../state/verdict/view.ts";
 import { memberIds } from "../state/verdict/voters.ts";
-import type { StatusDocument, StatusQuorum } from "./status.ts";
+import type { StatusDocument, StatusNode, StatusQuorum } from "./status.ts";
 
 /** The status of an exporter, or null if it could not be asked. */
 type Answer = Pick<StatusDocument, "quorum" | "findings"> | null;
@@ -17,14 +17,19 @@ export function partitionViewOf(quorum: StatusQuorum, findings: StatusDocument["
     isSyncing: quorum.syncInProgress,
     hasQdevice: quorum.qdevice !== null,
     qdevice: { castsVote: quorum.qdevice?.voting === true },
-    nodes: quorum.nodes.map(({ nodeId, state, votes, qdeviceVoting }) => ({
-      nodeId,
-      isMember: state === "member",
-      isVoter: votes !== 0,
-      hasQdeviceVote: qdeviceVoting,
+    nodes: quorum.nodes.map((node) => ({
+      nodeId: node.nodeId,
+      isMember: node.state === "member",
+      isVoter: votesOfNode(node) !== 0,
+      hasQdeviceVote: node.qdeviceVoting,
     })),
     unknownVotes: quorum.unknownVotes ?? 0,
   };
+}
+
+/** The votes that a node has, or would bring back if it is missing. null if they are not known. */
+export function votesOfNode({ configuredVotes, votes }: StatusNode): number | null {
+  return configuredVotes ?? votes;
 }
 
 export function viewOfAnswer(answer: Answer): PartitionView | undefined {

@@ -2,6 +2,7 @@
 import { problemsNotInFindings } from "../api/health.ts";
 import { namedNodes, ownNodeId } from "../api/node-names.ts";
 import type { StatusDocument, StatusQuorum } from "../api/status.ts";
+import { votesOfNode } from "../api/verdict.ts";
 import { formatBullets, type Row, formatTable } from "./help/layout.ts";
 import { findingText } from "../state/health/finding.ts";
 import { dateText } from "../text.ts";
@@ -56,12 +57,12 @@ function nodeRows(status: StatusDocument, { nodes }: StatusQuorum): readonly Row
       .join(", ");
   return [
     ["ID", "NODE", "STATE", "VOTES", "LINKS"],
-    ...nodes.map(({ nodeId, name, state, votes }) => [
-      nodeId,
-      names.get(nodeId) ?? name,
-      state === "member" ? state : state.toUpperCase(),
-      votes ?? "",
-      linkText(nodeId),
+    ...nodes.map((node) => [
+      node.nodeId,
+      names.get(node.nodeId) ?? node.name,
+      node.state === "member" ? node.state : node.state.toUpperCase(),
+      votesOfNode(node) ?? "",
+      linkText(node.nodeId),
     ]),
   ];
 }

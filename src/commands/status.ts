@@ -10,7 +10,7 @@ import type { Environment } from "../config/flags/command-line.ts";
 import { flagTable } from "../config/flags/flag-table.ts";
 import { failedCodes } from "./doctor/check.ts";
 import { checkRingAddresses } from "./doctor/ring-addresses.ts";
-import { checkConfigVersion, checkSharedMemory } from "./doctor/corosync.ts";
+import { checkConfIsCurrent, checkSharedMemory } from "./doctor/corosync.ts";
 import { createHostAccess } from "./doctor/host.ts";
 import { formatBullets } from "./help/layout.ts";
 import { runbookLines } from "./help/manual.ts";
@@ -76,7 +76,7 @@ async function clusterReport(first: EntryPointExporter, env: Environment): Promi
       ? [
           ...(await checkRingAddresses(host, status, nodes)),
           ...(await checkSharedMemory(host)),
-          ...(status.up ? [] : await checkConfigVersion(host, nodes)),
+          ...(status.up ? [] : await checkConfIsCurrent(host, nodes)),
         ]
       : [];
   return {

@@ -4,6 +4,7 @@ import type { ClusterJournals } from "../peers/journals.ts";
 import { type Conclusion, conclusionText } from "./cluster/compare.ts";
 import { wrapParagraph } from "./help/layout.ts";
 import { dateText, durationText, listText } from "../text.ts";
+import type { Fault } from "../why/causes/fault.ts";
 import type { Incident } from "../why/incidents/incidents.ts";
 import { oldestEventTimeMs } from "../why/clocks/merge.ts";
 import type { NodeNameLookup } from "../why/records.ts";
@@ -26,15 +27,17 @@ interface WhyReport {
   readonly nameOf: NodeNameLookup;
   /** A split brain that the exporters show now. The journals lack one whose sides have started apart. */
   readonly splitBrain: Conclusion | undefined;
+  /** A difference of the settings that keeps nodes apart now. One journal cannot show that. */
+  readonly knownCause: Conclusion | undefined;
 }
 
 const MAX_OTHER_INCIDENTS = 10;
 
 export function reportLines(report: WhyReport): readonly string[] {
-  const { main, journals, log, present, splitBrain } = report;
+  const { main, journals, log, present, splitBrain, knownCause } = report;
   const others = otherIncidentLines(report);
   return [
-    ...(splitBrain ? [...wrapParagraph("", conclusionText(splitBrain)), ""] : []),
+    ...[splitBrain, knownCause].flatMap((each) => (each ? [...wrapParagraph("", conclusionText(each)), ""] : [])),
     ...(main ? incidentDetailLines(main, report) : noIncidentsLines(report)),
     ...labelledParagraphs("Unknown", explainFailures(journals.unread)),
     ...labelledParagraphs("Note", [...log.notes, ...journalAndClockNotes(report), ...assumedTimeoutNotes(report)]),
@@ -65,15 +68,20 @@ function noIncidentsLines({ question, journals, nameOf }: WhyReport): readonly s
   return wrapParagraph("", `No incidents are recorded${about} since ${since}`);
 }
 
-function incidentDetailLines(incident: Incident, { nameOf, log, manager }: WhyReport): readonly string[] {
+function incidentDetailLines(incident: Incident, { nameOf, log, manager, knownCause }: WhyReport): readonly string[] {
   const { startMs, headline, faults } = explainIncident(incident, nameOf, { facts: log.facts, manager });
+  // For nodes that were found apart, the steps only list the possible causes.
+  const isExplained = (fault?: Fault) =>
+    knownCause !== undefined && fault?.uncertainty === "found-late" && fault.endMs === Infinity;
   return [
     `${dateText(startMs)} UTC`,
     ...wrapParagraph("  ", headline),
     ...faults.flatMap((fault, index) => [
       ...labelledParagraphs(timeOfDay(fault.startMs), [fault.message + recoveryTimeText(fault)]),
       ...labelledParagraphs("Log", fault.quotes),
-      ...labelledParagraphs("Check", nextStepsNotYetShown(fault, faults.slice(0, index))),
+      ...(isExplained(incident.faults[index])
+        ? []
+        : labelledParagraphs("Check", nextStepsNotYetShown(fault, faults.slice(0, index)))),
     ]),
   ];
 }

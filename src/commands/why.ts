@@ -15,6 +15,7 @@ import type { NodeId } from "../why/records.ts";
 import { mainIncident, selectIncidents } from "../why/incidents/selection.ts";
 import type { Command } from "../runtime/command.ts";
 import type { NodeStatus } from "./cluster/compare.ts";
+import { detectKnownCause } from "./cluster/compare-settings.ts";
 import { clusterRunbook } from "./cluster/runbook.ts";
 import { detectSplitBrain } from "./cluster/split-brain.ts";
 import { installedClusterManager } from "./doctor/cluster-manager.ts";
@@ -69,7 +70,8 @@ export const command: Command<"why"> = {
     const manager = exporter.isLocal ? await installedClusterManager() : "unknown";
     const present = presentStateNotes(answers, nodes, incidents);
     const splitBrain = detectSplitBrain(answers);
-    const report = { question, incidents, main, journals, log, present, splitBrain, manager, nameOf };
+    const knownCause = detectKnownCause(answers);
+    const report = { question, incidents, main, journals, log, present, splitBrain, knownCause, manager, nameOf };
     reportLines(report).forEach(print);
     if (line.flags.debug) debugLines(report).forEach(print);
     runbookLines(clusterRunbook(answers, exporter.status)).forEach(print);

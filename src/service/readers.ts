@@ -97,7 +97,11 @@ export function createReaders(sources: Sources): Readers {
       now(),
     );
     const silentSeconds = Math.round((now().monotonicMs - (scrapedAt ?? startedAt).monotonicMs) / 1e3);
-    return { ...document, scrapes: { isScraped: scrapedAt !== undefined, silentSeconds } };
+    return {
+      ...document,
+      ...(journal.problems().length > 0 && { journalFailing: true }),
+      scrapes: { isScraped: scrapedAt !== undefined, silentSeconds },
+    };
   }
 
   function summary(): string {

@@ -134,6 +134,7 @@ function statusQuorum(
       name: node.name,
       state: nodeState(node),
       votes: node.votes ?? null,
+      ...(node.configuredVotes !== undefined && { configuredVotes: node.configuredVotes }),
       expectedVotes: node.expectedVotes ?? null,
       ...(hasQdevice && node.isMember && { qdeviceVoting: node.hasQdeviceVote }),
       ...(!node.isMember && wasNodeStoppedCleanly(absences, node.nodeId) && { stopped: true }),

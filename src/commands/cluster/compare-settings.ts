@@ -6,6 +6,7 @@ import {
   type Conclusion,
   groupByValue,
   joinNodeNames,
+  mayListNode,
   type NodeStatus,
   type NodeView,
   availableNodeViews,
@@ -19,6 +20,7 @@ export type SettingsProblemCode =
   | "expected-votes-differ"
   | "config-versions-differ"
   | "node-lists-differ"
+  | "node-list-lacks-member"
   | "node-removed"
   | "timeouts-differ"
   | "transports-differ"
@@ -43,6 +45,13 @@ interface ComparedSetting {
 /** knet supports no more links than this. */
 const MAX_LINKS = 8;
 
+const nodeListSetting: ComparedSetting = {
+  code: "node-lists-differ",
+  severity: "warning",
+  name: "node lists",
+  read: ({ status }) => status.config?.nodes.map(({ nodeId, name }) => `${nodeId} ${name}`).join(", "),
+};
+
 const comparedSettings: readonly ComparedSetting[] = [
   {
     code: "expected-votes-differ",
@@ -58,12 +67,7 @@ const comparedSettings: readonly ComparedSetting[] = [
     name: "configuration versions",
     read: ({ status: { config } }) => (config ? String(config.version ?? "none") : undefined),
   },
-  {
-    code: "node-lists-differ",
-    severity: "warning",
-    name: "node lists",
-    read: ({ status }) => status.config?.nodes.map(({ nodeId, name }) => `${nodeId} ${name}`).join(", "),
-  },
+  nodeListSetting,
   {
     code: "qdevices-differ",
     severity: "warning",
@@ -97,20 +101,81 @@ const comparedSettings: readonly ComparedSetting[] = [
   },
 ];
 
+/** Nodes cannot form one cluster while one of these differs between them. */
+const separatingCodes: readonly SettingsProblemCode[] = [
+  "transports-differ",
+  "authentication-differs",
+  "ring-addresses-differ",
+];
+
+/** corosync derives these from the node list, so they add nothing where that is known to differ. */
+const codesFollowingNodeList: readonly SettingsProblemCode[] = [
+  "node-lists-differ",
+  "expected-votes-differ",
+  "timeouts-differ",
+];
+
+/** The differences, without the one that `detectKnownCause()` returns and without what follows from it. */
 export function compareSettings(nodes: readonly NodeStatus[]): readonly Conclusion<SettingsProblemCode>[] {
   const views = availableNodeViews(nodes);
-  const differences = [
-    ...comparedSettings,
-    ...nodes.map(ringAddressSetting),
-    ...linkNumbers(views).map(linkMtuSetting),
-  ].flatMap((setting) => compareSetting(setting, views));
+  const differences = allSettings(nodes, views).flatMap((setting) => compareSetting(setting, views));
+  const cause = detectKnownCause(nodes);
+  const isOfNodeList = cause?.code === "node-list-lacks-member";
   const removed = detectRemovedNodes(views);
-  if (removed !== undefined) return [removed, ...differences];
+  const others = [...(removed ? [removed] : []), ...differences].filter(
+    ({ code, text }) => text !== cause?.text && !(isOfNodeList && codesFollowingNodeList.includes(code)),
+  );
   const hasLikelierCause =
+    cause !== undefined ||
+    removed !== undefined ||
     differences.some(({ code }) => code === "ring-addresses-differ" || code === "transports-differ") ||
     views.some(({ status }) => hasFinding(status, "bound-to-loopback")) ||
     detectBrokenPaths(views) !== undefined;
-  return hasLikelierCause ? differences : [...differences, ...suspectNetwork(views), ...suspectAuthkey(views)];
+  return hasLikelierCause ? others : [...others, ...suspectNetwork(views), ...suspectAuthkey(views)];
+}
+
+/**
+ * Finds a difference that keeps running nodes from forming one cluster now. The commands print it first, and leave out the
+ * guesses that it explains.
+ */
+export function detectKnownCause(nodes: readonly NodeStatus[]): Conclusion<SettingsProblemCode> | undefined {
+  const views = availableNodeViews(nodes);
+  const pairs = views.flatMap((a) => views.filter((b) => failToJoin(a, b)).map((b) => [a, b] as const));
+  if (pairs.length === 0) return undefined;
+  const [separating] = allSettings(nodes, views)
+    .filter(({ code }) => separatingCodes.includes(code))
+    .filter(({ read }) => groupByValue(views, read).length > 1)
+    .filter(({ read }) => pairs.some((pair) => groupByValue(pair, read).length > 1))
+    .flatMap((setting) => compareSetting(setting, views));
+  return detectRemovedNodes(views) ?? detectUnlistedMembers(pairs, views) ?? separating;
+}
+
+function allSettings(nodes: readonly NodeStatus[], views: readonly NodeView[]): readonly ComparedSetting[] {
+  return [...comparedSettings, ...nodes.map(ringAddressSetting), ...linkNumbers(views).map(linkMtuSetting)];
+}
+
+/** While membership is stuck, the members that a node shows are those of the last attempt, and can include the other. */
+function failToJoin(a: NodeView, b: NodeView): boolean {
+  return a !== b && (haveNoCommonMember(a, b) || [a, b].some(({ status }) => hasFinding(status, "membership-stuck")));
+}
+
+/**
+ * Finds a node whose list lacks a member of another partition, as after it was off while that member was added. It reaches
+ * only a part of that partition, so that membership cannot settle there either.
+ */
+function detectUnlistedMembers(
+  pairs: readonly (readonly [NodeView, NodeView])[],
+  views: readonly NodeView[],
+): Conclusion<SettingsProblemCode> | undefined {
+  const [difference] = compareSetting(nodeListSetting, views);
+  if (difference === undefined) return undefined;
+  const lacking = pairs.filter(([a, b]) => b.members.some((nodeId) => !mayListNode(a, nodeId))).map(([a]) => a);
+  if (lacking.length === 0) return undefined;
+  return {
+    ...difference,
+    code: "node-list-lacks-member",
+    advice: `The list on ${listNames([...new Set(lacking)])} lacks a node that is running, so they cannot form one cluster. ${sameConfAdvice(views)}`,
+  };
 }
 
 function compareSetting(

@@ -5,7 +5,7 @@ import { severities } from "../../state/health/finding.ts";
 import { needsAttention, findingDefinitionOf, severityOf } from "../../state/health/table.ts";
 import { collectNodeFindings, type NodeFinding } from "./findings.ts";
 import { detectBrokenPaths } from "./paths.ts";
-import { compareSettings, type SettingsProblemCode } from "./compare-settings.ts";
+import { compareSettings, detectKnownCause, type SettingsProblemCode } from "./compare-settings.ts";
 import {
   haveNoCommonMember,
   type Conclusion,
@@ -60,14 +60,22 @@ export function compareViews(nodes: readonly NodeStatus[], first: StatusDocument
     reportMissingNodes(missing, views, cleanlyStoppedNodeIds(nodes)),
     reportUnansweredNodes(unknown, views),
   ];
+  const cause = detectKnownCause(nodes);
   const aboutSettings = compareSettings(nodes);
-  const conclusions = sortBySeverity([split, detectBrokenPaths(views), ...aboutMembers, ...aboutSettings]);
+  const conclusions = [
+    ...[split, cause].filter((each) => each !== undefined),
+    ...sortBySeverity([detectBrokenPaths(views), ...aboutMembers, ...aboutSettings]),
+  ];
   const found = worstFindingHeadline(findings);
   // An outage on a node makes a better headline than its cause. Without an outage, prefer what the comparison of the
-  // nodes shows.
-  const [worst] = sortBySeverity<Conclusion>(
-    found?.severity === "critical" ? [split, found] : [split, ...aboutMembers, found, ...aboutSettings],
-  );
+  // nodes shows, unless the services of the members hang.
+  const stopsServices = found?.severity === "critical" || found?.code === "retransmit-storm";
+  const [worst] = sortBySeverity<Conclusion>([
+    split,
+    ...(stopsServices ? [found, ...aboutMembers] : [...aboutMembers, found]),
+    cause,
+    ...aboutSettings,
+  ]);
   const agreement = nodes.length === 1 ? first.summary : `${nodes.length} nodes agree: ${first.summary}`;
   const { severity, text } =
     worst === undefined || worst.severity === "info" ? ({ severity: "info", text: agreement } as const) : worst;

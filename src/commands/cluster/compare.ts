@@ -45,6 +45,12 @@ export function haveNoCommonMember(a: NodeView, b: NodeView): boolean {
   return areSidesApart(a.members, b.members);
 }
 
+/** Whether the node list of a view has this node. Without a node list, corosync accepts any node. */
+export function mayListNode({ status }: NodeView, nodeId: number): boolean {
+  const listed = status.config?.nodes ?? [];
+  return listed.length === 0 || listed.some((node) => node.nodeId === nodeId);
+}
+
 /** Why exporters that answer cannot read corosync, in one paragraph for each reason. */
 export function explainUnreadableCorosync(nodes: readonly NodeStatus[]): readonly string[] {
   return groupByValue(nodes, ({ status }) => (status?.quorum === null ? status.summary : undefined)).map(

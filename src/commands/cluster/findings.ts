@@ -2,7 +2,9 @@
 import { cleanlyStoppedNodeIds } from "../../api/verdict.ts";
 import type { StatusDocument } from "../../api/status.ts";
 import type { Finding } from "../../state/health/finding.ts";
-import { hasCode, sortFindingsWorstFirst } from "../../state/health/table.ts";
+import { MEMBERSHIP_STUCK_FACT } from "../../state/health/outages.ts";
+import { type FindingCode, hasCode, sortFindingsWorstFirst } from "../../state/health/table.ts";
+import { detectKnownCause } from "./compare-settings.ts";
 import { groupByValue, joinNodeNames, type NodeStatus, type NodeView } from "./compare.ts";
 import { detectSplitBrain } from "./split-brain.ts";
 
@@ -11,9 +13,32 @@ export interface NodeFinding extends Finding {
   readonly name: string;
 }
 
+/** Nodes that keep trying to form one cluster show these, and each would send the reader to the network. */
+const signsOfFailedJoin: readonly FindingCode[] = [
+  "never-joined",
+  "no-consensus",
+  "token-overdue",
+  "token-late",
+  "link-slow",
+  "link-loss",
+  "retransmits",
+];
+
+/** These add nothing on a node whose membership is stuck. */
+const lesserThanStuck: readonly FindingCode[] = ["token-lost", "no-margin"];
+
 /** Returns a node's findings without what the comparison of all nodes says better. */
 export function withoutSupersededFindings(status: StatusDocument, nodes: readonly NodeStatus[]): readonly Finding[] {
-  return yieldToSplitBrain(withoutGuesses(status, nodes), nodes);
+  const findings = withoutGuesses(status, nodes);
+  return yieldToSplitBrain(detectKnownCause(nodes) ? withoutEffectsOfCause(findings) : findings, nodes);
+}
+
+/** Keeps what does not work on a node, and drops what only follows from the cause that the comparison has found. */
+function withoutEffectsOfCause(findings: readonly Finding[]): readonly Finding[] {
+  const isStuck = findings.some((each) => hasCode(each, "membership-stuck"));
+  return findings
+    .filter((each) => !hasCode(each, ...signsOfFailedJoin, ...(isStuck ? lesserThanStuck : [])))
+    .map((each) => (hasCode(each, "membership-stuck") ? { ...each, message: MEMBERSHIP_STUCK_FACT } : each));
 }
 
 /** A split brain is reported once for all nodes. */
@@ -43,9 +68,11 @@ function withoutGuesses({ findings, quorum }: StatusDocument, nodes: readonly No
 
 /** The findings of all nodes, the worst first. */
 export function collectNodeFindings(views: readonly NodeView[], nodes: readonly NodeStatus[]): readonly NodeFinding[] {
-  const findings = views.flatMap(({ name, status }) =>
-    withoutGuesses(status, nodes).map((finding) => ({ ...finding, name })),
-  );
+  const isCauseKnown = detectKnownCause(nodes) !== undefined;
+  const findings = views.flatMap(({ name, status }) => {
+    const own = withoutGuesses(status, nodes);
+    return (isCauseKnown ? withoutEffectsOfCause(own) : own).map((finding) => ({ ...finding, name }));
+  });
   return sortFindingsWorstFirst(yieldToSplitBrain(findings, nodes));
 }
 

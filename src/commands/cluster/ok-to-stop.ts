@@ -7,7 +7,7 @@ import { SPLIT_BRAIN_ADVICE } from "../../state/health/split-brain.ts";
 import { hasCode, needsAttention, findingDefinitionOf } from "../../state/health/table.ts";
 import { availableNodeViews, type NodeView } from "./compare.ts";
 import { formatFindingNotes } from "./findings.ts";
-import { cleanlyStoppedNodeIds } from "../../api/verdict.ts";
+import { cleanlyStoppedNodeIds, votesOfNode } from "../../api/verdict.ts";
 import { detectSplitBrain } from "./split-brain.ts";
 import { adviceForTooFewVotes, listAbsentNodes } from "./stop-advice.ts";
 import {
@@ -126,7 +126,8 @@ function findPartition(reports: readonly NodeReport[], all: readonly NodeView[])
     .find((each) => Object.keys(each).length > 0);
   if (quorum === undefined || settings === undefined) return undefined;
   const stopped = cleanlyStoppedNodeIds(reports);
-  const nodes = quorum.nodes.map(({ nodeId, name: label, state, votes, qdeviceVoting }): Voter => {
+  const nodes = quorum.nodes.map((seen): Voter => {
+    const { nodeId, name: label, state, qdeviceVoting } = seen;
     const own = all.find((view) => view.nodeId === nodeId)?.quorum;
     const hasDeviceVote = own ? own.qdevice?.voting === true : qdeviceVoting;
     const { name = label, aliases = [] } = reports.find((node) => node.nodeId === nodeId) ?? {};
@@ -135,7 +136,7 @@ function findPartition(reports: readonly NodeReport[], all: readonly NodeView[])
       name,
       label,
       aliases,
-      votes: votes ?? 1,
+      votes: votesOfNode(seen) ?? 1,
       isMember: state === "member",
       isStopped: own === undefined && stopped.includes(nodeId),
       lacksDeviceVote:

@@ -1,6 +1,6 @@
 // Parses the few keys of corosync.conf that the checks need. Validating the file is left to `corosync -t`.
 
-interface CorosyncConf {
+export interface CorosyncConf {
   readonly clusterName: string | undefined;
   /** The value of config_version, or 0 if it is not set. */
   readonly configVersion: number;

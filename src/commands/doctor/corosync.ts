@@ -3,9 +3,9 @@ import type { StatusDocument } from "../../api/status.ts";
 import { COROSYNC_CONF } from "../../corosync/installation.ts";
 import type { DownCode } from "../../state/health/down-reason.ts";
 import { listNames } from "../../text.ts";
-import { type NodeStatus, type NodeView, availableNodeViews } from "../cluster/compare.ts";
+import { type NodeStatus, type NodeView, availableNodeViews, groupByValue } from "../cluster/compare.ts";
 import { type CheckResult, failed, passed, warning } from "./check.ts";
-import { parseCorosyncConf } from "./corosync-conf.ts";
+import { type CorosyncConf, parseCorosyncConf } from "./corosync-conf.ts";
 import type { HostAccess, ProgramResult } from "./host.ts";
 import { readOnlyProxmoxConfFailure } from "./proxmox.ts";
 
@@ -30,21 +30,43 @@ export async function checkCorosyncStart(
   const showLog = logFile ? `tail ${logFile}` : "journalctl -eu corosync";
   return [
     ...(await testConfiguration(host)),
-    ...(await checkConfigVersion(host, nodes)),
+    ...(await checkConfIsCurrent(host, nodes)),
     passed("corosync-log", `To see corosync's log, run "${showLog}"`),
   ];
 }
 
-/**
- * Checks whether the local config_version is lower than that of the running nodes, as on a node that was off during a
- * change. corosync then exits at its first contact with them, which looks like a clean stop.
- */
-export async function checkConfigVersion(
+/** Compares corosync.conf with what the other nodes run, because this node may have been off during a change. */
+export async function checkConfIsCurrent(
   host: HostAccess,
   nodes: readonly NodeStatus[],
 ): Promise<readonly CheckResult[]> {
   const conf = parseCorosyncConf((await host.read(COROSYNC_CONF)).text);
   const peers = availableNodeViews(nodes).filter(({ status }) => status.clusterName === conf.clusterName);
+  const outdated = checkConfigVersion(conf, peers);
+  return outdated.length > 0 ? outdated : checkListedNodes(conf, peers);
+}
+
+/** pcs writes no config_version, so corosync would start with the old list, and could block the nodes that work. */
+function checkListedNodes(conf: CorosyncConf, peers: readonly NodeView[]): readonly CheckResult[] {
+  const listed = listedNodeIds(conf).join(", ");
+  const quorate = peers.filter(({ quorum }) => quorum.quorate);
+  const running = groupByValue(quorate, ({ status }) => status.config?.nodes.map(({ nodeId }) => nodeId).join(", "));
+  const other = running.find(({ value }) => value !== "" && value !== listed);
+  if (listed === "" || other === undefined) return [];
+  return [
+    failed(
+      "node-list",
+      `The node lists differ: ${COROSYNC_CONF} has the IDs ${listed}, but corosync runs with ${other.value} on ${listNames(other.items)}. A start with an old file can block the whole cluster.`,
+    ),
+  ];
+}
+
+function listedNodeIds({ nodes }: CorosyncConf): readonly number[] {
+  return nodes.flatMap(({ nodeId }) => nodeId ?? []).sort((a, b) => a - b);
+}
+
+/** With a lower config_version, corosync exits at its first contact with the others, which looks like a clean stop. */
+function checkConfigVersion(conf: CorosyncConf, peers: readonly NodeView[]): readonly CheckResult[] {
   const versionOf = ({ status }: NodeView) => status.config?.version ?? 0;
   const newest = Math.max(...peers.map(versionOf));
   // corosync does not compare a version of 0.
@@ -125,7 +147,7 @@ export async function checkNodeList(
   const conf = parseCorosyncConf(file.text);
   // Skip a file with another cluster name: in a container, it may not belong to the monitored corosync.
   if (config === null || conf.clusterName !== clusterName) return [];
-  const listed = conf.nodes.flatMap(({ nodeId }) => nodeId ?? []).sort((a, b) => a - b);
+  const listed = listedNodeIds(conf);
   const running = config.nodes.map(({ nodeId }) => nodeId);
   if (listed.length === 0 || listed.join() === running.join()) return [];
   return [

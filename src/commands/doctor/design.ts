@@ -1,5 +1,6 @@
 // Choices in corosync.conf that work now, but can stop the cluster or mislead somebody later.
 import type { StatusConfig, StatusDocument, StatusQuorum } from "../../api/status.ts";
+import { votesOfNode } from "../../api/verdict.ts";
 import { flagsExcludingQdevice } from "../../state/quorum/flags.ts";
 import type { ClusterManager } from "../../why/text/wording.ts";
 import { type CheckResult, warning } from "./check.ts";
@@ -38,7 +39,7 @@ function checkDefaultClusterName(name: string | null): CheckResult | undefined {
   if (name === null || !DEFAULT_CLUSTER_NAMES.includes(name)) return undefined;
   return warning(
     "default-cluster-name",
-    `"${name}" is a default cluster name, and Prometheus cannot tell clusters with the same name apart. If another cluster has it too, relabel one in Prometheus, as in ${SETUP_PAGE}. Renaming the cluster would invalidate the certificates for a quorum device, and break GFS2.`,
+    `"${name}" is a default cluster name, and Prometheus cannot tell clusters with the same name apart. If another cluster has it too, relabel one in Prometheus, as in ${SETUP_PAGE}. That does not help if both use one corosync-qnetd, which refuses the second cluster of the same name. Renaming the cluster would invalidate the certificates for a quorum device, and break GFS2.`,
   );
 }
 
@@ -55,7 +56,7 @@ function checkEvenSplit(
   { nodes, flags, qdevice, quorumVotes, unknownVotes = 0 }: StatusQuorum,
   manager: ClusterManager,
 ): CheckResult | undefined {
-  const votes = nodes.reduce((sum, node) => sum + (node.votes ?? 1), unknownVotes);
+  const votes = nodes.reduce((sum, node) => sum + (votesOfNode(node) ?? 1), unknownVotes);
   const hasTieBreaker = qdevice !== null || flags.includes("two_node") || flags.includes("auto_tie_breaker");
   if (hasTieBreaker || votes % 2 === 1 || quorumVotes <= votes / 2) return undefined;
   const canHaveDevice = !flagsExcludingQdevice.some((flag) => flags.includes(flag));

@@ -5,6 +5,7 @@ import { conditionOfAnswer } from "../../api/verdict.ts";
 import { isWorking } from "../../state/verdict/condition.ts";
 import type { AlertmanagerStatus, ReceiverStatus, StatusDocument } from "../../api/status.ts";
 import { conclusionText, type NodeStatus } from "../cluster/compare.ts";
+import { detectKnownCause } from "../cluster/compare-settings.ts";
 import { withoutSupersededFindings } from "../cluster/findings.ts";
 import { detectSplitBrain } from "../cluster/split-brain.ts";
 import { capitalized, type Finding, findingText } from "../../state/health/finding.ts";
@@ -25,11 +26,14 @@ const outcomeByEffect: Readonly<Record<FindingEffect, CheckOutcome>> = {
 
 export function checkQuorum(status: StatusDocument, nodes: readonly NodeStatus[] = []): readonly CheckResult[] {
   const { quorum, summary } = status;
-  if (quorum === null) return [failed("quorum", `${capitalized(summary)}.`)];
   const works = isWorking(conditionOfAnswer(status));
+  const cause = detectKnownCause(nodes);
+  const aboutCause = cause ? [(works ? warning : failed)(cause.code, conclusionText(cause))] : [];
+  if (quorum === null) return [failed("quorum", `${capitalized(summary)}.`), ...aboutCause];
   const split = detectSplitBrain(nodes);
   return [
     ...(split ? [failed(split.code, conclusionText(split))] : []),
+    ...aboutCause,
     works
       ? passed("quorum", `corosync answers: ${summary}`)
       : failed(

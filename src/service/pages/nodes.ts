@@ -1,6 +1,7 @@
 // The table of nodes and links, and the cluster's details below it.
 import { namedNodes, ownNodeId } from "../../api/node-names.ts";
 import type { StatusDocument, StatusLink, StatusNode } from "../../api/status.ts";
+import { votesOfNode } from "../../api/verdict.ts";
 import { type Html, html } from "./html.ts";
 import { peerStatusPageUrl } from "./peer-link.ts";
 import { inYieldingBatches } from "./steps.ts";
@@ -83,7 +84,7 @@ function renderNode(node: ShownNode, linkNumbers: readonly number[], status: Sta
   return html`<tr>
     <th scope="row">${renderNodeName(node)}</th>
     <td>${renderState(node, status)}</td>
-    <td>${node.seen?.votes}</td>
+    <td>${node.seen && votesOfNode(node.seen)}</td>
     ${links.map((link) => html`<td>${link && renderLink(link)}</td>`)}
   </tr>`;
 }

@@ -9,10 +9,12 @@ export const noQuorumFinding: DetectedFinding = {
   nextSteps: [],
 };
 
+/** The message of `membership-stuck` without its guesses, for when the cause is known. */
+export const MEMBERSHIP_STUCK_FACT = "Services are blocked, because membership is stuck.";
+
 export const membershipStuckFinding: DetectedFinding = {
   code: "membership-stuck",
-  message:
-    "Membership usually gets stuck because corosync hangs on a node, or because two nodes cannot reach each other while others reach both.",
+  message: `${MEMBERSHIP_STUCK_FACT} Usually corosync hangs on a node, a node has an old corosync.conf, or two nodes cannot reach each other while others reach both.`,
   nextSteps: [],
 };
 

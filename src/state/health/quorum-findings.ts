@@ -282,7 +282,7 @@ function detectQdeviceNotVoting({ config, quorum }: QuorumFacts): OptionalFindin
     message: `The quorum device does not vote: either corosync-qdevice is not connected to corosync-qnetd, or ${otherReason}.`,
     nextSteps: [
       'Run "corosync-qdevice-tool -s".',
-      `If it is not connected, check corosync-qnetd on ${host}, TCP port ${port} and the certificates.`,
+      `If it is not connected, check corosync-qnetd on ${host}, TCP port ${port}, the certificates, and whether another cluster there has the same name.`,
     ],
   };
 }

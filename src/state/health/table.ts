@@ -33,13 +33,15 @@ interface FindingDefinition {
 /** All findings, the most urgent first. The codes are part of the API. */
 export const healthTable = {
   "split-brain": { effect: "conflict", headline: "there is a split brain", runbook: "CorosyncSplitBrain" },
-  "no-quorum": { effect: "outage", headline: "no quorum", runbook: "CorosyncQuorumLost", isInSummary: true },
+  // Stuck membership stops the nodes that have quorum, so it precedes a node that has none. A lost token does not, because
+  // every ordinary failure blocks the others for a few seconds.
   "membership-stuck": {
     effect: "outage",
-    headline: "cluster membership is stuck",
+    headline: "cluster membership is stuck, and services are blocked",
     runbook: "CorosyncMembershipStuck",
     isInSummary: true,
   },
+  "no-quorum": { effect: "outage", headline: "no quorum", runbook: "CorosyncQuorumLost", isInSummary: true },
   "token-lost": {
     effect: "outage",
     headline: "the token is lost, and services are blocked",

@@ -58,6 +58,11 @@ export interface SeenNode extends NodeInView {
   readonly state: number;
   /** The node's votes, or undefined if corosync has not seen the node since its start. */
   readonly votes: number | undefined;
+  /**
+   * For a node that is not a member: its votes in the node list. corosync goes on reporting the votes with which it has
+   * left, even after a reload has changed them.
+   */
+  readonly configuredVotes: number | undefined;
   readonly expectedVotes: number | undefined;
   readonly hasQdeviceVote: boolean;
 }
@@ -173,17 +178,18 @@ function listKnownNodes(state: State): readonly SeenNode[] {
     .sort((a, b) => a - b)
     .map((nodeId) => {
       const info = infos.find((each) => each.nodeId === nodeId);
-      // corosync does not know the votes of a node that never joined.
-      const votes = info?.votes ?? config?.nodes.find((each) => each.nodeId === nodeId)?.votes;
+      const isMember = info?.state === MEMBER;
+      const configuredVotes = isMember ? undefined : config?.nodes.find((each) => each.nodeId === nodeId)?.votes;
       return {
         nodeId,
-        isMember: info?.state === MEMBER,
-        isVoter: votes !== 0,
+        isMember,
+        isVoter: (configuredVotes ?? info?.votes) !== 0,
+        configuredVotes,
         name: nodeName(config, nodeId),
         state: info?.state ?? DEAD,
         votes: info?.votes,
         expectedVotes: info?.expectedVotes,
-        hasQdeviceVote: info?.state === MEMBER && isQdeviceVoting(info.flags),
+        hasQdeviceVote: isMember && isQdeviceVoting(info.flags),
       };
     });
 }

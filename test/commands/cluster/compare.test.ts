@@ -85,12 +85,12 @@ test("a node that the newer node list of the others lacks is called removed, and
       id < 5
         ? withConfig(withLastCutOff(id), { version, nodes: nodeList((each) => `127.0.0.${each}`).slice(0, 4) })
         : withConfig(withLastCutOff(id), { version: versionOfFifth }),
-    ).conclusions.flatMap(({ code }) => (/removed|suspected/.test(code) ? [code] : []));
+    ).conclusions.flatMap(({ code }) => (/removed|lacks|suspected/.test(code) ? [code] : []));
   assert.deepEqual(codes(8, 7), ["node-removed"]);
   // If pve5 has the higher config_version, it is being added, and the others have yet to load the file that lists it.
   // Without versions, that cannot be told from a removal.
-  assert.deepEqual(codes(7, 8), ["network-suspected"]);
-  assert.deepEqual(codes(null, null), ["network-suspected"]);
+  assert.deepEqual(codes(7, 8), ["node-list-lacks-member"]);
+  assert.deepEqual(codes(null, null), ["node-list-lacks-member"]);
 });
 
 test("a split brain that an exporter reports counts if the command cannot reach the other side, and is told as past", () => {

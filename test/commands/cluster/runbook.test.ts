@@ -69,7 +69,7 @@ test("no lesser finding displaces an outage, on the same node or on another", ()
   const causes = ["bound-to-loopback", "node-unlisted"];
   const waysOut: Readonly<Record<string, readonly string[]>> = {
     "CorosyncQuorumLost.md": causes,
-    "CorosyncNodeLost.md#start-a-node": [...causes, "expected-votes-lowered", "quorum-at-risk"],
+    "CorosyncNodeLost.md#start-a-node": [...causes, "expected-votes-lowered", "retransmit-storm", "quorum-at-risk"],
   };
   for (const outage of outages) {
     const alone = runbookFor([outage]) ?? assert.fail();
@@ -169,4 +169,10 @@ test("the repairs of version 0.8.0 are not passed on, but its advice about the e
     upgradeStatus({ ...quorate, version, findings }).findings.flatMap(({ nextSteps }) => nextSteps);
   assert.deepEqual(stepsOf("0.8.0"), ["receiver-failing"]);
   assert.deepEqual(stepsOf("0.10.0"), ["two-node-misused", "receiver-failing"]);
+});
+
+test("a journal that cannot be written leads to its runbook, unless something is wrong with the cluster", () => {
+  const full = { ...quorate, journalFailing: true };
+  assert.equal(runbookFor([quorate, full]), "VotequorumJournalFailing.md");
+  assert.equal(runbookFor([withFindings(full, "link-down")]), "CorosyncLinkDown.md");
 });

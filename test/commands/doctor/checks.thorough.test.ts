@@ -7,7 +7,7 @@ import type { ReceiverStatus } from "../../../src/api/status.ts";
 import { checkBonds } from "../../../src/commands/doctor/bonds.ts";
 import type { CheckResult } from "../../../src/commands/doctor/check.ts";
 import {
-  checkConfigVersion,
+  checkConfIsCurrent,
   checkCorosyncRestart,
   checkCorosyncStart,
   checkNodeList,
@@ -234,10 +234,22 @@ test("doctor fails if the local config_version is below that of the running node
   async function checked(line: string) {
     const conf = `totem {\n  cluster_name: shop\n  ${line}\n}\n`;
     const host = hostWith({ [COROSYNC_CONF]: conf });
-    return textOf(await checkConfigVersion(host, clusterOf(seenBy).slice(3)));
+    return textOf(await checkConfIsCurrent(host, clusterOf(seenBy).slice(3)));
   }
   assert.match(await checked("config_version: 6"), /^failed: .* 6, but corosync runs with 7 on pve4 and pve5/);
   for (const line of ["config_version: 7", "config_version: 8", ""]) assert.equal(await checked(line), "");
+});
+
+test("before corosync starts, doctor fails if its file lists other nodes than those with quorum run with", async () => {
+  async function checked(nodeIds: readonly number[], members?: readonly number[]) {
+    const list = nodeIds.map((id) => `  # A comment\n  node {\n\tnodeid:${id}\n  }\n`).join("");
+    const host = hostWith({ [COROSYNC_CONF]: `totem {\n  cluster_name: shop\n}\nnodelist {\n${list}}\n` });
+    return textOf(await checkConfIsCurrent(host, clusterOf((id) => seenBy(id, members)).slice(3)));
+  }
+  assert.match(await checked([1, 2, 3, 4]), /^failed: .* 1, 2, 3, 4, but corosync runs with 1, 2, 3, 4, 5 on pve4/);
+  assert.equal(await checked([5, 4, 3, 2, 1]), "");
+  assert.equal(await checked([]), "");
+  assert.equal(await checked([1, 2, 3, 4], [4, 5]), "", "nodes without quorum may be the outdated ones");
 });
 
 test("doctor warns if the watchdog of diskless SBD is shorter than the wait for the quorum device", async () => {

@@ -5,6 +5,7 @@ import { conditionOfAnswer, viewOfAnswer } from "../../../src/api/verdict.ts";
 import { flagBits } from "../../../src/state/quorum/flags.ts";
 import { anyMemberLacksQdeviceVote, countMissingVoters } from "../../../src/state/verdict/voters.ts";
 import { statusOf } from "../../helpers/cluster-statuses.ts";
+import { config } from "../../helpers/events.ts";
 import { type Situation, statusIn } from "../health/situations.ts";
 
 const VOTING = flagBits.quorate | flagBits.qdevice_registered | flagBits.qdevice_alive | flagBits.qdevice_cast_vote;
@@ -52,4 +53,15 @@ test("an exporter that does not say for which members the device votes does not 
 test("a node that could not be asked differs from one without corosync", () => {
   assert.equal(conditionOfAnswer(null), "unanswered");
   assert.equal(conditionOfAnswer({ quorum: null, findings: [] }), "no-corosync");
+});
+
+test("a missing node counts as a voter by the node list, and not by the votes with which it has left", () => {
+  const missingVoters = (spareVotes: number, lastVotes: number) => {
+    const nodes = config([1, 2, 3, 4, 5]).nodes.map((node) => ({ ...node, votes: node.nodeId === 2 ? spareVotes : 1 }));
+    const status = statusIn({ missing: [2, 5], config: { nodes }, peer: { votes: lastVotes } });
+    const isAtRisk = status.findings.some(({ code }) => code === "quorum-at-risk");
+    return { seenByPeers: countMissingVoters(viewOfAnswer(status) ?? assert.fail()), isAtRisk };
+  };
+  assert.deepEqual(missingVoters(0, 1), { seenByPeers: 1, isAtRisk: false });
+  assert.deepEqual(missingVoters(1, 0), { seenByPeers: 2, isAtRisk: true });
 });

@@ -1,0 +1,90 @@
+// A difference of the settings that keeps nodes apart is named first, without the guesses that it explains.
+import assert from "node:assert/strict";
+import { test } from "node:test";
+import type { StatusDocument } from "../../../src/api/status.ts";
+import type { NodeStatus } from "../../../src/commands/cluster/compare.ts";
+import { compareViews } from "../../../src/commands/cluster/compare-views.ts";
+import { clusterRunbook } from "../../../src/commands/cluster/runbook.ts";
+import { checkQuorum } from "../../../src/commands/doctor/exporter.ts";
+import { membershipStuckFinding, noQuorumFinding } from "../../../src/state/health/outages.ts";
+import { toFindings } from "../../../src/state/health/table.ts";
+import { statusOf } from "../../helpers/cluster-statuses.ts";
+import { findingOf, TOTEM, withConfig } from "../../helpers/views.ts";
+
+const alone = [...toFindings([noQuorumFinding]), findingOf("token-overdue"), findingOf("link-slow")];
+const stuck = [...toFindings([membershipStuckFinding]), findingOf("token-lost", "critical"), findingOf("no-margin")];
+
+/** Node 1 is alone, and has a list of this size. Nodes 2 and 3 have quorum. */
+function apart(sizeOnFirst: number, findings: StatusDocument["findings"]) {
+  const first = statusOf(1, { size: sizeOnFirst, members: [1], status: { findings: alone } });
+  const others = [2, 3].map((id) => statusOf(id, { members: [2, 3], status: { findings } }));
+  return { first, others, nodes: nodesOf([first, ...others]) };
+}
+
+function nodesOf(statuses: readonly StatusDocument[]): readonly NodeStatus[] {
+  return statuses.map((status, index) => ({ nodeId: index + 1, name: `#${index + 1}`, status }));
+}
+
+const codesOf = (items: readonly { readonly code: string }[]) => [...new Set(items.map(({ code }) => code))];
+
+test("a node list that lacks a running node is named first, and what follows from it is left out", () => {
+  const { first, nodes } = apart(2, stuck);
+  const { health, headline, conclusions, findings } = compareViews(nodes, first);
+  assert.deepEqual([health, headline], ["CRITICAL", "cluster membership is stuck, and services are blocked on #2, #3"]);
+  assert.deepEqual(codesOf(conclusions), ["node-list-lacks-member", "partitioned"]);
+  assert.match(conclusions[0]?.advice ?? "", /^The list on #1 lacks a node that is running/);
+  assert.deepEqual(codesOf(findings), ["membership-stuck", "no-quorum"]);
+  assert.equal(findings[0]?.message, "Services are blocked, because membership is stuck.");
+  assert.deepEqual(codesOf(checkQuorum(first, nodes)), ["node-list-lacks-member", "quorum", "no-quorum"]);
+  assert.equal(clusterRunbook(nodes, first), "CorosyncMembershipStuck.md#if-the-node-lists-differ");
+});
+
+test("a link that the old list lacks is not reported as a broken path", () => {
+  const { first, others } = apart(2, stuck);
+  const linked = (status: StatusDocument, ...ids: readonly number[]) => ({
+    ...status,
+    links: status.links.map((link) => ({ ...link, connected: ids.includes(link.nodeId) })),
+  });
+  const nodes = nodesOf([linked(first, 2), ...others.map((each, index) => linked(each, 2, 3, index === 0 ? 1 : 0))]);
+  assert.deepEqual(codesOf(compareViews(nodes, first).conclusions), ["node-list-lacks-member", "partitioned"]);
+});
+
+test("lists that differ only in a node that does not run explain no partition, so the network is still suspected", () => {
+  const { first, nodes } = apart(4, stuck);
+  const { conclusions, findings } = compareViews(nodes, first);
+  assert.deepEqual(codesOf(conclusions), [
+    "partitioned",
+    "expected-votes-differ",
+    "node-lists-differ",
+    "network-suspected",
+  ]);
+  assert.match(findings[0]?.message ?? "", /Usually corosync hangs/);
+  assert.equal(clusterRunbook(nodes, first), "CorosyncMembershipStuck.md");
+});
+
+test("differing crypto settings are named first, and the network is not suspected", () => {
+  const { first, others } = apart(3, []);
+  const keyed = (status: StatusDocument) =>
+    withConfig(status, { totem: { ...TOTEM, authenticated: status !== first } });
+  const { conclusions } = compareViews(nodesOf([first, ...others].map(keyed)), first);
+  assert.deepEqual(codesOf(conclusions), ["authentication-differs", "partitioned"]);
+});
+
+test("a cut that blocks the others for a few seconds leads to the node without quorum, and a lasting block does not", () => {
+  const said = (findings: StatusDocument["findings"]) => {
+    const { first, nodes } = apart(3, findings);
+    return [compareViews(nodes, first).headline, clusterRunbook(nodes, first)];
+  };
+  assert.deepEqual(said([findingOf("token-lost", "critical")]), ["no quorum on #1", "CorosyncQuorumLost.md"]);
+  assert.deepEqual(said(stuck), [
+    "cluster membership is stuck, and services are blocked on #2, #3",
+    "CorosyncMembershipStuck.md",
+  ]);
+});
+
+test("messages that do not get through stop all members, so they come before a missing node", () => {
+  const status = statusOf(1, { members: [1, 2], status: { findings: [findingOf("retransmit-storm")] } });
+  const nodes = [...nodesOf([status, statusOf(2, { members: [1, 2] })]), { nodeId: 3, name: "#3", status: null }];
+  assert.match(compareViews(nodes, status).headline, /^messages are not getting through/);
+  assert.equal(clusterRunbook(nodes, status), "CorosyncRetransmitting.md");
+});
