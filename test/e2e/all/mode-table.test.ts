@@ -13,6 +13,7 @@ const ALWAYS = [
   "power-failure-with-dead-nodes/two_node",
   "failed-fencing/two_node",
   "message-halfway/pair",
+  "start-node-with-old-conf/plain",
 ];
 
 /** Pacemaker makes a cell expensive, so none of those is added by chance. */

@@ -18,6 +18,8 @@ export interface Consoles {
   readonly ringAddressOf: (node: string) => string;
   /** Removes what keeps a node from joining, given the output of `doctor`. */
   readonly correct?: (diagnosis: string) => Promise<unknown>;
+  /** Gives a node the corosync.conf of the others. A row without this fails if the steps ask for it. */
+  readonly copyConf?: (node: string) => Promise<unknown>;
 }
 
 /** A message that reaches the reader halfway, who then drops the remaining steps and obeys it instead. */
@@ -48,6 +50,7 @@ const TAKEOVER = /cancel_wait_for_all|quorumtool -[ev]|start pacemaker|--confirm
 /** A sentence that begins with any other condition does not apply. */
 const conditions: readonly (readonly [RegExp, (reading: Reading) => boolean | Promise<boolean>])[] = [
   [/^With a quorum device/, ({ hasQuorumDevice }) => hasQuorumDevice],
+  [/^If the sums differ/, ({ history }) => new Set(printedSums(history)).size > 1],
   [/^If no node is missing/, ({ missing }) => missing.length === 0],
   [/^If there is still no quorum/, async (reading) => !(await quorumOf(reading)).quorate],
   [/^If it shows "Quorate: No" and "WaitForAll"/, (reading) => /Quorate: +No[^]*WaitForAll/.test(lastOutput(reading))],
@@ -90,7 +93,9 @@ export async function followRunbooks(
 async function followSteps(reading: Reading, steps: readonly string[]): Promise<void> {
   for (const step of steps) {
     const [head = "", ...alternatives] = step.replace(/^\d+\. |\*\*/g, "").split(/\n +- /);
-    const nodes = /on (each running node|all nodes)/i.test(head) ? reading.running : [reading.node];
+    const nodes = /on (each running node|all nodes)|the same sum on both/i.test(head)
+      ? reading.running
+      : [reading.node];
     await followText(reading, head, nodes);
     for (const alternative of alternatives) {
       if (!(await applies(reading, head)) || !(await applies(reading, alternative))) continue;
@@ -110,6 +115,10 @@ async function followText(reading: Reading, text: string, nodes: readonly string
   for (const sentence of text.split(/(?<=\.) (?=[A-Z`])/)) {
     if (!(await applies(reading, sentence))) continue;
     if (/^Power off \w+ missing node/.test(sentence)) for (const node of reading.missing) await reading.powerOff(node);
+    if (/^If the sums differ, copy/.test(sentence)) {
+      const { copyConf = assert.fail("Files with the same settings have different sums") } = reading;
+      await copyConf(reading.node);
+    }
     if (reading.hasQuorumDevice && sentence.includes("may bring quorum back")) {
       await patiently(async () => (await quorumOf(reading)).quorate);
     }
@@ -167,6 +176,11 @@ async function fillIn(reading: Reading, command: string, step: string): Promise<
   const own = members.find(({ name }) => name === node) ?? assert.fail(`${node} is no member`);
   const votes = step.includes("plus those that are lacking") ? own.votes + quorum - totalVotes : totalVotes;
   return [command.replace("VOTES", String(votes)).replace("NODEID", String(own.nodeId))];
+}
+
+function printedSums(history: Reading["history"]): readonly string[] {
+  const { output } = history.findLast(({ sentence }) => sentence.includes("the same sum")) ?? assert.fail("No sums");
+  return output.trim().split("\n");
 }
 
 function lastOutput({ history }: Reading): string {

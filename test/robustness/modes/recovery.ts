@@ -17,7 +17,7 @@ import {
 } from "../../../lab/pacemaker.ts";
 import { until } from "../../../lab/until.ts";
 import { says } from "../../helpers/says.ts";
-import { commandIn, sectionOf } from "../../helpers/texts.ts";
+import { commandIn, runbookAfter, sectionOf } from "../../helpers/texts.ts";
 import { keepingQuorum, type Row } from "./judge.ts";
 import type { Mode } from "./modes.ts";
 import { type Consoles, followRunbooks, type Interruption } from "./reader.ts";
@@ -27,6 +27,10 @@ const inModes =
   (...names: readonly string[]) =>
   ({ name }: Mode) =>
     names.includes(name);
+
+const CONF = "/etc/corosync/corosync.conf";
+/** As pcs writes the file. With a version, corosync itself refuses to run with an old one. */
+const WITHOUT_CONFIG_VERSION = { replace: ["config_version: 1", ""] } as const;
 
 export const recoveryRows: readonly Row[] = [
   {
@@ -93,6 +97,23 @@ export const recoveryRows: readonly Row[] = [
     },
   },
   {
+    name: "node-left-in-maintenance",
+    appliesTo: inModes("two_node"),
+    async play(stage) {
+      const { active, idle } = await startServices(stage);
+      await idle.run(`crm_attribute --node ${idle.name} --name maintenance --update true`);
+      await idle.run(`stonith_admin --reboot ${active.name}`);
+      const section = sectionOf("runbooks/CorosyncNodeLost.md", "Check the services");
+      await until("the resource is stopped", async () =>
+        /: maintenance[^]*web.*Stopped/.test(await idle.run(commandIn(section, "crm_mon -1r"))),
+      );
+      await idle.run(commandIn(section, "crm_attribute --node").replace("NODE", idle.name));
+      await until("the resource runs", () => runsResource(idle));
+      assert.deepEqual(await nodesWithResource(stage), [idle]);
+      return `the resource runs on ${idle.name}`;
+    },
+  },
+  {
     name: "qnetd-and-node-dead",
     appliesTo: inModes("ffsplit-pair"),
     async play(stage) {
@@ -130,6 +151,8 @@ export const recoveryRows: readonly Row[] = [
       await survivor.run(`stonith_admin --reboot ${fenced.name}`);
       await until("the resource has moved", () => runsResource(survivor));
       await reset([fenced]);
+      // Comments and spacing must not count as an old file.
+      await fenced.run(`sed -i -e '1i # A comment' -e 's/^ */\\t/; s/$/ /; G' ${CONF}`);
       await fenced.run(`nft 'add table ip wall; add chain ip wall in { type filter hook input priority 0; }
         add rule ip wall in udp dport 5405 drop'`);
       async function correct(diagnosis: string): Promise<void> {
@@ -144,7 +167,67 @@ export const recoveryRows: readonly Row[] = [
       return way;
     },
   },
+  {
+    name: "start-node-with-old-conf",
+    appliesTo: inModes("plain"),
+    settings: () => WITHOUT_CONFIG_VERSION,
+    async play(stage) {
+      const { first, listed } = stage;
+      const [, member = assert.fail(), ...others] = listed();
+      await startServices(stage);
+      await member.run(`stonith_admin --reboot ${first.name}`);
+      await reset([first]);
+      await dropLastNodeFromConf(first);
+      await says(first, "doctor", /FAIL The node lists differ: \S+ has the IDs 1, 2, 3, but/);
+      const copyConf = async () => first.writeFile(CONF, await member.run(`cat ${CONF}`));
+      let way = "";
+      await keepingQuorum([member, ...others], async () => {
+        // Without `correct`, the row fails unless the node joins at its first start.
+        way = await recover(stage, { ...consolesOf(stage, []), copyConf }, first, ["start the node"]);
+      });
+      return way;
+    },
+  },
+  {
+    name: "old-conf-blocks-the-cluster",
+    appliesTo: inModes("plain"),
+    // With the lab's short timers, the others settle between the attempts of the node.
+    settings: () => ({ ...WITHOUT_CONFIG_VERSION, totem: { token: 5_000 } }),
+    async play(stage) {
+      const { first, listed } = stage;
+      const [, member = assert.fail()] = listed();
+      await Promise.all(listed().map(stage.exporterOf));
+      await stage.stop([first]);
+      await dropLastNodeFromConf(first);
+      await first.corosync.start();
+      const cause = `Node lists differ: .* The list on ${first.name} lacks a node that is running`;
+      const firstLines = {
+        why: cause,
+        doctor: `ok The exporter answers at \\S+ FAIL ${cause}`,
+        "status --cluster": `VOTEQUORUM CRITICAL: cluster membership is stuck, and services are blocked on [^-]* - ${cause}`,
+      };
+      let steps = "";
+      for (const [command, start] of Object.entries(firstLines)) {
+        const pattern = new RegExp(`^(?!.*firewall for)${start}.*#if-the-node-lists-differ \\d$`);
+        steps = await runbookAfter(member, command, pattern);
+      }
+      assert.match(steps, /replace `\/etc\/corosync\/corosync\.conf`/);
+      await first.writeFile(CONF, await member.run(`cat ${CONF}`));
+      await runPrinted(stage, first, commandIn(steps, "systemctl"));
+      await says(member, "status", /^VOTEQUORUM WARNING: quorate, 3 of 4 votes/);
+      await stage.start([first], listed().length);
+      await untilComplete(stage);
+      return "the block has ended, and the node has joined";
+    },
+  },
 ];
+
+/** Makes the file of a node that was off while the last node was added. */
+async function dropLastNodeFromConf(node: ClusterNode): Promise<void> {
+  const conf = await node.run(`cat ${CONF}`);
+  const [last] = [...conf.matchAll(/^\s*node \{[^}]*\}\n/gm)].at(-1) ?? assert.fail(conf);
+  await node.writeFile(CONF, conf.replace(last, ""));
+}
 
 /** Resolves with the node that runs the resource, and another one. */
 async function startServices(stage: Stage): Promise<{ readonly active: ClusterNode; readonly idle: ClusterNode }> {
@@ -243,6 +326,9 @@ async function runPrinted(stage: Stage, node: ClusterNode, command: string): Pro
       break;
     case "start pacemaker":
       if (!(await isPacemakerRunning(node))) await startPacemakerWithLauncher(node);
+      break;
+    case "stop corosync":
+      await stage.stop([node]);
       break;
     case "is-active corosync":
       return node.corosync.pid === undefined ? "inactive" : "active";
