@@ -53,7 +53,7 @@ test("a file that starts with zeroes is a damaged journal up to 32 MiB, and beyo
 });
 
 test("a journal on a read-only file system counts as stale, because its last exporter could not write either", async (t) => {
-  const path = `${folderOf(t, { journal: HEADER })}/journal`;
+  const path = `${folderOf(t, { journal: `${HEADER}\n{"saved":{}}` })}/journal`;
   async function opened(): Promise<object> {
     const { file, isStale, canAppend } = await readJournalFile(path, () => true);
     await file?.close();

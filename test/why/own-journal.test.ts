@@ -8,7 +8,8 @@ import { absence, type Lines, recorded, timeOf } from "../helpers/journals.ts";
 
 const { state: read } = applyCorosyncEvent(healthy, cmap(2000));
 const { config = assert.fail() } = read;
-const nodes = config.nodes.map((node) => ({ ...node, addresses: ["ring0"] }));
+const withAddress = (node: (typeof config.nodes)[number]) => ({ ...node, addresses: ["ring0"] });
+const nodes = config.nodes.map(withAddress);
 const state = { ...read, config: { ...config, nodes } };
 
 /** Without the return after 60 s. */
@@ -67,12 +68,14 @@ test("a reset after losing all peers is explained as probable fencing, and a res
 });
 
 test("of nodes that have left together, only those that have not been back are named", () => {
-  const five = { ...state, config: configOf([1, 2, 3, 4, 5]) };
-  const stopped: Lines = ["node4", "node5"].map((nodeName) => [100, "node-left", { nodeName, isTokenLost: false }]);
-  const back: Lines = [...stopped, [160, "node-joined", { nodeName: "node4" }]];
+  const five = { ...state, config: { ...config, nodes: configOf([1, 2, 3, 4, 5]).nodes.map(withAddress) } };
+  const byTime = (lines: Lines) => [...lines].sort(([a], [b]) => a - b);
+  const stopOf = (node: string) => absence(100, node, "up").slice(0, 2);
+  const stopped = byTime([...stopOf("node4"), ...stopOf("node5")]);
+  const back = byTime([...absence(100, "node4", "up"), ...stopOf("node5")]);
   const said = (missing: readonly number[], lines: Lines) => explainMissingNodes(missing, five, recorded(lines));
   assert.match(said([4, 5], stopped).join(), /^node4 and node5 left as if/);
   assert.deepEqual(said([5], back), ["node5 left as if corosync had been stopped cleanly."]);
-  const [ofStop] = said([4, 5], [...back, [900, "node-left", { nodeName: "node4", isTokenLost: true }]]);
+  const [ofStop] = said([4, 5], [...back, ...absence(900, "node4").slice(0, 2)]);
   assert.equal(ofStop, "node5 left as if corosync had been stopped cleanly.");
 });

@@ -24,8 +24,8 @@ const signsOfFailedJoin: readonly FindingCode[] = [
   "retransmits",
 ];
 
-/** These add nothing on a node whose membership is stuck. */
-const lesserThanStuck: readonly FindingCode[] = ["token-lost", "no-margin"];
+/** These add nothing on a node that is stuck or has no quorum. */
+const lesserThanOutage: readonly FindingCode[] = ["token-lost", "no-margin"];
 
 /** Returns a node's findings without what the comparison of all nodes says better. */
 export function withoutSupersededFindings(status: StatusDocument, nodes: readonly NodeStatus[]): readonly Finding[] {
@@ -35,9 +35,9 @@ export function withoutSupersededFindings(status: StatusDocument, nodes: readonl
 
 /** Keeps what does not work on a node, and drops what only follows from the cause that the comparison has found. */
 function withoutEffectsOfCause(findings: readonly Finding[]): readonly Finding[] {
-  const isStuck = findings.some((each) => hasCode(each, "membership-stuck"));
+  const isDown = findings.some((each) => hasCode(each, "membership-stuck", "no-quorum"));
   return findings
-    .filter((each) => !hasCode(each, ...signsOfFailedJoin, ...(isStuck ? lesserThanStuck : [])))
+    .filter((each) => !hasCode(each, ...signsOfFailedJoin, ...(isDown ? lesserThanOutage : [])))
     .map((each) => (hasCode(each, "membership-stuck") ? { ...each, message: MEMBERSHIP_STUCK_FACT } : each));
 }
 

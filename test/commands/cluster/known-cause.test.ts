@@ -11,7 +11,7 @@ import { toFindings } from "../../../src/state/health/table.ts";
 import { statusOf } from "../../helpers/cluster-statuses.ts";
 import { findingOf, TOTEM, withConfig } from "../../helpers/views.ts";
 
-const alone = [...toFindings([noQuorumFinding]), findingOf("token-overdue"), findingOf("link-slow")];
+const alone = [...toFindings([noQuorumFinding]), findingOf("token-lost", "critical"), findingOf("link-slow")];
 const stuck = [...toFindings([membershipStuckFinding]), findingOf("token-lost", "critical"), findingOf("no-margin")];
 
 /** Node 1 is alone, and has a list of this size. Nodes 2 and 3 have quorum. */
