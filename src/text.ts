@@ -46,7 +46,7 @@ export function withoutPipes(text: string): string {
 /** Joins items, as in "a, b and c". */
 export function listText(items: readonly string[], conjunction: "and" | "or" = "and"): string {
   if (items.length < 2) return items.join();
-  return `${items.slice(0, -1).join(", ")} ${conjunction} ${items.at(-1)}`;
+  return `${items.slice(0, -1).join(", ")} ${conjunction} ${items.at(-1) ?? ""}`;
 }
 
 /** Joins the first items and counts the rest, as in "a, b and 3 more". */

@@ -178,7 +178,7 @@ function checkIdentity(
   }
   const isMeant = nodeId === null ? nodeName === null || nodeName === node.label : nodeId === node.nodeId;
   if (isMeant) return undefined;
-  const reason = `${host} is ${nodeName}, which runs with ID ${nodeId ?? "unknown"}`;
+  const reason = `${host} is ${nodeName ?? "a node without a name"}, which runs with ID ${nodeId ?? "unknown"}`;
   return failureForTarget(target, "other-node", reason);
 }
 

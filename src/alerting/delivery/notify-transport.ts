@@ -100,7 +100,7 @@ function explainRefusal(response: HttpResponse, format: WebServiceFormat, url: s
 }
 
 function testMessage({ labels, annotations }: Notification, link: string): NotifyMessage {
-  const { cluster_name, node_name, severity } = labels;
+  const { cluster_name, node_name = "a node", severity } = labels;
   return {
     title: [cluster_name, `test from ${node_name}`].filter(Boolean).join(": "),
     body: annotations.description,

@@ -157,7 +157,7 @@ export function startWebhook(config: WebhookConfig, deps: WebhookDeps): Webhook 
   }
 
   function endTestLater(notification: Notification): void {
-    const key = `test/${notification.labels["severity"]}`;
+    const key = `test/${notification.labels["severity"] ?? ""}`;
     const end = { ...notification, key, endsAtMs: now().realtimeMs };
     const timer = setTimeout(() => {
       try {
@@ -227,7 +227,7 @@ export function startWebhook(config: WebhookConfig, deps: WebhookDeps): Webhook 
  * incident to the next.
  */
 function periodOf({ startsAtMs, endsAtMs }: Notification): string {
-  return `${startsAtMs} ${endsAtMs}`;
+  return `${startsAtMs} ${endsAtMs ?? "firing"}`;
 }
 
 function urgencyOf({ labels, endsAtMs }: Notification): MessageUrgency {

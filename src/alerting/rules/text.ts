@@ -170,8 +170,8 @@ function alertSummary(name: AlertName, labels: Labels): string {
   return alertTemplates[name].summarize(labels["cluster_name"] ?? "");
 }
 
-function ownNodePhrase(labels: Labels): string {
-  return `Node ${labels["node_name"]} of cluster ${labels["cluster_name"]}`;
+function ownNodePhrase({ node_name: node, cluster_name: cluster }: Labels): string {
+  return `${node ? `Node ${node}` : "A node"}${cluster === undefined ? "" : ` of cluster ${cluster}`}`;
 }
 
 /** Adds the addresses of nodes without a name, because nobody remembers their IDs. */

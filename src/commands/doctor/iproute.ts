@@ -15,7 +15,7 @@ export async function listEntries<Entry>(
 ): Promise<Listing<Entry>> {
   const result = await host.run(program, ["-json", ...args]);
   if (result.state === "not-run") return { error: result.error };
-  if (result.state !== "succeeded") return { error: `${program} failed (${result.error.split("\n")[0]})` };
+  if (result.state !== "succeeded") return { error: `${program} failed (${result.error.split("\n")[0] ?? ""})` };
   const parsed = v.safeParse(v.pipe(v.string(), v.parseJson(), v.array(schema)), result.output);
   return parsed.success ? { entries: parsed.output } : { error: `${program} does not print the expected JSON` };
 }

@@ -137,7 +137,7 @@ function splitArguments(
     }
     const value = isSwitch ? "" : (inline ?? rest.shift());
     if (value === undefined) {
-      throw new UsageError(`--${name} needs a value: --${name}=${flag.value}`);
+      throw new UsageError(`--${name} needs a value: --${name}=${flag.value ?? ""}`);
     }
     if (flag.format?.isSecret && syntax.words === undefined && isPositionalArgument(rest[0])) {
       // The next word is probably the rest of a secret with a space, so it must not be quoted as an unknown argument.

@@ -70,9 +70,9 @@ function svgPathForFill(columns: readonly BarFill[], fill: BarFill): string {
 }
 
 function screenReaderSummary(layers: readonly BarLayer[]): string {
-  const counts = layers
-    .filter(({ title, periods }) => title !== undefined && periods.length > 0)
-    .map(({ title, periods }) => `${title} ${periods.length}×`);
+  const counts = layers.flatMap(({ title, periods }) =>
+    title !== undefined && periods.length > 0 ? `${title} ${periods.length}×` : [],
+  );
   return counts.join(", ") || "nothing to report";
 }
 

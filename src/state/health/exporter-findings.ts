@@ -63,7 +63,7 @@ export function failedPartFindings({ name, isNeededToPage }: FailedPart): Findin
 export function receiverFindings(receivers: readonly ReceiverLastResult[]): Findings {
   return toFindings(
     receivers
-      .filter(({ error }) => error !== null)
+      .flatMap(({ kind, name, error }) => (error === null ? [] : { kind, name, error }))
       .map(({ kind, name, error }) => ({
         code: "receiver-failing",
         message: `The last attempt to reach ${name} (${kind}) failed: ${error}.`,

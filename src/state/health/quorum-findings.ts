@@ -68,10 +68,11 @@ function detectNoConsensus({ stats, config }: QuorumFacts): OptionalFinding {
 }
 
 function detectOwnNodeUnlisted({ state }: QuorumFacts): OptionalFinding {
-  if (!state.isUnlisted) return undefined;
+  const [own] = state.infos;
+  if (!state.isUnlisted || own === undefined) return undefined;
   return {
     code: "node-unlisted",
-    message: `corosync.conf does not list the node ID ${state.infos[0]?.nodeId} of this node: it was removed, or its ID was changed.`,
+    message: `corosync.conf does not list the node ID ${own.nodeId} of this node: it was removed, or its ID was changed.`,
     nextSteps: [],
   };
 }

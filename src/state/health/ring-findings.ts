@@ -152,7 +152,7 @@ function detectMtuMismatch(state: State, links: readonly LinkAssessment[]): Opti
     message: describeLinks(
       state,
       links,
-      ({ link, usualMtuBytes }) => `has an MTU of ${link.mtuBytes} instead of ${usualMtuBytes} bytes`,
+      ({ link, usualMtuBytes }) => `has an MTU of ${link.mtuBytes ?? "unknown"} instead of ${usualMtuBytes} bytes`,
     ),
     nextSteps: ["Compare the MTU of the interfaces and switch ports."],
   };

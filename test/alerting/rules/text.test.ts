@@ -48,6 +48,7 @@ test("a test alert names the cluster only if the host has joined one", () => {
   const summaryOf = (labels: Record<string, string>) => testAlertText(labels, "critical").annotations.summary;
   assert.equal(summaryOf({ node_name: "node1" }), "This is a test.");
   assert.equal(summaryOf({ node_name: "node1", cluster_name: "prod" }), "This is a test from cluster prod.");
+  assert.match(testAlertText({ node_name: "node1" }, "critical").annotations.description, /^Node node1 can send/);
 });
 
 test("a cluster without a name is named after its first node, and nothing is sent before the name is known", () => {
