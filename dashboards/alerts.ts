@@ -2,46 +2,40 @@
 import type { Panel } from "@grafana/schema";
 import { clusterColumn, runbookLink } from "./dashboard.ts";
 import { knownClusters, THIS_CLUSTER } from "./queries.ts";
-import { table, textRow } from "./tables.ts";
+import { type Column, table, textRow } from "./tables.ts";
+
+export const alertsOfCluster = firingAlerts(8, THIS_CLUSTER, []);
+
+/** It includes the alerts that belong to no cluster. */
+export const alertsOfFleet = firingAlerts(7, 'cluster_name=~".*"', [clusterColumn]);
 
 /** @param clusters a label matcher, such as cluster_name="shop" */
-export function firingAlerts(clusters: string): Panel {
-  const recorded = `instance:votequorum_cluster:last{${clusters}}`;
+function firingAlerts(id: number, clusters: string, moreColumns: readonly Column[]): Panel {
+  const hasFullRules = `group(instance:votequorum_cluster:last{${clusters}})`;
+  const isScraped = `group(${knownClusters(clusters)})`;
   const listed = [fromRules(clusters), forcedQuorum(clusters), lossesOnNodes(clusters)].join("\n  or ");
+  // An empty table cannot say "None", because it is also empty while Prometheus is down. The minimal rules record no series,
+  // so they leave no trace until one of them fires.
+  const note = `(
+${textRow("note", "None", hasFullRules)}
+or on () ${textRow("note", "None, or no rules are loaded", isScraped)}
+or on () ${textRow("note", "Unknown: no node is scraped", "vector(1)")}
+) unless on () (\n  ${listed}\n)`;
   return table({
+    id,
     title: "Firing alerts",
     description:
       "Alerts from Prometheus' rules, including silenced ones, and CorosyncQuorumLost from nodes that are still up. CorosyncQuorumForced is listed while it is pending too. Other alerts that nodes send are only in Alertmanager. Click an alert to open its runbook.",
     columns: [
-      { heading: "Alert", label: "alertname", link: runbookLink, width: 250 },
-      // It has a column of its own, because it has no runbook.
-      { heading: "Alerts", label: "note", minWidth: 250 },
-      ...(clusters === THIS_CLUSTER ? [] : [clusterColumn]),
-      { heading: "Node", label: "node_name" },
-      { heading: "Severity", label: "severity", minWidth: 140 },
-      {
-        heading: "Since",
-        expr: blankIfMissing(startTimes(clusters), ["node_name"]),
-        unit: "dateTimeFromNow",
-        width: 150,
-      },
-      // Few alerts have this label, so its column comes and goes. As the last one, it disturbs no other.
-      { heading: "Instance", label: "instance" },
+      { heading: "Alert", label: "alertname", link: runbookLink, width: 240 },
+      // The note has no runbook, so it has its own column, which appears only in place of the one above.
+      { heading: "Alerts", label: "note", width: 240 },
+      ...moreColumns,
+      { heading: "Node", label: "node_name", isShortened: true },
+      { heading: "Severity", label: "severity", width: 85 },
+      { heading: "For", expr: blankIfMissing(ages(clusters), ["node_name"]), unit: "s", decimals: 0, width: 75 },
     ],
-    // An empty table cannot say "None", because it is also empty while Prometheus is down.
-    moreRows: [
-      textRow("note", "None", `group(${recorded}) unless on () (\n  ${listed}\n)`),
-      // The minimal rules record no series, so they leave no trace until one of them fires.
-      textRow(
-        "note",
-        "No rule fires, or none is loaded",
-        `${knownClusters(`${clusters}, cluster_name!=""`)} unless on (cluster_name) ${recorded}
-unless on () ${firing(clusters)}`,
-      ),
-      textRow("note", "Unknown: no node is scraped", `absent(${knownClusters(clusters)})`),
-    ].map((row) =>
-      blankIfMissing(row, [...(clusters === THIS_CLUSTER ? [] : ["cluster_name"]), "node_name", "severity"]),
-    ),
+    moreRows: [blankIfMissing(note, [...moreColumns.flatMap(({ label }) => label ?? []), "node_name", "severity"])],
     sortBy: "Severity",
   });
 }
@@ -59,14 +53,19 @@ function blankIfMissing(expr: string, labels: readonly string[]): string {
   return labels.reduce((filled, label) => `label_replace(${filled}, "${label}", " ", "${label}", "")`, expr);
 }
 
-/** In milliseconds. */
-function startTimes(clusters: string): string {
-  return `
-1000 * min by (alertname, cluster_name, node_name, instance, severity) (
+/** In seconds, with one series for each alert and node, however many rules and nodes raise it. */
+function ages(clusters: string): string {
+  const startTimes = `
   ${fromRules(clusters)}
-  or on (alertname, cluster_name) label_replace(${forcedQuorum(clusters)}, "severity", "warning (pending)", "", "")
-  or label_replace(label_replace(${lossesOnNodes(clusters)}, "alertname", "CorosyncQuorumLost", "", ""), "severity", "critical", "", "")
-)`;
+  or on (alertname, cluster_name) label_replace(${forcedQuorum(clusters)}, "severity", "pending", "", "")
+  or label_replace(label_replace(${lossesOnNodes(clusters)}, "alertname", "CorosyncQuorumLost", "", ""), "severity", "critical", "", "")`;
+  return `time() - min by (alertname, cluster_name, node_name, severity) (${withInstanceAsNode(startTimes)})`;
+}
+
+/** An alert about a target whose node is unknown, or about the host of a quorum device, names only an instance. */
+function withInstanceAsNode(alerts: string): string {
+  const both = `label_join(${alerts},\n  "names", " ", "node_name", "instance")`;
+  return `label_replace(${both}, "node_name", "$1", "names", " (.+)")`;
 }
 
 /** CorosyncQnetdDown has no cluster_name, because it covers all clusters of a quorum device. */

@@ -1,10 +1,8 @@
-// Builds a dashboard from rows of panels, with variables, links and annotations.
+// Builds a dashboard from rows of panels, with variables and links.
 import {
-  type AnnotationQuery,
   type Dashboard as GrafanaDashboard,
   DashboardCursorSync,
   type DashboardLink,
-  type GridPos,
   type Panel,
   type RowPanel,
   type VariableModel,
@@ -12,10 +10,8 @@ import {
   VariableSort,
 } from "@grafana/schema";
 import { RUNBOOKS_URL } from "../scripts/homepage.ts";
-import { colours } from "./fields.ts";
+import { marks } from "./marks.ts";
 import { datasource } from "./panels.ts";
-import { THIS_CLUSTER } from "./queries.ts";
-import { UP_TO_POINT } from "./steps.ts";
 import type { Column } from "./tables.ts";
 
 export interface Dashboard {
@@ -28,12 +24,12 @@ export interface Dashboard {
   /** The first screen. */
   readonly rows: readonly Row[];
   readonly sections: readonly Section[];
-  /** The panels of the first screen in which the marks of events would hide the data. */
-  readonly unmarked?: readonly Panel[];
 }
 
 /** What Grafana calls a collapsed row. Its queries run only when it is opened. */
 export interface Section {
+  /** Sections and panels share one range of IDs. */
+  readonly id: number;
   readonly title: string;
   readonly rows: readonly Row[];
 }
@@ -48,8 +44,10 @@ interface Row {
   readonly cells: readonly Cell[];
 }
 
-/** One panel, or lower rows that are stacked beside a tall panel. */
-type Cell = { readonly width: number } & ({ readonly panel: Panel } | { readonly rows: readonly Row[] });
+interface Cell {
+  readonly panel: Panel;
+  readonly width: number;
+}
 
 const TAG = "corosync";
 
@@ -68,9 +66,7 @@ export const clusterColumn: Column = {
 };
 
 export function dashboardJson(dashboard: Dashboard): GrafanaDashboard {
-  const { uid, title, description, isOfOneCluster, unmarked = [] } = dashboard;
-  const panels = place(dashboard);
-  const unmarkedIds = unmarked.flatMap((panel) => panels.find((placed) => placed.title === panel.title)?.id ?? []);
+  const { uid, title, description, isOfOneCluster } = dashboard;
   return {
     uid,
     title,
@@ -92,18 +88,8 @@ export function dashboardJson(dashboard: Dashboard): GrafanaDashboard {
       },
     ],
     templating: { list: [datasourceVariable, ...(isOfOneCluster ? [clusterVariable] : [])] },
-    annotations: {
-      list: isOfOneCluster
-        ? [
-            mark("Quorum gained", "quorum_gain", colours.good),
-            mark("Node reset", "reset", colours.unreachable),
-            expectedVotesMark,
-            // Grafana draws the last mark on top. In a long time range, a loss shares its pixel with what follows it.
-            mark("Quorum lost", "quorum_loss", colours.bad),
-          ].map((annotation) => ({ ...annotation, filter: { exclude: true, ids: unmarkedIds } }))
-        : [],
-    },
-    panels,
+    annotations: { list: isOfOneCluster ? [...marks] : [] },
+    panels: place(dashboard),
   };
 }
 
@@ -141,83 +127,22 @@ const clusterVariable: VariableModel = {
   sort: VariableSort.alphabeticalAsc,
 };
 
-/** Grafana publishes no type for the annotations of this data source. */
-interface PrometheusAnnotation extends AnnotationQuery {
-  readonly expr: string;
-  readonly useValueForTime: boolean;
-  readonly titleFormat: string;
-  readonly step: string;
-}
-
-/**
- * An annotation at the time of the event, not of the scrape. One series per node, because Grafana needs values that never
- * fall, and the maximum of a cluster falls when a node is fenced.
- */
-function mark(name: string, event: string, iconColor: string): PrometheusAnnotation {
-  const metric = `votequorum_last_${event}_timestamp_seconds`;
-  return {
-    name,
-    datasource,
-    enable: true,
-    hide: true,
-    iconColor,
-    expr: `max by (node_name) (${metric}{${THIS_CLUSTER}} > 0) * 1000`,
-    useValueForTime: true,
-    titleFormat: `${name}: {{node_name}}`,
-    step: "15s",
-  };
-}
-
-const VOTE_CHANGES = `votequorum_expected_votes_changes_total{${THIS_CLUSTER}}`;
-
-/**
- * The exporter has no time for this event. The mark is at the end of the step in which a scrape showed it, so that forced
- * quorum is never drawn before the loss that led to it.
- */
-const expectedVotesMark: PrometheusAnnotation = {
-  name: "Expected votes changed",
-  datasource,
-  enable: true,
-  hide: true,
-  iconColor: colours.warning,
-  expr: `group by (direction) (
-  last_over_time(${VOTE_CHANGES}[$__interval])
-  > last_over_time(${VOTE_CHANGES}${UP_TO_POINT} offset $__interval)
-) * time() * 1000`,
-  useValueForTime: true,
-  titleFormat: "Expected votes changed: {{direction}} (approximate time)",
-  step: "15s",
-};
-
 function place({ rows, sections }: Dashboard): (Panel | RowPanel)[] {
-  let id = 0;
-  function at(gridPos: GridPos): Pick<RowPanel, "id" | "gridPos"> {
-    id += 1;
-    return { id, gridPos };
-  }
-  function placeRows(stacked: readonly Row[], top: number, left = 0): Panel[] {
-    return stacked.flatMap(({ height, cells }, index) => {
-      const y = top + heightOf(stacked.slice(0, index));
-      let x = left;
-      return cells.flatMap((cell) => {
-        const placed =
-          "rows" in cell ? placeRows(cell.rows, y, x) : { ...at({ x, y, w: cell.width, h: height }), ...cell.panel };
-        x += cell.width;
-        return placed;
-      });
-    });
-  }
-  function placeSection(section: Section, index: number): RowPanel {
+  const collapsed = sections.map(({ id, title, rows: hidden }, index): RowPanel => {
     const y = heightOf(rows) + index;
-    return {
-      ...at({ x: 0, y, w: 24, h: 1 }),
-      type: "row",
-      title: section.title,
-      collapsed: true,
-      panels: placeRows(section.rows, y + 1),
-    };
-  }
-  return [...placeRows(rows, 0), ...sections.map(placeSection)];
+    const gridPos = { x: 0, y, w: 24, h: 1 };
+    return { id, gridPos, type: "row", title, collapsed: true, panels: placeRows(hidden, y + 1) };
+  });
+  return [...placeRows(rows, 0), ...collapsed];
+}
+
+function placeRows(rows: readonly Row[], top: number): Panel[] {
+  return rows.flatMap(({ height, cells }, rowIndex) =>
+    cells.map(({ panel, width }, index) => {
+      const x = cells.slice(0, index).reduce((sum, cell) => sum + cell.width, 0);
+      return { gridPos: { x, y: top + heightOf(rows.slice(0, rowIndex)), w: width, h: height }, ...panel };
+    }),
+  );
 }
 
 function heightOf(rows: readonly Row[]): number {

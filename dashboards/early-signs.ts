@@ -33,6 +33,7 @@ or clamp(1 - ${gapRatio}, 0, ${FULL_HEADROOM})`;
 }
 
 export const tokenHeadroom = chart({
+  id: 14,
   title: "Token headroom",
   description: `${HEADROOM_EXPLAINED} A stall after which no node left is shown for 5 minutes.`,
   unit: "percentunit",
@@ -61,6 +62,7 @@ function pings(metric: string): string {
 }
 
 export const packetLoss = chart({
+  id: 15,
   title: "Packet loss to each node",
   description:
     "The share of the other members' pings that went unanswered. The highest line is the likely culprit. A single small peak can be a ping that was still under way. 100%: no other node reaches it over this link. Needs the knet transport. Most exact if the scrape interval of the data source equals that of the job.",
@@ -82,6 +84,7 @@ or clamp_min(
 });
 
 export const latency = chart({
+  id: 16,
   title: "Latency to each node",
   description:
     "The round-trip time over the last minute, averaged over the other nodes and accurate to 2 ms. Exporters before 0.2.0 report only knet's long-term average, which lags by half an hour or more.",
@@ -106,6 +109,7 @@ function worst(gauge: string): string {
 }
 
 export const clustersByHeadroom = table({
+  id: 9,
   title: "Token headroom, lowest first",
   description: `In the selected time range. ${HEADROOM_EXPLAINED}`,
   columns: [
@@ -120,10 +124,10 @@ export const clustersByHeadroom = table({
       unit: "percentunit",
       decimals: 0,
       states: [
-        { value: 0, text: "Token lost", colour: colours.bad },
+        { value: 0, text: "Token lost", colour: colours.notable },
         { value: FULL_HEADROOM, text: "75% or more", colour: colours.text },
       ],
-      thresholds: { base: colours.bad, steps: [{ from: 0.5, colour: colours.text }] },
+      thresholds: { base: colours.notable, steps: [{ from: 0.5, colour: colours.text }] },
     },
   ],
   sortBy: "Headroom",
@@ -135,6 +139,7 @@ const worstLatency = worst("path:corosync_knet_slow:seconds");
 const worstRetransmits = worst("cluster:corosync_totem_retransmitting:ratio");
 
 export const clustersByLinkQuality = table({
+  id: 10,
   title: "Lossy and slow links, worst first",
   description:
     "Peaks in the selected time range, for clusters that lost or retransmitted at least 1% of their packets, or had a link much slower than usual. A link that is down raises an alert instead.",

@@ -11,29 +11,50 @@ import {
 /** The options of a field that all types of panels have. */
 export type StandardOptions = Omit<FieldConfig, "custom">;
 
-/** Those of the common states are distinguishable for colour-blind readers (Okabe and Ito). Each comes with a text. */
+/**
+ * The colours of both dashboards. Those of states also differ for colour-blind readers, which test/dashboards/colours.test.ts
+ * checks, and each state comes with a text.
+ */
 export const colours = {
-  good: "#009E73",
-  /** Only for backgrounds, because it is too light for text. */
-  warning: "#F0E442",
-  /** For a cluster that needs attention now, whatever the reason. */
-  urgent: "#C4162A",
-  forced: "#E69F00",
-  bad: "#D55E00",
-  blocked: "#D7194A",
-  worst: "#800014",
-  unreachable: "#B8609A",
-  unresponsive: "#5E3C99",
-  unknown: "#8E8E8E",
-  noData: "#6B6B6B",
+  good: "#1B7F6B",
+  /** For what can wait. It is only for backgrounds, because it is too light for text. */
+  warning: "#FFEB66",
+  /** For what needs a person now. */
+  urgent: "#E5252F",
+  forced: "#F58F29",
+  blocked: "#7A0012",
+  splitBrain: "#DB30B8",
+  /** For a node that has left, as in every reboot. On a darker grey, Grafana would write in white. */
+  down: "#B8B8B8",
+  /** For a daemon that does not answer on a host that does. */
+  unresponsive: "#3B4A6B",
+  /** For a host about which nothing is known. */
+  noData: "#7B3FE4",
+  /** For a panel whose query has no result. */
+  unknown: "#6B6B6B",
+  /** For a number that deserves a look. Grafana adapts a named colour to the theme, so it can be read in both. */
+  notable: "semi-dark-orange",
   /** For what is neither good nor bad in itself. */
-  neutral: "#56B4E9",
+  neutral: "#3D9BD9",
   text: "text",
   transparent: "transparent",
 } as const;
 
 /** Grafana shows the same text for a query that failed as for one without a result, so it has to be true of both. */
 export const NO_DATA = "Unknown: no data from the nodes, or from Prometheus";
+
+/** Matches a host name of over 15 characters, and captures its first part. That has a letter, which an address does not. */
+export const LONG_NAME_WITH_DOMAIN = "(?=.{16})([^.]*[a-zA-Z][^.]*)\\..*";
+
+const LONG_ADDRESS_WITH_PORT = "(?=.{16})(.+):\\d+";
+
+/** For a narrow column. A table wraps a text at hyphens, but not at dots. */
+export const withoutDomainOrPort: StandardOptions = {
+  mappings: [LONG_NAME_WITH_DOMAIN, LONG_ADDRESS_WITH_PORT].map((pattern, index) => ({
+    type: MappingType.RegexToText,
+    options: { pattern, result: { text: "$1", index } },
+  })),
+};
 
 export interface ValueOptions {
   /** One of https://github.com/grafana/grafana/blob/main/packages/grafana-data/src/valueFormats/categories.ts */
@@ -58,9 +79,14 @@ interface Thresholds {
   readonly steps?: readonly { readonly from: number; readonly colour: string }[];
 }
 
-export const zeroIsGood: Thresholds = { base: colours.text, steps: [{ from: 0.5, colour: colours.bad }] };
+export const zeroIsGood: Thresholds = { base: colours.text, steps: [{ from: 0.5, colour: colours.notable }] };
 
-export const zeroIsBad: Thresholds = { base: colours.bad, steps: [{ from: 0.5, colour: colours.text }] };
+export const zeroIsBad: Thresholds = { base: colours.notable, steps: [{ from: 0.5, colour: colours.text }] };
+
+/** For a table, which can have hundreds of rows, so that only its problems have a colour. */
+export function withoutGreen(states: readonly State[]): readonly State[] {
+  return states.map((state) => (state.colour === colours.good ? { ...state, colour: colours.transparent } : state));
+}
 
 /** Always sets thresholds, because Grafana's default is green, and red from 80. */
 export function colouredByValue(options: ValueOptions): StandardOptions {

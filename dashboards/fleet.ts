@@ -1,11 +1,11 @@
 // The dashboard of all clusters.
-import { firing, firingAlerts } from "./alerts.ts";
+import { alertsOfFleet, firing } from "./alerts.ts";
+import { CLUSTER, clusterState, clusterStates, clusterStatesExplained } from "./cluster-states.ts";
 import { clusterColumn, type Dashboard, row } from "./dashboard.ts";
 import { clustersByHeadroom, clustersByLinkQuality } from "./early-signs.ts";
-import { colours, zeroIsBad, zeroIsGood } from "./fields.ts";
+import { colours, type State, withoutGreen, zeroIsBad, zeroIsGood } from "./fields.ts";
 import { stat } from "./panels.ts";
-import { ALL_CLUSTERS, current, knownClusters, knownTargets, lastLosses, toleratedFailures } from "./queries.ts";
-import { CLUSTER, clusterState, clusterStates, clusterStatesExplained, recordedClusterState } from "./states.ts";
+import { ALL_CLUSTERS, current, knownClusters, knownTargets, quorumLosses, toleratedFailures } from "./queries.ts";
 import { table } from "./tables.ts";
 
 export function fleetDashboard(): Dashboard {
@@ -15,53 +15,51 @@ export function fleetDashboard(): Dashboard {
     description: "All clusters, worst first.",
     isOfOneCluster: false,
     rows: [
-      // A phone shows one panel below the other, so this one comes first. The IDs are in links to single panels.
-      row(8, { panel: { ...clusters, id: 6 }, width: 24 }),
       row(
         3,
-        { panel: { ...urgent, id: 1 }, width: 7 },
-        { panel: { ...withWarning, id: 2 }, width: 6 },
-        { panel: { ...allClusters, id: 3 }, width: 3 },
-        { panel: { ...allNodes, id: 4 }, width: 3 },
-        { panel: { ...notMonitored, id: 5 }, width: 5 },
+        { panel: urgent, width: 7 },
+        { panel: withWarning, width: 6 },
+        { panel: allClusters, width: 3 },
+        { panel: allNodes, width: 3 },
+        { panel: notMonitored, width: 5 },
       ),
-      // Includes alerts that belong to no cluster.
-      row(5, { panel: firingAlerts('cluster_name=~".*"'), width: 24 }),
+      row(8, { panel: clusters, width: 24 }),
+      row(5, { panel: alertsOfFleet, width: 24 }),
     ],
     sections: [
       {
+        id: 8,
         title: "Early warnings",
         rows: [row(8, { panel: clustersByHeadroom, width: 9 }, { panel: clustersByLinkQuality, width: 15 })],
       },
-      { title: "Quorum devices", rows: [row(6, { panel: quorumDevices, width: 24 })] },
+      { id: 11, title: "Quorum devices", rows: [row(6, { panel: quorumDevices, width: 24 })] },
     ],
   };
 }
 
-const EXPORTERS = current("votequorum_up", "");
+/** The nodes whose exporter responds and can read corosync. */
+const MONITORED = `${current("votequorum_up", ALL_CLUSTERS)} == 1`;
 
-/** Members whose exporter is not responding. */
-const UNMONITORED_MEMBERS = `
-label_replace(
-  max by (cluster_name, peer_name) (${current("votequorum_node_state", `${ALL_CLUSTERS}, state="member"`)}) == 1,
-  "node_name", "$1", "peer_name", "(.+)"
-) unless on (cluster_name, node_name) ${EXPORTERS} == 1`;
+const LISTED_NODES = `group by (cluster_name, peer_name) ${current("votequorum_node_state", `${ALL_CLUSTERS}, state="member"`)}`;
 
-/** The targets that do not respond in a cluster without known members. */
-const UNREACHABLE_TARGETS = `${knownTargets(ALL_CLUSTERS)} unless on (cluster_name) ${EXPORTERS} == 1
-  unless on (cluster_name, job, instance) ${EXPORTERS}`;
+const SILENT_TARGETS = `${knownTargets(ALL_CLUSTERS)}\nunless on (cluster_name, job, instance) ${MONITORED}`;
 
-/** The minimal rules record nothing, but their alert for such a target has no cluster. */
+/** Per cluster. The listed nodes include those without a target, and a cluster in which no node responds lists none. */
+const NOT_MONITORED = `
+count by (cluster_name) (
+  label_replace(${LISTED_NODES}, "node_name", "$1", "peer_name", "(.+)")
+  unless on (cluster_name, node_name) ${MONITORED}
+)
+or count by (cluster_name) (${SILENT_TARGETS})
+or 0 * group by (cluster_name) (votequorum_up{${ALL_CLUSTERS}})`;
+
+/** Nothing but its job or port says that such a target is ours, and the rules decide that. */
 const NEVER_SCRAPED = `instance:votequorum_never_scraped:group or ALERTS{alertname="VotequorumExporterDown", cluster_name=""}`;
 
-/** Without any cluster, 0 would pass for good news. */
-const ZERO_IF_SCRAPED = `count(votequorum_up{${ALL_CLUSTERS}}) * 0`;
-
-/** With the minimal rules, only its alert remembers a cluster that has been down for over an hour. */
-const STATES = `${clusterState(ALL_CLUSTERS)}
-or ${CLUSTER.unresponsive} * group by (cluster_name) (ALERTS{alertname="CorosyncClusterDown"})`;
+const STATES = clusterState(ALL_CLUSTERS);
 
 const urgent = stat({
+  id: 1,
   title: "Clusters that need attention now",
   description:
     "Clusters that are down, unresponsive, split or blocked, have forced quorum or nodes without quorum, or are at risk of losing it.",
@@ -71,19 +69,21 @@ const urgent = stat({
 });
 
 const withWarning = stat({
+  id: 2,
   title: "Clusters with a warning",
   description:
-    "Clusters for which a rule with the severity warning fires, and those whose state is a missing voter or misconfigured votes. Without the full votequorum.rules.yml, only the alerts are known.",
+    "Clusters for which a rule with the severity warning fires, and those that have a missing voter or misconfigured votes, or are only partly monitored.",
   expr: `count(group by (cluster_name) (
-  ${firing(`severity="warning", ${ALL_CLUSTERS}`)}
-  or ${recordedClusterState(ALL_CLUSTERS)} > ${CLUSTER.healthy} < ${CLUSTER.atRisk}
+${firing(`severity="warning", ${ALL_CLUSTERS}`)}
+or ${STATES} > ${CLUSTER.healthy} < ${CLUSTER.atRisk}
 ))
-or 0 * count(${recordedClusterState(ALL_CLUSTERS)})`,
+or 0 * count(${knownClusters(ALL_CLUSTERS)})`,
   noValue: "Unknown",
   thresholds: zeroIsGood,
 });
 
 const allClusters = stat({
+  id: 3,
   title: "Clusters",
   description: "All clusters that are scraped or push, including those that do not respond.",
   expr: `count(${knownClusters(ALL_CLUSTERS)})`,
@@ -91,65 +91,75 @@ const allClusters = stat({
 });
 
 const allNodes = stat({
+  id: 4,
   title: "Nodes",
   description:
     "The nodes that the clusters list, and the targets of clusters that do not respond. A cluster that was never scraped is not included.",
   expr: `
 sum(
-  count by (cluster_name) (group by (cluster_name, peer_name) ${current("votequorum_node_state", `${ALL_CLUSTERS}, state="member"`)})
+  count by (cluster_name) (${LISTED_NODES})
   or count by (cluster_name) (${knownTargets(ALL_CLUSTERS)})
 )`,
   noValue: "Unknown",
 });
 
 const notMonitored = stat({
+  id: 5,
   title: "Nodes not monitored",
   description:
-    "Members whose exporter is not responding, targets that were never scraped, and the unreachable nodes of a cluster that reports no members. A quorum loss there may go unnoticed. The first two can be the same nodes, so only the larger of these numbers counts.",
-  expr: `sum(
-max(count(${UNMONITORED_MEMBERS}) or count_values("never_scraped", ${NEVER_SCRAPED}))
-or ${UNREACHABLE_TARGETS}
-) or ${ZERO_IF_SCRAPED}`,
+    "Nodes that report nothing about quorum, because the host, its exporter or corosync is down, or because they are not scraped. With rules, this includes targets that were never scraped. These can be nodes that a cluster lists too, so the number is a lower bound.",
+  expr: `max(
+sum(${NOT_MONITORED})
+or count_values("targets", group by (job, instance, cluster_name) (${NEVER_SCRAPED} or ${SILENT_TARGETS}))
+)`,
   noValue: "Unknown",
   thresholds: zeroIsGood,
 });
 
+/** A removed cluster would be a row without a state, which breaks the order. */
+function ofKnownClusters(expr: string): string {
+  return `${expr}\nand ${knownClusters(ALL_CLUSTERS)}`;
+}
+
+/** Per cluster, in milliseconds, or 0 for never. */
+function latest(timestamps: string): string {
+  return ofKnownClusters(`1000 * max by (cluster_name) (${timestamps})`);
+}
+
+const noneKnown: State = { value: 0, text: "None known", colour: colours.transparent };
+
 const clusters = table({
+  id: 6,
   title: "Clusters, worst first",
-  description: clusterStatesExplained,
+  description: `${clusterStatesExplained} Quorum losses: in the selected time range, added up over the nodes. A node that loses power counts no loss, but a reset once it is back.`,
   by: "cluster_name",
   columns: [
-    clusterColumn,
-    {
-      heading: "Quorum",
-      expr: STATES,
-      width: 170,
-      states: clusterStates.map((state) => {
-        // Only problems have a colour, because there can be hundreds of rows.
-        const isGood = state.colour === colours.good;
-        return isGood ? { ...state, colour: colours.transparent } : state;
-      }),
-    },
+    { ...clusterColumn, width: 220 },
+    { heading: "Quorum", expr: STATES, width: 170, states: withoutGreen(clusterStates) },
     {
       heading: "Missing voters",
       expr: `min by (cluster_name) (${current("votequorum_missing_voters", ALL_CLUSTERS)})`,
       thresholds: zeroIsGood,
     },
     { heading: "Failures tolerated", expr: toleratedFailures(ALL_CLUSTERS), thresholds: zeroIsBad },
+    { heading: "Not monitored", expr: NOT_MONITORED, thresholds: zeroIsGood },
     {
-      heading: "Nodes not monitored",
-      expr: `
-count by (cluster_name) (${UNMONITORED_MEMBERS}
-or ${UNREACHABLE_TARGETS})
-or max by (cluster_name) (${current("votequorum_up", ALL_CLUSTERS)}) * 0`,
+      heading: "Quorum losses",
+      expr: ofKnownClusters(`sum by (cluster_name) (${quorumLosses(ALL_CLUSTERS)})`),
       thresholds: zeroIsGood,
     },
     {
       heading: "Last quorum loss",
-      // A removed cluster would be a row without a state, which breaks the order.
-      expr: `${lastLosses(ALL_CLUSTERS)}\nand ${knownClusters(ALL_CLUSTERS)}`,
+      // The range keeps the loss of a node that was fenced for it.
+      expr: latest(`last_over_time(votequorum_last_quorum_loss_timestamp_seconds{${ALL_CLUSTERS}}[$__range])`),
       unit: "dateTimeFromNow",
-      states: [{ value: 0, text: "None known", colour: colours.transparent }],
+      states: [noneKnown],
+    },
+    {
+      heading: "Last node reset",
+      expr: latest(`votequorum_last_reset_timestamp_seconds{${ALL_CLUSTERS}}`),
+      unit: "dateTimeFromNow",
+      states: [noneKnown],
     },
   ],
   sortBy: "Quorum",
@@ -159,6 +169,7 @@ or max by (cluster_name) (${current("votequorum_up", ALL_CLUSTERS)}) * 0`,
 const HAS_DEVICE = `group by (cluster_name) (${current("corosync_qdevice_configured", ALL_CLUSTERS)} == 1)`;
 
 const quorumDevices = table({
+  id: 12,
   title: "Quorum devices and their clusters",
   description:
     "Unresponsive: corosync-qnetd or its host is down. Not monitored: no exporter runs on the quorum device's host.",
@@ -173,8 +184,8 @@ topk by (cluster_name) (1, instance:corosync_qnetd_cluster:last{${ALL_CLUSTERS}}
 or on (cluster_name) ${HAS_DEVICE} * -2`,
       states: [
         { value: -2, text: "Not monitored", colour: colours.transparent },
-        { value: -1, text: "Unresponsive", colour: colours.unreachable },
-        { value: 0, text: "None", colour: colours.bad },
+        { value: -1, text: "Unresponsive", colour: colours.unresponsive },
+        { value: 0, text: "None", colour: colours.warning },
       ],
     },
     {

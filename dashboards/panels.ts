@@ -5,6 +5,7 @@ import {
   BigValueJustifyMode,
   BigValueTextMode,
   type DataQuery,
+  type DataTransformerConfig,
   FieldColorModeId,
   type FieldConfigSource,
   LegendDisplayMode,
@@ -23,6 +24,7 @@ import {
   colouredByValue,
   colours,
   fieldOptions,
+  LONG_NAME_WITH_DOMAIN,
   NO_DATA,
   type StandardOptions,
   type State,
@@ -33,6 +35,8 @@ import {
 export const datasource = { type: "prometheus", uid: "${datasource}" };
 
 export interface Heading {
+  /** Never change it, because links to a single panel contain it. */
+  readonly id: number;
   readonly title: string;
   /** Shown as a tooltip. */
   readonly description: string;
@@ -50,18 +54,26 @@ interface StatOptions extends Heading, ValueOptions {
   readonly isFilled?: boolean;
 }
 
-interface TimelineOptions extends Heading, Query {
-  readonly states: readonly State[];
-  /** The labels that name a row. */
+/** For panels that are stacked, so that their time axes line up. */
+interface Aligned {
+  /** The room for the labels on the left, in pixels. */
+  readonly axisWidth?: number;
+}
+
+interface TimelineOptions extends Heading, Aligned {
+  /** Has a series for each row. */
+  readonly expr: string;
+  /** The label that names a row. */
   readonly by: string;
+  readonly states: readonly State[];
   /** How many get a row of their own. */
   readonly maxRows: number;
-  /** A query with a series for each row. Those with the highest values get their own. */
+  /** Has a series for each row, with the same value at every point. Those with the highest values get their own row. */
   readonly rank: string;
   /** The name of the row for the others, and the aggregation that finds their worst state. */
-  readonly others: { readonly legend: string; readonly worst: string };
-  /** A row that says why there is no other. Grafana would say that the data has no time field. */
-  readonly whyEmpty: Query;
+  readonly others: { readonly name: string; readonly worst: "min" | "max" };
+  /** Shown if there is no row, and if Prometheus does not respond. */
+  readonly noValue: string;
   readonly minStep?: string;
 }
 
@@ -70,7 +82,7 @@ interface Line extends Query {
   readonly look?: { readonly colour: string; readonly style: keyof typeof lineStyles };
 }
 
-interface ChartOptions extends Heading {
+interface ChartOptions extends Heading, Aligned {
   readonly lines: readonly Line[];
   /** A count moves in steps, and has no fractions. */
   readonly unit: "count" | "percentunit" | "s";
@@ -97,8 +109,9 @@ export type Override = FieldConfigSource["overrides"][number];
 const LONGEST_SCRAPE_GAP_MS = 75_000;
 
 const lineStyles = {
-  filled: { fillOpacity: 20 },
-  dashed: { lineStyle: { fill: "dash", dash: [10, 10] } },
+  filled: { fillOpacity: 20, lineWidth: 3 },
+  dashed: { lineStyle: { fill: "dash", dash: [8, 6] } },
+  thin: { lineWidth: 1 },
 } satisfies Record<string, TimeSeries.FieldConfig>;
 
 const legendBelow: VizLegendOptions = {
@@ -122,48 +135,70 @@ export function stat(options: StatOptions): Panel {
       graphMode: BigValueGraphMode.None,
       justifyMode: BigValueJustifyMode.Center,
       textMode: isSingle ? BigValueTextMode.Value : BigValueTextMode.ValueAndName,
-      ...(!isSingle && { text: { titleSize: 14, valueSize: 32 } }),
+      ...(!isSingle && { text: { titleSize: 13, valueSize: 32 }, wideLayout: false }),
       reduceOptions: { calcs: ["lastNotNull"], fields: "", values: false },
     } satisfies Partial<Stat.Options>,
   };
 }
 
-/** States over time. The queries limit the rows, because Grafana's pages would hide faults, and take room even if one. */
+/** States over time. The query limits the rows, because Grafana's pages would hide faults, and take room even if one. */
 export function timeline(options: TimelineOptions): Panel {
-  const { expr, legend, states, by, maxRows, rank, others, whyEmpty, minStep } = options;
-  const withOwnRow = `on (${by}) topk(${maxRows}, ${rank})`;
-  const queries = [
-    { expr: `${expr}\nand ${withOwnRow}`, legend },
-    { expr: `${others.worst} (${expr}\nunless ${withOwnRow})`, legend: others.legend },
-    whyEmpty,
-  ];
+  const { by, states, noValue, minStep, axisWidth } = options;
   return {
     ...panel("state-timeline", options),
     // By default a step is one pixel wide, in which a short outage is easy to overlook.
     maxDataPoints: 200,
     ...(minStep !== undefined && { interval: minStep }),
-    targets: targetsOf(queries, { range: true }),
+    targets: targetsOf([{ expr: limitRows(options), legend: `{{${by}}}` }], { range: true }),
+    transformations: [dropEmptyResult, ...(axisWidth === undefined ? [] : shortenNames)],
     fieldConfig: {
       defaults: {
         // With colours by thresholds, Grafana would ignore the states.
         color: { mode: FieldColorModeId.Fixed, fixedColor: colours.unknown },
-        ...fieldOptions({ states }),
-        custom: { fillOpacity: 80, spanNulls: LONGEST_SCRAPE_GAP_MS } satisfies StateTimeline.FieldConfig &
-          Pick<TimeSeries.FieldConfig, "spanNulls">,
+        ...fieldOptions({ states, noValue }),
+        custom: {
+          fillOpacity: 100,
+          lineWidth: 0,
+          spanNulls: LONGEST_SCRAPE_GAP_MS,
+          ...(axisWidth !== undefined && { axisWidth }),
+        } satisfies StateTimeline.FieldConfig & Pick<TimeSeries.FieldConfig, "spanNulls">,
       },
-      overrides: [],
+      // Otherwise the legend lists the text for an empty panel as soon as one row has a gap. With "", a gap would be drawn as 0.
+      overrides: [{ matcher: { id: "byType", options: "number" }, properties: [{ id: "noValue", value: null }] }],
     },
     options: {
       mergeValues: true,
       rowHeight: 0.85,
+      showValue: VisibilityMode.Never,
       legend: legendBelow,
     } satisfies Partial<StateTimeline.Options>,
   };
 }
 
+/** Gives each series the name of its row in the label `row`, and keeps the worst state of those that share one. */
+function limitRows({ expr, by, maxRows, rank, others }: TimelineOptions): string {
+  const ownRows = `label_replace(group by (${by}) (topk(${maxRows}, ${rank})), "row", "$1", "${by}", "(.+)")`;
+  const sharedRow = `label_replace(group by (${by}) (${rank}), "row", "${others.name}", "", "")`;
+  return `label_replace(${others.worst} by (row) (
+${expr}
+* on (${by}) group_left (row) (
+${ownRows}
+or on (${by}) ${sharedRow}
+)), "${by}", "$1", "row", "(.+)")`;
+}
+
+/** A query without a result yields a frame without fields, of which a timeline would say that it has no time field. */
+const dropEmptyResult: DataTransformerConfig = { id: "filterFieldsByName", options: { include: { pattern: ".*" } } };
+
+/** Grafana cuts off the start of a label that is wider than its axis. A long name loses its domain, and then its middle. */
+const shortenNames: readonly DataTransformerConfig[] = [
+  { regex: LONG_NAME_WITH_DOMAIN, renamePattern: "$1" },
+  { regex: "(.{7}).{2,}(.{7})", renamePattern: "$1…$2" },
+].map((options) => ({ id: "renameByRegex", options }));
+
 /** Numbers over time. */
 export function chart(options: ChartOptions): Panel {
-  const { lines, unit, softMax, noValue = NO_DATA } = options;
+  const { lines, unit, softMax, axisWidth, noValue = NO_DATA } = options;
   const isCount = unit === "count";
   return {
     ...panel("timeseries", options),
@@ -179,6 +214,7 @@ export function chart(options: ChartOptions): Panel {
           showPoints: VisibilityMode.Never,
           axisSoftMin: 0,
           axisSoftMax: softMax,
+          ...(axisWidth !== undefined && { axisWidth }),
         } satisfies TimeSeries.FieldConfig,
       },
       overrides: lines.flatMap(lineOverrides),
@@ -196,8 +232,8 @@ function lineOverrides({ legend, look }: Line): readonly Override[] {
   return [override({ id: "byName", options: legend }, { color, custom: lineStyles[look.style] })];
 }
 
-export function panel(type: string, { title, description }: Heading): Panel {
-  return { type, title, description, datasource };
+export function panel(type: string, { id, title, description }: Heading): Panel {
+  return { id, type, title, description, datasource };
 }
 
 function targetsOf(queries: readonly Query[], settings: Partial<PrometheusQuery>): Target[] {

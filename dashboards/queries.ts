@@ -14,19 +14,32 @@ export function current(metric: string, matchers: string): string {
   return `(${series} and present_over_time(${series}[2m]))`;
 }
 
-/** The series of the targets. An unreachable one is known from the recording rule, or from the last hour. */
-function targets(clusters: string): string {
-  return `instance:votequorum_cluster:last{${clusters}} or (last_over_time(votequorum_up{${clusters}}[1h]) and on (job, instance) up)`;
+/** This value for each series of the condition. `sgn()` would not do, because VictoriaMetrics lets it fill gaps with 0. */
+export function when(value: number, condition: string): string {
+  return `${value} + 0 * (${condition})`;
+}
+
+/**
+ * The series of the targets. An unreachable one is known from the last hour, from the full rules, or from the ticket of the
+ * minimal rules, which alone has the label `job`.
+ */
+export function targets(clusters: string): string {
+  return `(
+  votequorum_up{${clusters}}
+  or last_over_time(votequorum_up{${clusters}}[1h]) and on (job, instance) up == 0
+  or instance:votequorum_cluster:last{${clusters}}
+  or ALERTS{${clusters}, alertname="VotequorumExporterDown", job!=""}
+)`;
 }
 
 /** 1 per target. */
 export function knownTargets(clusters: string): string {
-  return `group by (cluster_name, job, instance) (${targets(clusters)})`;
+  return `group by (cluster_name, job, instance) ${targets(clusters)}`;
 }
 
 /** 1 per cluster. */
 export function knownClusters(clusters: string): string {
-  return `group by (cluster_name) (${targets(clusters)})`;
+  return `group by (cluster_name) ${targets(clusters)}`;
 }
 
 /** 0 per cluster whose membership is stuck. */
@@ -40,9 +53,18 @@ export function toleratedFailures(clusters: string): string {
 or max by (cluster_name) (${current("votequorum_node_failures_tolerated", clusters)})`;
 }
 
-/** Per cluster, in milliseconds; 0 if none. Includes the last value of unreachable nodes. */
-export function lastLosses(clusters: string): string {
-  return `max by (cluster_name) (last_over_time(votequorum_last_quorum_loss_timestamp_seconds{${clusters}}[$__range])) * 1000`;
+/**
+ * How often each series of a counter rose in the selected time range. `increase()` extrapolates to the ends of the range,
+ * which only ever adds a fraction, so the result is rounded down.
+ */
+export function timesInRange(series: string): string {
+  return `floor(increase(${series}[$__range]))`;
+}
+
+/** The quorum losses of each node in the selected time range. A node that two jobs scrape counts once. */
+export function quorumLosses(clusters: string): string {
+  const counter = `votequorum_quorum_changes_total{${clusters}, to="inquorate"}`;
+  return `max by (cluster_name, node_name) (${timesInRange(counter)})`;
 }
 
 /** 1 per node of this cluster that responded in the time range. */
@@ -57,11 +79,16 @@ export function ofPeers(expr: string): string {
   return `max by (node_name) (label_replace(max by (peer_name) (${expr}), "node_name", "$1", "peer_name", "(.+)"))`;
 }
 
-/** The increase of a counter per node in the selected time range. */
-export function counted(heading: string, metric: string, more = ""): Column {
-  const series = `${metric}{${THIS_CLUSTER}${more}}`;
-  return { ...count, heading, expr: `max by (node_name) (increase(${series}[$__range]))` };
+/** A column with the increase of a counter per node in the selected time range. */
+export function counted(heading: string, metric: string): Column {
+  const series = `${metric}{${THIS_CLUSTER}}`;
+  return { heading, expr: `max by (node_name) (${timesInRange(series)})`, decimals: 0, thresholds: zeroIsGood };
 }
 
-/** Without decimals, because `increase()` extrapolates and 1 can become 1.02. */
-export const count = { decimals: 0, thresholds: zeroIsGood };
+/** Quorum counts for more than any number of votes. */
+const WEIGHT = `1e6 * ${current("votequorum_quorate", THIS_CLUSTER)} + votequorum_total_votes{${THIS_CLUSTER}}`;
+
+/** Keeps what the nodes of this cluster's largest partition with quorum say, or else those of the largest one. */
+export function inMainPartition(expr: string): string {
+  return `${expr}\n  and on (job, instance, node_name) ${WEIGHT}\n  == scalar(max(${WEIGHT}))`;
+}

@@ -19,12 +19,13 @@ const DIFFERENCE = `
 or group by (node_name) (${OWN_VOTES} or ${KNOWN_NODES}) * 3`;
 
 const configuration = table({
+  id: 20,
   title: "Votes and configuration of each node",
   description:
-    "Nodes in the same partition see the same votes. MTU: the smallest payload that any of the node's links can carry. All nodes have the same fingerprint if config_version, node list and expected votes are equal.",
+    "Fewer votes: it is in a smaller partition than other nodes. MTU: the smallest payload that any of the node's links can carry. All nodes have the same fingerprint if config_version, node list and expected votes are equal.",
   by: "node_name",
   columns: [
-    { heading: "Node", label: "node_name" },
+    { heading: "Node", label: "node_name", width: 170, isShortened: true },
     {
       heading: "Differs by",
       expr: DIFFERENCE,
@@ -32,13 +33,12 @@ const configuration = table({
         { value: 0, text: "rejected reload", colour: colours.warning },
         { value: 1, text: "fingerprint", colour: colours.warning },
         { value: 2, text: "fewer votes", colour: colours.warning },
-        { value: 3, text: "no response", colour: colours.unreachable },
+        { value: 3, text: "no response", colour: colours.noData },
         { value: 4, text: "nothing", colour: colours.transparent },
       ],
       width: 130,
     },
     { heading: "Own votes", expr: OWN_VOTES },
-    ofEachNode("Present", "votequorum_total_votes"),
     ofEachNode("Needed", "votequorum_quorum_votes"),
     ofEachNode("Expected", "votequorum_expected_votes"),
     { ...ofEachNode("Token timeout", "corosync_totem_token_timeout_seconds"), unit: "s" },
@@ -59,19 +59,20 @@ const configuration = table({
 const unobserved = counted("Not monitored", "votequorum_unobserved_seconds_total");
 
 const exporters = table({
+  id: 22,
   title: "Exporter of each node",
   description:
     "Down: corosync is stopped, hangs or refuses the exporter. Not monitored: how long corosync was not responding or the exporter was not running. Missed alerts: quorum losses that ended before any Alertmanager accepted the alert.",
   by: "node_name",
   columns: [
-    { heading: "Node", label: "node_name" },
+    { heading: "Node", label: "node_name", width: 170, isShortened: true },
     {
       heading: "Corosync",
       expr: `
 max by (node_name) (${current("votequorum_up", THIS_CLUSTER)})
 or -${KNOWN_NODES}`,
       states: [
-        { value: -1, text: "unreachable exporter", colour: colours.unreachable },
+        { value: -1, text: "unreachable exporter", colour: colours.noData },
         { value: 1, text: "responding", colour: colours.transparent },
         { value: 0, text: "down", colour: colours.unresponsive },
       ],
@@ -94,6 +95,7 @@ or -${KNOWN_NODES}`,
 });
 
 const alertmanagers = table({
+  id: 23,
   title: "Alertmanagers",
   description: "The Alertmanagers that the nodes send alerts to. Click one to see its alerts.",
   columns: [
@@ -114,6 +116,7 @@ const alertmanagers = table({
 });
 
 const otherReceivers = table({
+  id: 24,
   title: "Other receivers",
   description: "Each is listed once a node has sent a request to it.",
   columns: [
@@ -131,8 +134,9 @@ const otherReceivers = table({
 });
 
 export const setupSections: readonly Section[] = [
-  { title: "Configuration", rows: [row(7, { panel: configuration, width: 24 })] },
+  { id: 19, title: "Configuration", rows: [row(7, { panel: configuration, width: 24 })] },
   {
+    id: 21,
     title: "Exporters and receivers",
     rows: [
       row(7, { panel: exporters, width: 24 }),

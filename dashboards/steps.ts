@@ -6,16 +6,13 @@ import { current, THIS_CLUSTER } from "./queries.ts";
  * The step after a point, because that is where Grafana draws its value. Grafana also rounds the last point down, so
  * the step before it would lack an incident that has just begun.
  */
-const IN_STEP = "[$__interval] offset -$__interval";
+export const IN_STEP = "[$__interval] offset -$__interval";
 
 /** Where to find the last value of a counter. The fault that it counts can also fail the scrapes, which ends its series. */
 export const UP_TO_POINT = "[$__range]";
 
-/** The whole time range, which is the same at every point. */
-export const IN_RANGE = "[$__range] @ end()";
-
-/** The same, up to the end of the last step. */
-export const IN_ALL_STEPS = `${IN_RANGE} offset -$__interval`;
+/** The whole time range up to the end of its last step, which is the same at every point. */
+export const IN_ALL_STEPS = "[$__range] @ end() offset -$__interval";
 
 /** Absent in a step without a scrape. */
 export function lowestInStep(metric: string, matchers = THIS_CLUSTER): string {

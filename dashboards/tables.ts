@@ -9,7 +9,15 @@ import {
   type TableOptions as PanelOptions,
 } from "@grafana/schema";
 import type * as Table from "@grafana/schema/dist/esm/raw/composable/table/panelcfg/x/TablePanelCfg_types.gen";
-import { colouredByValue, colours, fieldOptions, NO_DATA, type State, type ValueOptions } from "./fields.ts";
+import {
+  colouredByValue,
+  colours,
+  fieldOptions,
+  NO_DATA,
+  type State,
+  type ValueOptions,
+  withoutDomainOrPort,
+} from "./fields.ts";
 import { type Heading, type Override, override, panel, refId, target } from "./panels.ts";
 
 export interface Column extends ValueOptions {
@@ -21,6 +29,8 @@ export interface Column extends ValueOptions {
   /** In pixels. */
   readonly width?: number;
   readonly minWidth?: number;
+  /** Shows long host names without their domain, and long addresses without their port. */
+  readonly isShortened?: boolean;
   readonly link?: { readonly title: string; readonly url: string };
 }
 
@@ -66,6 +76,9 @@ const filledCells: CellOptions = {
   cellOptions: { type: TableCellDisplayMode.ColorBackground, mode: TableCellBackgroundDisplayMode.Basic },
 };
 
+/** A name that is too long for its column takes further lines. Grafana before 12.2 ignores this. */
+const wrapped: CellOptions = { wrapText: true };
+
 const colouredText: CellOptions = { cellOptions: { type: TableCellDisplayMode.ColorText } };
 
 /** For filled cells whose value is none of the states. */
@@ -82,6 +95,8 @@ export function table(options: TableOptions): Panel {
       ...(by === undefined ? [] : [join]),
       ...(moreRows.length === 0 ? [] : [{ id: "merge", options: {} }]),
       ...selectColumns(columns, queries),
+      // The sorts are stable, so rows with the same value stay in the order of their names.
+      ...columns.filter(({ label }) => label !== undefined && label === by).map(({ heading }) => sort(heading)),
       sort(sortBy, isDescending),
     ],
     fieldConfig: { defaults: tableDefaults({ noValue }), overrides: columns.map(columnOverride) },
@@ -153,12 +168,13 @@ function tableDefaults(options: ValueOptions): FieldConfig {
 }
 
 function columnOverride(column: Column): Override {
-  const { heading, label, states, thresholds, width, minWidth, link } = column;
+  const { heading, label, states, thresholds, width, minWidth, isShortened = false, link } = column;
   return override(
     { id: "byName", options: heading },
     {
       ...blankIfEmpty,
       ...(label !== undefined && asText),
+      ...(isShortened && withoutDomainOrPort),
       ...(states && noFill),
       ...fieldOptions(column),
       ...(link && { links: [link] }),
@@ -167,6 +183,7 @@ function columnOverride(column: Column): Override {
         ...(thresholds && colouredText),
         ...(width !== undefined && { width }),
         ...(minWidth !== undefined && { minWidth }),
+        ...(label !== undefined && wrapped),
       } satisfies CellOptions,
     },
   );

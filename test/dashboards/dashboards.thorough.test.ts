@@ -4,7 +4,7 @@ import { test } from "node:test";
 import { metricSections } from "../../src/metrics/metrics.ts";
 import { needs } from "../helpers/needs.ts";
 import { startPrometheusOfAnIncident } from "./prometheus.ts";
-import { cluster, fleet, queriesOf, queryOf, stateOf } from "./shipped.ts";
+import { cluster, columnOf, fleet, queriesOf, queryOf, stateOf } from "./shipped.ts";
 
 const dashboards = [
   { name: "cluster", panels: cluster.panels },
@@ -48,22 +48,37 @@ test("no subquery over the time range has a fixed step, for which VictoriaMetric
   for (const expr of [cluster, fleet].flatMap(queriesOf)) assert.doesNotMatch(expr, /\$__range:(\d+[a-z]+)?\]/);
 });
 
-test("each query is short enough to read and to copy", () => {
-  for (const expr of [cluster, fleet].flatMap(queriesOf)) assert.ok(expr.length <= 1000, expr);
+test("no query uses sgn(), with which VictoriaMetrics 1.79 turns each gap of a series into a 0", () => {
+  for (const expr of [cluster, fleet].flatMap(queriesOf)) assert.doesNotMatch(expr, /\bsgn\(/);
 });
 
-test("links to single panels of earlier releases open the same panels", () => {
+test("each query is short enough to read and to copy, unless it does the work of a rule", () => {
+  // These work out states or list alerts, with one condition in a line.
+  const long =
+    /^(Quorum|Quorum on each node|Nodes|Clusters\b.+|Nodes not monitored|Firing alerts|Links to .+|Vote of .+)$/;
+  // This is the default of VictoriaMetrics' -search.maxQueryLen.
+  const longestAccepted = 16_384;
+  for (const { title, targets } of [...cluster.panels, ...fleet.panels]) {
+    for (const { expr } of targets) {
+      if (!long.test(title)) assert.ok(expr.length <= 1000, title);
+      assert.ok(expr.replaceAll("$cluster_name", "x".repeat(100)).length <= longestAccepted, title);
+    }
+  }
+});
+
+test("links to single panels of earlier releases open the same panels, or those that took their place", () => {
   const titlesOf = ({ firstScreen }: typeof cluster) =>
     [...firstScreen].sort((a, b) => a.id - b.id).map(({ id, title }) => `${id} ${title}`);
   assert.deepEqual(titlesOf(cluster), [
     "1 Quorum",
     "2 Votes now",
     "3 Failures tolerated",
-    "4 Last quorum loss",
+    "4 Quorum losses",
     "5 Quorum on each node",
-    "6 Missing nodes",
+    "6 Nodes",
     "7 Votes",
     "8 Firing alerts",
+    "25 Expected votes changed",
   ]);
   assert.deepEqual(titlesOf(fleet), [
     "1 Clusters that need attention now",
@@ -94,13 +109,13 @@ test("panels have unique IDs and do not overlap", () => {
   }
 });
 
-test("the first screens fit a laptop of 768 pixels, and that of the fleet begins with the worst cluster", () => {
+test("the first screens fit a laptop of 768 pixels, and that of the fleet begins with the totals", () => {
   // GRID_CELL_HEIGHT and GRID_CELL_VMARGIN, below Grafana's own bars and one line of controls.
   const [linePixels, topPixels] = [30 + 8, 145];
   for (const { title, gridPos } of [...cluster.firstScreen, ...fleet.firstScreen]) {
     assert.ok(topPixels + (gridPos.y + gridPos.h) * linePixels <= 768, title);
   }
-  assert.equal(fleet.firstScreen.find(({ gridPos }) => gridPos.y === 0)?.title, "Clusters, worst first");
+  for (const { title, type, gridPos } of fleet.firstScreen) assert.equal(gridPos.y === 0, type === "stat", title);
 });
 
 test(
@@ -122,35 +137,31 @@ test(
       }
     }
     const empty = [...answers].filter(([, series]) => series.length === 0).map(([title]) => title);
-    assert.deepEqual(empty, ["fleet: Clusters with a warning"], "only the rules know of warnings");
+    assert.deepEqual(empty, []);
     assert.deepEqual(answers.get("cluster: Quorum"), [`shop ${stateOf("Quorum", "Lost on some nodes")}`]);
+    const nodes = { node1: "No quorum", node2: "Quorum", node3: "Not monitored" };
+    const rowsOf = (title: string, states: Readonly<Record<string, string>>) =>
+      Object.entries(states).map(([node, state]) => `${node} ${stateOf(title, state)}`);
     assert.deepEqual(
-      answers.get("cluster: Missing nodes")?.map((row) => row.split(" ")[0]),
-      ["node1", "Quorum"],
-      "node1 and the quorum device",
+      await prometheus.ask(queryOf(cluster, "Nodes")),
+      rowsOf("Nodes", { "Quorum device": "No vote", ...nodes }),
     );
     // Present, needed and expected.
     assert.deepEqual(answers.get("cluster: Votes now"), ["2", "2", "3"]);
     assert.deepEqual(answers.get("cluster: Votes"), ["2", "2", "3"]);
-    assert.deepEqual(answers.get("cluster: Quorum on each node"), [
-      `node1 ${stateOf("Quorum on each node", "NO QUORUM")}`,
-      `node2 ${stateOf("Quorum on each node", "had quorum (no detail)")}`,
-    ]);
+    assert.deepEqual(
+      await prometheus.ask(`max without (row) (${queryOf(cluster, "Quorum on each node")})`),
+      rowsOf("Quorum on each node", nodes),
+    );
     // Sent by node1 itself, not by a rule.
     const [alert = "", ...others] = answers.get("cluster: Firing alerts") ?? [];
     assert.match(alert, /^CorosyncQuorumLost shop node1 critical /);
-    assert.deepEqual(
-      others.map((row) => row.replace(/ +/g, " ")),
-      ["shop No rule fires, or none is loaded 1"],
-    );
+    assert.deepEqual(others, []);
 
-    const lastLoss = answers.get("cluster: Last quorum loss");
+    const lastLoss = () => prometheus.ask(columnOf(fleet, "Clusters, worst first", "Last quorum loss"));
+    const lossOfNode1 = await lastLoss();
     await prometheus.powerOff(1);
-    assert.deepEqual(
-      await prometheus.ask(queryOf(cluster, "Last quorum loss")),
-      lastLoss,
-      "a loss is known after the watchdog has reset the node",
-    );
+    assert.deepEqual(await lastLoss(), lossOfNode1, "a loss is known after the watchdog has reset the node");
     await prometheus.powerOff(2);
     const state = () => prometheus.ask(queryOf(cluster, "Quorum"));
     assert.deepEqual(await state(), [`shop ${stateOf("Quorum", "Unresponsive")}`]);

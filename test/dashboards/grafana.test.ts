@@ -3,7 +3,7 @@ import assert from "node:assert/strict";
 import { test } from "node:test";
 import * as v from "valibot";
 import { colours } from "../../dashboards/fields.ts";
-import { cluster, fleet, type Panel, statesOf } from "./shipped.ts";
+import { cluster, fleet, type Panel, panelOf } from "./shipped.ts";
 
 const panels = [...cluster.panels, ...fleet.panels];
 
@@ -15,10 +15,11 @@ test("state timelines have a fixed colour mode and a value mapping, so that Graf
   }
 });
 
-// getFieldLegendItem lists noValue as a state as soon as one node has a gap.
-test("the gap that a fenced node leaves in a timeline is not labelled", () => {
+// getFieldLegendItem lists noValue as a state as soon as one node has a gap, and nullToValue turns "" into 0.
+test("the gap that a fenced node leaves in a timeline is not labelled, and not drawn as a state", () => {
   for (const { title, fieldConfig } of panelsOf("state-timeline")) {
-    assert.equal(fieldConfig.defaults.noValue, undefined, title);
+    const unset = { matcher: { id: "byType", options: "number" }, properties: [{ id: "noValue", value: null }] };
+    assert.deepEqual(fieldConfig.overrides, [unset], title);
   }
 });
 
@@ -94,13 +95,10 @@ test('a blank label is not shown as 0, and the node "007" not as 7', () => {
   }
 });
 
-// A row fills the whole panel, so a wrong data source or a time before the install would look like an outage.
-test("a timeline without any data has a state that says so", () => {
-  for (const { title } of panelsOf("state-timeline")) {
-    assert.ok(
-      statesOf(title).some(({ text }) => text.startsWith("unknown: ")),
-      title,
-    );
+// prepareTimelineFields shows noValue only if there is no frame, and filterFields drops a frame without fields.
+test("a timeline without any data says so in one line of its own words", () => {
+  for (const { title, transformations } of panelsOf("state-timeline")) {
+    assert.equal(transformations[0]?.id, "filterFieldsByName", title);
   }
 });
 
@@ -115,14 +113,28 @@ test("the text for an empty table does not appear in empty cells", () => {
   }
 });
 
-// The table panel's minWidth is 150 pixels by default.
+// The table panel's minWidth is 150 pixels by default. computeColWidths shares what is left equally, and a column whose
+// minimum is above its share pushes the last one out of the panel.
 test("all columns fit a screen of 1280 pixels, with five nodes", () => {
   for (const panel of panelsOf("table")) {
     const { title, gridPos, fieldConfig, transformations } = panel;
+    const properties = fieldConfig.overrides.flatMap((override) => override.properties);
+    const pixelsOf = (wanted: string) => properties.flatMap(({ id, value }) => (id === wanted ? Number(value) : []));
     const isMatrix = transformations.some(({ id }) => id === "groupingToMatrix");
-    const columns = namedColumns(panel).length + (isMatrix ? 5 : 0);
-    const { minWidth = 150 } = fieldConfig.defaults.custom;
-    assert.ok(columns * minWidth < (1280 * gridPos.w) / 24, title);
+    const fixed = pixelsOf("custom.width");
+    const flexibleColumns = namedColumns(panel).length + (isMatrix ? 5 : 0) - fixed.length;
+    const hasWidth = ({ properties: own }: (typeof fieldConfig.overrides)[number]) =>
+      own.some(({ id }) => id === "custom.width");
+    const minimums = fieldConfig.overrides
+      .filter((override) => !hasWidth(override))
+      .flatMap((override) =>
+        override.properties.flatMap(({ id, value }) => (id === "custom.minWidth" ? Number(value) : [])),
+      );
+    const widestMinimum = Math.max(fieldConfig.defaults.custom.minWidth ?? 150, ...minimums);
+    // "Firing alerts" never has the columns "Alert" and "Alerts" at the same time.
+    const shown = title === "Firing alerts" ? fixed.slice(1) : fixed;
+    const pixels = shown.reduce((sum, width) => sum + width, 0) + flexibleColumns * widestMinimum;
+    assert.ok(pixels < (1280 * gridPos.w) / 24, title);
   }
 });
 
@@ -142,12 +154,12 @@ test("a link opens the right cluster, whatever its name", () => {
 
 // processEvents reads each value as milliseconds, and makes a lower value the end of the previous mark.
 test("annotations have one series per node, so that a fenced node's mark does not end before it starts", () => {
-  const timed = cluster.annotations.list.filter(({ expr }) => expr.includes("_timestamp_seconds"));
+  const timed = cluster.annotations.list
+    .flatMap(({ expr }) => expr.split("\n"))
+    .filter((line) => line.includes("_timestamp_seconds"));
   assert.equal(timed.length, 3);
-  for (const { expr, useValueForTime } of timed) {
-    assert.ok(useValueForTime);
-    assert.match(expr, /^max by \(node_name\) \(\w+_timestamp_seconds\{.+\} > 0\) \* 1000$/);
-  }
+  for (const line of timed) assert.match(line, /\(max by \(node_name\) \(\w+_timestamp_seconds\{.+\} > 0\) \* 1000,/);
+  for (const { name, useValueForTime } of cluster.annotations.list) assert.ok(useValueForTime, name);
 });
 
 // The state timeline divides its height among the rows, whatever the size of their labels. With perPage, usePagination
@@ -162,33 +174,38 @@ test("each row of a timeline is as high as its label, without pages", () => {
 });
 
 // The state timeline cuts a label at the end of its bar.
-test("the states of a timeline differ in their colour and in their first three letters", () => {
-  for (const { title } of panelsOf("state-timeline")) {
-    const states = statesOf(title);
-    assert.equal(new Set(states.map(({ color }) => color)).size, states.length, title);
-    assert.equal(new Set(states.map(({ text }) => text.toLowerCase().slice(0, 3))).size, states.length, title);
-  }
+test("the bars of a timeline carry no text", () => {
+  for (const { title, options } of panelsOf("state-timeline")) assert.equal(options["showValue"], "never", title);
 });
 
-test("the headline is red for whatever pages or can hide a page, and its text tells the states apart", () => {
-  const states = statesOf("Quorum");
-  assert.deepEqual(
-    states.filter(({ color }) => color !== colours.urgent).map(({ text }) => text),
-    ["Quorate (no detail)", "Yes", "Voter missing", "Misconfigured votes"],
-  );
-  assert.equal(new Set(states.map(({ text }) => text.toLowerCase().slice(0, 3))).size, states.length);
+// Without axisWidth, each panel fits its axis to its own labels.
+test("the states of the nodes and the votes have the same time axis", () => {
+  const [states, votes] = ["Quorum on each node", "Votes"].map((title) => {
+    const { gridPos, fieldConfig } = panelOf(cluster, title);
+    return [gridPos.x, gridPos.w, fieldConfig.defaults.custom.axisWidth ?? assert.fail(title)];
+  });
+  assert.deepEqual(states, votes);
 });
 
-test("no mark is drawn over the chart of the votes", () => {
-  const votes = cluster.panels.find(({ title }) => title === "Votes") ?? assert.fail();
-  for (const { name, filter } of cluster.annotations.list)
-    assert.deepEqual(filter, { exclude: true, ids: [votes.id] }, name);
+// stringToJsRegex anchors a pattern at both ends.
+test("a long name is shortened to fit beside the timeline, and keeps what tells it from the others", () => {
+  const { transformations } = panelOf(cluster, "Quorum on each node");
+  const renamings = transformations.filter((step) => step.id === "renameByRegex").map(({ options }) => options);
+  const shown = (name: string) =>
+    renamings.reduce((text, { regex, renamePattern }) => text.replace(new RegExp(`^${regex}$`), renamePattern), name);
+  const expected = {
+    "node1.dc2": "node1.dc2",
+    "192.168.100.104": "192.168.100.104",
+    "pve-node-01.dc1.example.com": "pve-node-01",
+    "sap-hana-production-db-05.example.com": "sap-han…n-db-05",
+  };
+  assert.deepEqual(Object.keys(expected).map(shown), Object.values(expected));
 });
 
 // PanelDataErrorView and createNoValuesFieldDisplay show noValue for a failed query too.
 test("no panel gives good news while Prometheus is down", () => {
-  for (const { title, type, fieldConfig } of panels) {
-    if (type !== "state-timeline") assert.match(fieldConfig.defaults.noValue ?? "", /^(Unknown|None reported)/, title);
+  for (const { title, fieldConfig } of panels) {
+    assert.match(fieldConfig.defaults.noValue ?? "", /^(Unknown|None reported)/, title);
   }
 });
 
@@ -199,13 +216,12 @@ test("the list of clusters is read only when the dashboard is opened, and has th
   assert.match(JSON.stringify(variable.query), /\binstance:votequorum_cluster:last\b/);
 });
 
-// Each annotation that is not hidden has a switch, and four of them take a second line on a laptop.
-test("the mark of a quorum loss is the last annotation, which Grafana draws over the others", () => {
-  assert.equal(cluster.annotations.list.at(-1)?.name, "Quorum lost");
-});
-
-test("annotations have no switches", () => {
-  for (const { name, hide } of cluster.annotations.list) assert.ok(hide, name);
+// Each annotation that is not hidden has a switch, and more than two of them take a second line on a laptop.
+test("marks are off until somebody switches them on", () => {
+  assert.deepEqual(
+    cluster.annotations.list.map(({ enable, hide }) => ({ enable, hide })),
+    Array(2).fill({ enable: false, hide: false }),
+  );
 });
 
 // A data source variable gets defaultOptionEnabled only if both its current text and value are "default".

@@ -2,15 +2,15 @@
 import { test } from "node:test";
 import { assertRuleTests, WITH_PUSH_RULES, WITHOUT_PUSH_RULES } from "../alerts/promtool.ts";
 import { RULES } from "../alerts/shipped.ts";
-import { rulesFile } from "./rules.ts";
-import { cluster, fleet, interpolate, queriesOf, queryOf, stateOf, seriesShownIn } from "./shipped.ts";
+import { ANY_RULES, MINIMAL_RULES, rulesFile } from "./rules.ts";
+import { cluster, columnOf, fleet, interpolate, queryOf, stateOf, seriesShownIn } from "./shipped.ts";
 
 /** Series with one value per minute, and what a query returns for them after 20 minutes. */
 function assertQuery(
   expr: string,
   input: Readonly<Record<string, string>>,
   expected: Readonly<Record<string, number>>,
-  ruleFiles = WITHOUT_PUSH_RULES,
+  ruleFiles: readonly string[] = WITHOUT_PUSH_RULES,
 ): void {
   assertRuleTests(
     [
@@ -39,7 +39,7 @@ test("the fleet dashboard lists every quorum device that is down, and the cluste
     'corosync_qnetd_up{instance="other"}': "1 0x19",
   };
   const down = (instance: string) => ({
-    [`{alertname="CorosyncQnetdDown",instance="${instance}",node_name=" ",severity="warning"}`]: 60_000,
+    [`{alertname="CorosyncQnetdDown",node_name="${instance}",severity="warning"}`]: 19 * 60,
   });
   assertQuery(queryOf(fleet, "Firing alerts"), input, { ...down("used"), ...down("other") });
   assertQuery(queryOf(cluster, "Firing alerts"), input, down("used"));
@@ -91,47 +91,94 @@ function sees(node: string, peer: string): string {
   return `votequorum_node_state{cluster_name="shop",node_name="${node}",instance="${node}",peer_name="${peer}",state="member"}`;
 }
 
-const rowsOfMissingNodes = `group by (peer_name) (${seriesShownIn(cluster, "Missing nodes")})`;
-const NO_NODE_RESPONDS = { '{peer_name="No node responds"}': 1 };
+/** The rows of the table "Nodes", or of the timeline. */
+function assertNodes(
+  title: "Nodes" | "Quorum on each node",
+  input: Readonly<Record<string, string>>,
+  states: Readonly<Record<string, string>>,
+  ruleFiles: readonly string[],
+): void {
+  const expected = Object.entries(states).map(
+    ([node, text]) => [`{node_name="${node}"}`, stateOf(title, text)] as const,
+  );
+  assertQuery(`max without (row) (${queryOf(cluster, title)})`, input, Object.fromEntries(expected), ruleFiles);
+}
 
-test("a missing node is listed with the last time that the nodes with quorum saw it, more exactly than a step", () => {
+function lossesOf(node: string): string {
+  return of(node, "votequorum_quorum_changes_total").replace("}", ',to="inquorate"}');
+}
+
+function changesOf(node: string, direction: "up" | "down"): string {
+  return of(node, "votequorum_expected_votes_changes_total").replace("}", `,direction="${direction}"}`);
+}
+
+test("both dashboards count each quorum loss in the time range, across a reboot and a new journal", () => {
+  const input = {
+    [of("n1", "votequorum_up")]: "1x20",
+    [lossesOf("n1")]: "40x4 43x15",
+    [lossesOf("n2")]: "2x4 stale _x4 3x9",
+    [lossesOf("n3")]: "7x4 stale _x4 0x4 1x4",
+  };
+  assertQuery(queryOf(cluster, "Quorum losses"), input, { "{}": 5 }, []);
+  assertQuery(columnOf(fleet, "Clusters, worst first", "Quorum losses"), input, { '{cluster_name="shop"}': 5 }, []);
+  const ofEach = { '{node_name="n1"}': 3, '{node_name="n2"}': 1, '{node_name="n3"}': 1 };
+  assertQuery(columnOf(cluster, "Nodes", "Losses"), input, ofEach, []);
+});
+
+test("a change of expected votes counts once, whether one node or all have seen it", () => {
+  // All nodes see them raised and restored. Then n2 is off while they are forced down on n1, and restored again.
+  const input = {
+    [changesOf("n1", "up")]: "0x1 1x14 2x3",
+    [changesOf("n1", "down")]: "0x4 1x6 2x8",
+    [changesOf("n2", "up")]: "4x1 5x7 stale _x6 5x3",
+    [changesOf("n2", "down")]: "4x4 5x4 stale _x6 5x3",
+  };
+  assertQuery(queryOf(cluster, "Expected votes changed"), input, { "{}": 4 }, []);
+});
+
+test("the counters are 0 for a quiet cluster, and unknown without their series", () => {
+  const quiet = { [lossesOf("n1")]: "3x20", [changesOf("n1", "up")]: "2x20" };
+  // A central Prometheus may federate this, and no counter.
+  const federated = { [of("n1", "votequorum_up")]: "1x20", [of("n1", "votequorum_quorate")]: "1x20" };
+  for (const title of ["Quorum losses", "Expected votes changed"]) {
+    assertQuery(queryOf(cluster, title), quiet, { "{}": 0 }, []);
+    assertQuery(queryOf(cluster, title), federated, {}, []);
+  }
+  assertQuery(columnOf(fleet, "Clusters, worst first", "Quorum losses"), federated, {}, []);
   assertQuery(
-    queryOf(cluster, "Missing nodes"),
-    {
-      [of("n1", "votequorum_quorate")]: "1x20",
-      [of("n1", "votequorum_total_votes")]: "2x20",
-      [of("n2", "votequorum_total_votes")]: "2x20",
-      [sees("n1", "n1")]: "1x20",
-      [sees("n1", "n2")]: "1x12 0x7",
-      [sees("n1", "n3")]: "0x20",
-      [of("n2", "votequorum_quorate")]: "1x10 0x9",
-      [sees("n2", "n1")]: "1x10 0x9",
-      [sees("n2", "n2")]: "1x20",
-    },
-    { '{peer_name="n2"}': 12 * 60_000 + 45_000, '{peer_name="n3"}': 0 },
+    queryOf(fleet, "Clusters, worst first"),
+    federated,
+    { '{cluster_name="shop"}': stateOf("Quorum", "Yes") },
+    [],
   );
 });
 
-test("the panel Missing nodes lists all nodes if each is isolated, and says so if none responds", () => {
-  const expr = seriesShownIn(cluster, "Missing nodes");
-  for (const quorate of ["0x20", "1x20"]) {
-    assertQuery(
-      expr,
-      {
-        [of("n1", "votequorum_quorate")]: quorate,
-        [of("n2", "votequorum_quorate")]: quorate,
-        [of("n1", "votequorum_total_votes")]: "1x20",
-        [of("n2", "votequorum_total_votes")]: "1x20",
-        [sees("n1", "n1")]: "1x20",
-        [sees("n1", "n2")]: "0x20",
-        [sees("n2", "n1")]: "0x20",
-        [sees("n2", "n2")]: "1x20",
-      },
-      { '{peer_name="n1"}': 0, '{peer_name="n2"}': 0 },
-    );
+test("a removed node keeps its row while its losses are part of the total, and is not drawn as a fault", () => {
+  const input = {
+    [of("n1", "votequorum_up")]: "1x20",
+    [of("n1", "votequorum_quorate")]: "1x20",
+    [sees("n1", "n2")]: "1x9 stale",
+    [of("n2", "votequorum_up")]: "1x9 stale",
+    [lossesOf("n2")]: "0x4 1x4 stale",
+  };
+  for (const rules of ANY_RULES) {
+    assertQuery(queryOf(cluster, "Quorum"), input, { '{cluster_name="shop"}': stateOf("Quorum", "Yes") }, rules);
+    assertNodes("Nodes", input, { n1: "Quorum", n2: "Gone" }, rules);
+    assertNodes("Quorum on each node", input, { n1: "Quorum" }, rules);
   }
-  const target = { 'up{instance="n1"}': "1x5 0x14", [of("n1", "votequorum_up")]: "1x5 stale" };
-  assertQuery(rowsOfMissingNodes, { ...target, [sees("n1", "n1")]: "1x5 stale" }, NO_NODE_RESPONDS);
+});
+
+test("a loss that both the node and a rule report is one row, without a note that nothing fires", () => {
+  const input = {
+    [of("n1", "votequorum_up")]: "1x20",
+    [of("n1", "votequorum_quorate")]: "1x14 0x5",
+    [of("n1", "votequorum_last_quorum_loss_timestamp_seconds")]: "0x14 870x5",
+    [of("n1", "votequorum_last_quorum_gain_timestamp_seconds")]: "1x20",
+    [of("n1", "votequorum_alerts_pending")]: "0x20",
+    [of("n2", "votequorum_quorate")]: "1x20",
+  };
+  const row = { '{alertname="CorosyncQuorumLost",cluster_name="shop",node_name="n1",severity="critical"}': 1200 - 870 };
+  for (const rules of [[MINIMAL_RULES], []]) assertQuery(seriesShownIn(cluster, "Firing alerts"), input, row, rules);
 });
 
 test("token headroom is shown as 0 after a token loss, and while membership is stuck", () => {
@@ -166,9 +213,10 @@ test("a cluster that stopped pushing 3 minutes ago is unresponsive, although Pro
     assertQuery(queryOf(fleet, "Clusters, worst first"), input, noResponse, rules);
   }
   assertQuery(queryOf(cluster, "Failures tolerated"), input, {});
-  assertQuery(rowsOfMissingNodes, input, NO_NODE_RESPONDS);
-  const unreachable = { '{node_name="n1"}': stateOf("Quorum on each node", "unreachable") };
-  assertQuery(queryOf(cluster, "Quorum on each node"), input, unreachable, WITH_PUSH_RULES);
+  for (const rules of [WITH_PUSH_RULES, []]) {
+    assertNodes("Nodes", input, { n1: "No data" }, rules);
+    assertNodes("Quorum on each node", input, { n1: "No data" }, rules);
+  }
 });
 
 // Grafana-managed alerting records series, but has no ALERTS.
@@ -193,11 +241,48 @@ test("the nodes of a cluster that dies during a split brain keep their rows", ()
     [of(node, "votequorum_quorate")]: "1x9 stale",
     [sees(node, peer)]: "0x9 stale",
   });
-  const unreachable = stateOf("Quorum on each node", "unreachable");
+  const input = { ...nodeOf("n1", "n2"), ...nodeOf("n2", "n1") };
+  for (const rules of ANY_RULES) assertNodes("Quorum on each node", input, { n1: "No data", n2: "No data" }, rules);
+});
+
+test("a healthy cluster does not hide a dead one of the same name behind a yes", () => {
+  const input = {
+    'up{instance="n1"}': "1x20",
+    [of("n1", "votequorum_up")]: "1x20",
+    [of("n1", "votequorum_quorate")]: "1x20",
+    'up{instance="n2"}': "1x9 0x10",
+    [of("n2", "votequorum_up")]: "1x9 stale",
+    [of("n2", "votequorum_quorate")]: "1x9 stale",
+  };
+  const shows = (text: string) => ({ '{cluster_name="shop"}': stateOf("Quorum", text) });
+  for (const rules of ANY_RULES) assertQuery(queryOf(cluster, "Quorum"), input, shows("Partly monitored"), rules);
+  const found = { ...input, 'cluster:votequorum_namesakes_down:count{cluster_name="shop"}': "1x20" };
+  assertQuery(queryOf(cluster, "Quorum"), found, shows("Unresponsive"), []);
+});
+
+test("nodes that name different leaders for one scrape are no split brain", () => {
+  const node = (name: string, leaders: string) => ({
+    [of(name, "votequorum_quorate")]: "1x20",
+    [of(name, "votequorum_missing_voters")]: "1x20",
+    [of(name, "votequorum_sync_blocked_seconds")]: "0x20",
+    [of(name, "votequorum_ring_representative_node_id")]: leaders,
+  });
+  const input = { ...node("n2", "1x19 2"), ...node("n3", "1x20") };
+  assertQuery(queryOf(cluster, "Quorum"), input, { '{cluster_name="shop"}': stateOf("Quorum", "Voter missing") }, []);
+});
+
+test("the former name of a cluster is not listed as a dead cluster", () => {
+  const input = {
+    'up{instance="n1"}': "1x20",
+    'votequorum_up{cluster_name="debian",instance="n1"}': "1 stale",
+    [of("n1", "votequorum_up")]: "_ 1x19",
+    [of("n1", "votequorum_quorate")]: "_ 1x19",
+  };
   assertQuery(
-    queryOf(cluster, "Quorum on each node"),
-    { ...nodeOf("n1", "n2"), ...nodeOf("n2", "n1") },
-    { '{node_name="n1"}': unreachable, '{node_name="n2"}': unreachable },
+    queryOf(fleet, "Clusters, worst first"),
+    input,
+    { '{cluster_name="shop"}': stateOf("Quorum", "Yes") },
+    [],
   );
 });
 
@@ -238,8 +323,23 @@ test("targets that were never scraped count as not monitored with either rule fi
   const never = { 'up{instance="n2:10064"}': "0x20", 'up{instance="n3:10064"}': "0x20" };
   const expr = queryOf(fleet, "Nodes not monitored");
   assertQuery(expr, { ...scraped, 'up{instance="other:9100"}': "0x20" }, { "{}": 0 });
-  for (const file of [RULES, "alerts/minimal/votequorum.rules.yml"]) {
+  for (const file of [RULES, MINIMAL_RULES]) {
     assertQuery(expr, { ...scraped, ...never, [sees("n1", "n2")]: "1x20" }, { "{}": 2 }, [file]);
+  }
+});
+
+test("a node that is off counts as not monitored with any rule file, also beside targets that were never scraped", () => {
+  const input = {
+    'up{instance="n1"}': "1x20",
+    [of("n1", "votequorum_up")]: "1x20",
+    [sees("n1", "n2")]: "1 0x19",
+    'up{instance="n2"}': "1 0x19",
+    [of("n2", "votequorum_up")]: "1 stale",
+  };
+  const expr = queryOf(fleet, "Nodes not monitored");
+  for (const rules of ANY_RULES) assertQuery(expr, input, { "{}": 1 }, rules);
+  for (const file of [RULES, MINIMAL_RULES]) {
+    assertQuery(expr, { ...input, 'up{instance="other:10064"}': "0x20" }, { "{}": 2 }, [file]);
   }
 });
 
@@ -257,47 +357,36 @@ test("a dead cluster of which only the page is left needs attention", () => {
   assertQuery(queryOf(fleet, "Clusters that need attention now"), input, { "{}": 1 }, []);
 });
 
-test("a new cluster without a quorum device is not shown as unresponsive for the time before its first scrape", () => {
-  const title = "Vote of the quorum device";
-  assertQuery(
-    `min_over_time((${queryOf(cluster, title, "All nodes")})[20m:5m])`,
-    { [of("n1", "corosync_qdevice_configured")]: "_x15 0x5" },
-    { "{}": stateOf(title, "none configured") },
-    [],
-  );
+test("a cluster without a quorum device has no row for it", () => {
+  const input = {
+    [of("n1", "votequorum_up")]: "1x20",
+    [of("n1", "votequorum_quorate")]: "1x20",
+    [of("n1", "votequorum_total_votes")]: "1x20",
+    [of("n1", "corosync_qdevice_configured")]: "0x20",
+    ...Object.fromEntries(
+      ["registered", "alive", "cast_vote"].map((flag) => [of("n1", `votequorum_qdevice_${flag}`), "0x20"]),
+    ),
+  };
+  assertQuery(`max_over_time((${queryOf(cluster, "Vote of the quorum device")})[20m:5m])`, input, {});
+  assertNodes("Nodes", input, { n1: "Quorum" }, []);
 });
 
-test("the dashboard counts how often each node left, without the departures that a node saw while it was cut off itself", () => {
-  const cuts = { n1: 1, n2: 1, n3: 2 };
-  const input: Record<string, string> = {};
-  const risesBy = (count: number) => `0x9 ${count}x10`;
-  for (const [node, own] of Object.entries(cuts)) {
-    const labels = `cluster_name="shop",node_name="${node}"`;
-    input[`votequorum_quorate{${labels}}`] = "1x9 0 1x9";
-    input[`votequorum_quorum_changes_total{${labels},to="inquorate"}`] = risesBy(own);
-    for (const [peer, theirs] of Object.entries(cuts))
-      input[`votequorum_node_leaves_total{${labels},peer_name="${peer}"}`] = risesBy(peer === node ? 0 : own + theirs);
-  }
-  assertQuery(queryOf(cluster, "What happened to each node"), input, {
+test("each time that another node saw a node leave is counted, even if that cost the other one its quorum", () => {
+  const leaves = (node: string, peer: string) =>
+    of(node, "votequorum_node_leaves_total").replace("}", `,peer_name="${peer}"}`);
+  // corosync is restarted on n1 and on n2, and then n2 and n3 lose power.
+  const input = {
+    [lossesOf("n1")]: "0x9 1x10",
+    [leaves("n1", "n2")]: "0x4 1x4 2x10",
+    [leaves("n1", "n3")]: "0x9 1x10",
+    [leaves("n3", "n1")]: "0x2 1x6 stale",
+    [leaves("n3", "n2")]: "0x4 1x4 stale",
+  };
+  assertQuery(columnOf(cluster, "What happened to each node", "Seen leaving"), input, {
     '{node_name="n1"}': 1,
-    '{node_name="n2"}': 1,
-    '{node_name="n3"}': 2,
+    '{node_name="n2"}': 2,
+    '{node_name="n3"}': 1,
   });
-});
-
-test("a node that was off has left, even if that cost the other one its quorum", () => {
-  const rises = "0x9 1x10";
-  const labels = (node: string) => `cluster_name="shop",node_name="${node}"`;
-  assertQuery(
-    queryOf(cluster, "What happened to each node"),
-    {
-      [`votequorum_quorum_changes_total{${labels("n1")},to="inquorate"}`]: rises,
-      [`votequorum_node_leaves_total{${labels("n1")},peer_name="n2"}`]: rises,
-      [`votequorum_quorum_changes_total{${labels("n2")},to="inquorate"}`]: "0x9 stale _x5 0x4",
-      [`votequorum_node_leaves_total{${labels("n2")},peer_name="n1"}`]: "0x9 stale _x5 0x4",
-    },
-    { '{node_name="n1"}': 0, '{node_name="n2"}': 1 },
-  );
 });
 
 test("the fleet dashboard shows a token headroom of 0 if membership was stuck earlier in the time range", () => {
@@ -319,14 +408,16 @@ test("both dashboards tell a corosync that is down on all nodes from nodes that 
     [`up{instance="${node}"}`]: "1x10 0x9",
     [of(node, "votequorum_up")]: "1x10 stale",
   });
-  for (const [input, quorum, missing, notMonitored] of [
-    [{ ...stopped("n1"), ...stopped("n2") }, "Corosync down", "No corosync responds", 0],
-    [{ ...stopped("n1"), ...off("n2") }, "Unresponsive", "No corosync responds", 1],
-    [{ ...off("n1"), ...off("n2") }, "Unresponsive", "No node responds", 2],
+  for (const [input, quorum, nodes] of [
+    [{ ...stopped("n1"), ...stopped("n2") }, "Corosync down", { n1: "Corosync down", n2: "Corosync down" }],
+    [{ ...stopped("n1"), ...off("n2") }, "Unresponsive", { n1: "Corosync down", n2: "No data" }],
+    [{ ...off("n1"), ...off("n2") }, "Unresponsive", { n1: "No data", n2: "No data" }],
   ] as const) {
-    assertQuery(queryOf(cluster, "Quorum"), input, { '{cluster_name="shop"}': stateOf("Quorum", quorum) });
-    assertQuery(rowsOfMissingNodes, input, { [`{peer_name="${missing}"}`]: 1 });
-    assertQuery(queryOf(fleet, "Nodes not monitored"), input, { "{}": notMonitored });
+    for (const rules of ANY_RULES) {
+      assertQuery(queryOf(cluster, "Quorum"), input, { '{cluster_name="shop"}': stateOf("Quorum", quorum) }, rules);
+      assertNodes("Nodes", input, nodes, rules);
+      assertQuery(queryOf(fleet, "Nodes not monitored"), input, { "{}": 2 }, rules);
+    }
     assertQuery("max(cluster:votequorum_state:code)", input, { "{}": 9 });
   }
 });
@@ -334,7 +425,7 @@ test("both dashboards tell a corosync that is down on all nodes from nodes that 
 test('the row of an exporter that does not answer does not say "Not monitored: 0 s"', () => {
   const counter = "votequorum_unobserved_seconds_total";
   assertQuery(
-    queriesOf(cluster).find((expr) => expr.includes(counter)) ?? "",
+    columnOf(cluster, "Exporter of each node", "Not monitored"),
     {
       [of("n1", "votequorum_up")]: "1x20",
       [of("n1", counter)]: "0x20",

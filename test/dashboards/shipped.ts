@@ -12,7 +12,13 @@ const transformationSchema = v.variant("id", [
   v.object({ id: v.literal("merge"), options: v.strictObject({}) }),
   v.object({
     id: v.literal("filterFieldsByName"),
-    options: v.strictObject({ include: v.object({ names: v.array(v.string()) }) }),
+    options: v.strictObject({
+      include: v.strictObject({ names: v.optional(v.array(v.string()), []), pattern: v.optional(v.string()) }),
+    }),
+  }),
+  v.object({
+    id: v.literal("renameByRegex"),
+    options: v.strictObject({ regex: v.string(), renamePattern: v.string() }),
   }),
   v.object({
     id: v.literal("organize"),
@@ -55,7 +61,7 @@ const panelSchema = v.object({
       noValue: v.optional(v.string()),
       mappings: v.optional(v.array(v.unknown()), []),
       thresholds: v.optional(v.object({ steps: v.array(v.object({ color: v.string() })) })),
-      custom: v.optional(v.object({ minWidth: v.optional(v.number()) }), {}),
+      custom: v.optional(v.object({ minWidth: v.optional(v.number()), axisWidth: v.optional(v.number()) }), {}),
     }),
     overrides: v.array(
       v.object({
@@ -95,7 +101,7 @@ const dashboardSchema = v.object({
         expr: v.string(),
         useValueForTime: v.boolean(),
         hide: v.boolean(),
-        filter: v.object({ exclude: v.boolean(), ids: v.array(v.number()) }),
+        enable: v.boolean(),
       }),
     ),
   }),
@@ -118,7 +124,7 @@ export function queriesOf({ panels, annotations }: ShippedDashboard): readonly s
   return [...targets, ...annotations.list].map(({ expr }) => expr);
 }
 
-function panelOf({ panels }: ShippedDashboard, title: string): Panel {
+export function panelOf({ panels }: ShippedDashboard, title: string): Panel {
   return panels.find((panel) => panel.title === title) ?? assert.fail(`There is no panel "${title}"`);
 }
 
@@ -127,6 +133,14 @@ export function queryOf(dashboard: ShippedDashboard, title: string, legend?: str
   const { targets } = panelOf(dashboard, title);
   const found = targets.find(({ legendFormat }) => legend === undefined || legendFormat === legend);
   return found?.expr ?? assert.fail(`"${title}" has no query "${legend}"`);
+}
+
+/** The query of a column of a table that has several. */
+export function columnOf(dashboard: ShippedDashboard, title: string, heading: string): string {
+  const { targets, transformations } = panelOf(dashboard, title);
+  const headings = transformations.find((step) => step.id === "organize")?.options.renameByName ?? {};
+  const found = targets.find(({ refId }) => headings[`Value #${refId}`] === heading);
+  return found?.expr ?? assert.fail(`"${title}" has no column "${heading}"`);
 }
 
 /** The series of all queries of a panel. Those with a fixed legend have it in the label `legend`. */
@@ -140,9 +154,13 @@ export function seriesShownIn(dashboard: ShippedDashboard, title: string): strin
 
 const mappingSchema = v.object({ options: v.record(v.string(), v.object({ text: v.string(), color: v.string() })) });
 
-/** The states of a panel of the cluster dashboard. */
+/** The states of a panel of the cluster dashboard. For a table, they are those of its first column that has any. */
 export function statesOf(title: string): readonly { value: number; text: string; color: string }[] {
-  const { options } = v.parse(mappingSchema, panelOf(cluster, title).fieldConfig.defaults.mappings[0]);
+  const { defaults, overrides } = panelOf(cluster, title).fieldConfig;
+  const ofColumns = overrides
+    .flatMap(({ properties }) => properties)
+    .flatMap(({ id, value }) => (id === "mappings" ? value : []));
+  const { options } = v.parse(mappingSchema, [...defaults.mappings, ...ofColumns][0]);
   return Object.entries(options).map(([value, state]) => ({ value: Number(value), ...state }));
 }
 

@@ -26,9 +26,6 @@ type Samples = Readonly<Record<string, number>>;
 /** How a node differs from a healthy one at this time. In promtool, "stale" is a failed scrape and "_" is no scrape. */
 type History = (node: string, minute: number) => Samples | "stale" | "_";
 
-/** For one short step, the others can already see a node that has not been scraped yet. */
-const ON_RETURN = "exporter missing";
-
 const LOSSES = 'votequorum_quorum_changes_total to="inquorate"';
 const TO_N3 = 'peer_name="n3",link="0"';
 
@@ -49,29 +46,31 @@ test("a healthy cluster is green throughout", () => {
 
 test("the timelines show a whole cluster that is off as unreachable", () => {
   const history: History = (_, minute) => (isFault(minute) ? "stale" : {});
-  assertFaults(QUORUM, history, { unreachable: NODES });
-  assertFaults(DEVICE, history, { "unknown: no response": NODES });
+  assertFaults(QUORUM, history, { "No data": NODES });
+  assertFaults(DEVICE, history, { "No data": NODES });
   assertPoints(LINKS, history, (query, points) => [[`max_over_time(absent(${query})${points})`, { "{}": 1 }]]);
 });
 
 test("the last point, which Grafana rounds down, shows an incident that began after it", () => {
   const history: History = (node, minute) => ({ votequorum_quorate: Number(node !== "n3" || minute < 58) });
   const expr = `max(${interpolate(queryOf(cluster, QUORUM), "5m")})`;
-  const exp_samples = [{ labels: "{}", value: stateOf(QUORUM, "NO QUORUM") }];
+  const exp_samples = [{ labels: "{}", value: stateOf(QUORUM, "No quorum") }];
   // promtool loads the samples only up to the time of a query, so a subquery stands for the point at 55 minutes.
   const promql_expr_test = [{ expr: `last_over_time((${expr})[5m:5m])`, eval_time: "59m", exp_samples }];
   assertRuleTests([{ interval: "15s", input_series: seriesOf(history, 15), promql_expr_test }], "30s", [STATE_RULES]);
 });
 
-test("the timeline shows a node that was off as 'down', and one whose exporter was off as 'exporter missing'", () => {
+test("the timeline shows a node that was off as 'Down', and one whose exporter was off as 'Not monitored'", () => {
   const without3 =
     (seen: Samples): History =>
     (node, minute) => {
       if (!isFault(minute)) return {};
       return node === "n3" ? "stale" : seen;
     };
-  assertFaults(QUORUM, without3({ [sees("n3")]: 0 }), { down: ["n3"] }, ON_RETURN);
-  assertFaults(QUORUM, without3({}), { "exporter missing": ["n3"] });
+  assertFaults(QUORUM, without3({ [sees("n3")]: 0 }), { Down: ["n3"] });
+  // The node had quorum throughout, so its silence is drawn only where it includes the start of a step.
+  const silent: History = (node, minute) => (node === "n3" && minute >= 29 && minute < 38 ? "stale" : {});
+  assertFaults(QUORUM, silent, { "Not monitored": ["n3"] });
 });
 
 test("the Votes chart drops while a node is off, although that node itself never reported fewer votes", () => {
@@ -82,14 +81,45 @@ test("the Votes chart drops while a node is off, although that node itself never
   assertPoints("Votes", history, (query, points) => [[`min_over_time((${query})${points})`, { "{}": 2 }]]);
 });
 
-test("nodes that were rebooted in turn within one query step are each shown as 'down'", () => {
+test("nodes that were rebooted in turn within one query step are each shown as 'Down'", () => {
   const history: History = (node, minute) => {
     const rebootOf = (name: string) => 32 + 2 * NODES.indexOf(name);
     const off = NODES.find((name) => rebootOf(name) === Math.floor(minute));
     if (node === off) return "stale";
     return off === undefined ? {} : { [sees(off)]: 0 };
   };
-  assertFaults(QUORUM, history, { down: NODES }, ON_RETURN);
+  assertFaults(QUORUM, history, { Down: NODES });
+});
+
+test("nodes that are scraped later than the others at both ends of a power loss are not drawn as not monitored", () => {
+  const history: History = (node, minute) => {
+    const delay = node === "n3" ? 0.5 : 0;
+    return isFault(minute - delay) ? "stale" : {};
+  };
+  assertFaults(QUORUM, history, { "No data": NODES });
+});
+
+test("a reboot is shown even if it begins before the first scrape of a step", () => {
+  const history: History = (node, minute) => {
+    // Its own scrape is the last one before it leaves.
+    if (minute < 30 || (minute === 30 && node === "n3")) return {};
+    if (minute < 33) return node === "n3" ? "stale" : { [sees("n3")]: 0 };
+    return node === "n3" ? { votequorum_unobserved_seconds_total: 170 } : {};
+  };
+  assertFaults(QUORUM, history, { Down: ["n3"] });
+});
+
+test("a node that is cut off does not make the others look down, and a restart of its exporter is not drawn", () => {
+  const cut: History = (node, minute) => {
+    if (!isFault(minute)) return {};
+    return node === "n3" ? { votequorum_quorate: 0, [sees("n1")]: 0, [sees("n2")]: 0 } : { [sees("n3")]: 0 };
+  };
+  assertFaults(QUORUM, cut, { "No quorum": ["n3"] });
+  assertFaults(
+    QUORUM,
+    (node, minute) => (node === "n3" && minute > 32 ? { votequorum_unobserved_seconds_total: 2 } : {}),
+    {},
+  );
 });
 
 test("the timeline shows separate states for no quorum, blocked services and a corosync that does not respond", () => {
@@ -100,11 +130,11 @@ test("the timeline shows separate states for no quorum, blocked services and a c
   };
   const history: History = (node, minute) => (minute === 32 ? (faults[node] ?? {}) : {});
   assertFaults(QUORUM, history, {
-    "NO QUORUM": ["n1"],
-    "BLOCKED SERVICES": ["n2"],
-    "stopped or hung corosync": ["n3"],
+    "No quorum": ["n1"],
+    "Blocked services": ["n2"],
+    "Corosync down": ["n3"],
   });
-  assertFaults(DEVICE, history, { "unknown: no response": ["n3"] });
+  assertFaults(DEVICE, history, { "No data": ["n3"] });
 });
 
 test("a loss of quorum, of a link or of the token between two scrapes is shown, also just after a step begins", () => {
@@ -114,8 +144,8 @@ test("a loss of quorum, of a link or of the token between two scrapes is shown, 
       ? { [LOSSES]: 1, corosync_totem_token_losses_total: 1 }
       : { [`corosync_knet_link_down_total ${TO_N3}`]: 1 };
   };
-  assertFaults(QUORUM, history, { "NO QUORUM": ["n3"] });
-  assertFaults(LINKS, history, { DOWN: ["n3"] });
+  assertFaults(QUORUM, history, { "No quorum": ["n3"] });
+  assertFaults(LINKS, history, { Down: ["n3 link 0"] });
   assertPoints("Token headroom", history, (query, points) => [
     [`min(min_over_time((${query})${points}))`, { "{}": 0 }],
   ]);
@@ -126,25 +156,25 @@ test("a loss of quorum is shown although the scrapes of that node failed with it
     if (node !== "n3" || minute < 30) return {};
     return minute < 31 ? "stale" : { [LOSSES]: 1 };
   };
-  assertFaults(QUORUM, history, { "NO QUORUM": ["n3"] }, "exporter missing");
+  assertFaults(QUORUM, history, { "No quorum": ["n3"] });
 });
 
-test("the timeline shows 'no vote' for a node for which the quorum device did not vote", () => {
+test("the timeline shows 'No vote' for a node for which the quorum device did not vote", () => {
   assertFaults(
     DEVICE,
     (node, minute) => ({ votequorum_qdevice_cast_vote: Number(node !== "n3" || !isFault(minute)) }),
-    { "no vote": ["n3"] },
+    { "No vote": ["n3"] },
   );
 });
 
 test("a cluster is not drawn as down before its targets were added, nor in the step in which they were", () => {
   const history: History = (_, minute) => (minute < 35 ? "_" : { [LOSSES]: 7 });
-  assertFaults(QUORUM, history, {}, "had quorum (no detail)");
+  assertFaults(QUORUM, history, {});
   assertFaults(DEVICE, history, {});
 });
 
-test("a member is shown as 'exporter missing' until its scrape target is added", () => {
-  assertFaults(QUORUM, (node, minute) => (node === "n3" && minute < 35 ? "_" : {}), { "exporter missing": ["n3"] });
+test("a member is shown as 'Not monitored' until its scrape target is added", () => {
+  assertFaults(QUORUM, (node, minute) => (node === "n3" && minute < 35 ? "_" : {}), { "Not monitored": ["n3"] });
 });
 
 test("packet loss has a value at every point, although Grafana assumes a scrape every 15 s", () => {
@@ -158,22 +188,16 @@ test("packet loss has a value at every point, although Grafana assumes a scrape 
 });
 
 /** Asserts in which rows each state other than the green one ever appears, and that the green one appears too. */
-function assertFaults(
-  title: string,
-  history: History,
-  expected: Readonly<Record<string, readonly string[]>>,
-  ignored?: string,
-): void {
+function assertFaults(title: string, history: History, expected: Readonly<Record<string, readonly string[]>>): void {
   const green = statesOf(title).find(({ color }) => color === colours.good)?.value;
   const valueOf = (name: string) => stateOf(title, name);
-  const isFaulty = ignored === undefined ? `!= ${green}` : `!= ${green} != ${valueOf(ignored)}`;
-  const label = title === LINKS ? "peer_name" : "node_name";
+  const label = title === LINKS ? "path" : "node_name";
   const faults = Object.entries(expected).flatMap(([name, rows]) =>
     rows.map((row) => [`{${label}="${row}",state="${valueOf(name)}"}`, 1] as const),
   );
   assertPoints(title, history, (query, points) => [
     [
-      `max_over_time(count_values by (${label}) ("state", (${query}) ${isFaulty})${points})`,
+      `max_over_time(count_values by (${label}) ("state", (${query}) != ${green})${points})`,
       Object.fromEntries(faults),
     ],
     [`max_over_time(group((${query}) == ${green})${points})`, { "{}": 1 }],
@@ -207,6 +231,8 @@ function assertPoints(
     promql_expr_test,
   }));
   assertRuleTests(tests, "30s", [STATE_RULES]);
+  // The first screen gives the same answer without the rules.
+  if (cluster.firstScreen.some((panel) => panel.title === title)) assertRuleTests(tests, "30s", []);
 }
 
 function seriesOf(history: History, scrapeSeconds: number): readonly InputSeries[] {
@@ -231,6 +257,7 @@ function healthy(node: string): Samples {
     votequorum_total_votes: 3,
     votequorum_quorate: 1,
     votequorum_sync_blocked_seconds: 0,
+    votequorum_unobserved_seconds_total: 0,
     [LOSSES]: 0,
     ...Object.fromEntries(NODES.map((peer) => [sees(peer), 1])),
     corosync_totem_token_losses_total: 0,

@@ -1,9 +1,10 @@
-// The first screen in clusters of 2, 3 and 32 nodes: healthy, with a node cut off, with forced quorum and split.
+// The first screen in clusters of 2, 3 and 32 nodes: healthy, with a node cut off, with forced quorum and split. It gives
+// the same answer with the full rules, the minimal ones and none.
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import { assertRuleTests, type InputSeries, WITHOUT_PUSH_RULES } from "../alerts/promtool.ts";
 import { needs } from "../helpers/needs.ts";
-import { rulesFile } from "./rules.ts";
+import { ANY_RULES, MINIMAL_RULES } from "./rules.ts";
 import { cluster, fleet, interpolate, queryOf, seriesShownIn, stateOf } from "./shipped.ts";
 
 const withPrometheus = needs("prometheus");
@@ -40,6 +41,8 @@ function samplesOf(size: number, node: number, partition: Partition): ReadonlyMa
     ["votequorum_expected_votes", expected],
     ["votequorum_configured_votes", size],
     ["votequorum_quorum_votes", needed],
+    ["votequorum_ring_representative_node_id", Math.min(...members)],
+    ["votequorum_sync_blocked_seconds", 0],
     ["votequorum_missing_voters", size - members.length],
     ["votequorum_node_failures_tolerated", Math.max(0, members.length - needed)],
     ['votequorum_expected_votes_changes_total direction="down"', Number(expected < size)],
@@ -71,15 +74,15 @@ function assertShown(
   size: number,
   partitions: readonly Partition[],
   checks: readonly Check[],
-  ruleFiles = WITHOUT_PUSH_RULES,
+  setups = ANY_RULES,
 ): void {
-  assertAnswers(seriesOf(size, partitions), checks, ruleFiles);
+  for (const ruleFiles of setups) assertAnswers(seriesOf(size, partitions), checks, ruleFiles);
 }
 
 function assertAnswers(
   input_series: readonly InputSeries[],
   checks: readonly Check[],
-  ruleFiles = WITHOUT_PUSH_RULES,
+  ruleFiles: readonly string[] = WITHOUT_PUSH_RULES,
 ): void {
   const promql_expr_test = checks.map(([expr, expected]) => ({
     expr: interpolate(expr, "1m"),
@@ -90,42 +93,43 @@ function assertAnswers(
 }
 
 /** @param votes present, needed, expected and configured */
-function headline(quorum: string, votes: readonly number[], missing: readonly string[]): readonly Check[] {
+function headline(quorum: string, votes: readonly number[]): readonly Check[] {
   const legends = ["Present", "Needed", "Expected", "Configured"];
+  const state = { '{cluster_name="shop"}': stateOf("Quorum", quorum) };
   return [
-    [queryOf(cluster, "Quorum"), { '{cluster_name="shop"}': stateOf("Quorum", quorum) }],
+    [queryOf(cluster, "Quorum"), state],
+    [queryOf(fleet, "Clusters, worst first"), state],
     [
       seriesShownIn(cluster, "Votes now"),
       Object.fromEntries(votes.map((count, index) => [`{legend="${legends[index]}"}`, count])),
     ],
-    [
-      `group by (peer_name) (${seriesShownIn(cluster, "Missing nodes")})`,
-      Object.fromEntries(missing.map((name) => [`{peer_name="${name}"}`, 1])),
-    ],
   ];
 }
 
-function labelsOfRow(title: string, name: string): string {
-  if (/^(Other|All) /.test(name)) return `{legend="${name}"}`;
-  return title === LINKS ? `{peer_name="${name}",link="0"}` : `{node_name="${name}"}`;
+/** @param states by the name of the node */
+function rows(title: string, states: Readonly<Record<string, string>>): Check {
+  const label = title === LINKS ? "path" : "node_name";
+  const suffix = title === LINKS ? " link 0" : "";
+  const expected = Object.entries(states).map(
+    ([name, text]) => [`{${label}="${name}${suffix}"}`, stateOf(title, text)] as const,
+  );
+  return [`max by (${label}) (${queryOf(cluster, title)})`, Object.fromEntries(expected)];
 }
 
-/** @param states by the name of the row */
-function rows(title: string, states: Readonly<Record<string, string>>): Check {
-  const expected = Object.entries(states).map(
-    ([name, text]) => [labelsOfRow(title, name), stateOf(title, text)] as const,
-  );
-  return [seriesShownIn(cluster, title), Object.fromEntries(expected)];
+/** The table and the timeline agree on the states of n1, n2 and so on. */
+function nodes(...states: readonly string[]): readonly Check[] {
+  const byName = Object.fromEntries(states.map((state, index) => [`n${index + 1}`, state]));
+  return [rows("Nodes", byName), rows(TIMELINE, byName)];
 }
 
 /** For a large cluster, in which it is left open which nodes in the usual state have a row of their own. */
 function rowsOfMany(title: string, usual: string, states: Readonly<Record<string, string>> = {}): readonly Check[] {
   const [expr, expected] = rows(title, states);
+  const sharedRow = `label_replace(vector(1), "row", "${title === LINKS ? "…other links" : "…other nodes"}", "", "")`;
   return [
     [`(${expr}) != ${stateOf(title, usual)}`, expected],
-    [`count(${expr})`, { "{}": 32 }],
-    // The row that the others share has no name.
-    [`count((${expr}) and on (node_name, peer_name) vector(1))`, { "{}": 1 }],
+    [`count(${expr})`, { "{}": title === LINKS ? 32 : 12 }],
+    [`count((${queryOf(cluster, title)}) and on (row) ${sharedRow})`, { "{}": 1 }],
   ];
 }
 
@@ -138,41 +142,61 @@ function totals(counts: Readonly<Record<string, number>>): readonly Check[] {
   return Object.entries(counts).map(([title, count]) => [queryOf(fleet, title), { "{}": count }]);
 }
 
-test("a healthy cluster says yes, and has a row for each of 2 nodes, and a shared row with 32", withPrometheus, () => {
-  assertShown(
-    2,
-    [{ members: [1, 2] }],
-    [...headline("Yes", [2, 2, 2], ["None"]), rows(TIMELINE, { n1: "quorum", n2: "quorum" })],
-  );
-  assertShown(
-    32,
-    [{ members: upTo(32) }],
-    [
-      // The query for missing nodes reads more samples than promtool allows.
-      ...headline("Yes", [32, 17, 32], []).slice(0, 2),
-      ...rowsOfMany(TIMELINE, "quorum"),
-      ...rowsOfMany(LINKS, "up"),
-      ...totals({ Clusters: 1, Nodes: 32, "Clusters that need attention now": 0, "Clusters with a warning": 0 }),
-      note("None"),
-    ],
-  );
+const NOTHING_TO_DO = totals({
+  "Clusters that need attention now": 0,
+  "Clusters with a warning": 0,
+  "Nodes not monitored": 0,
 });
 
 test(
-  "a node that is cut off is the only one that is missing, and the only one whose link is down",
+  "a healthy cluster says yes, and has a row for each of 1 or 2 nodes, and a shared row with 32",
+  withPrometheus,
+  () => {
+    assertShown(1, [{ members: [1] }], [...headline("Yes", [1, 1, 1]), ...nodes("Quorum")]);
+    assertShown(
+      2,
+      [{ members: [1, 2] }],
+      [...headline("Yes", [2, 2, 2]), ...nodes("Quorum", "Quorum"), ...NOTHING_TO_DO],
+    );
+    assertShown(
+      32,
+      [{ members: upTo(32) }],
+      [
+        ...headline("Yes", [32, 17, 32]),
+        ...rowsOfMany(TIMELINE, "Quorum"),
+        ...rowsOfMany(LINKS, "Up"),
+        ...totals({ Clusters: 1, Nodes: 32 }),
+        ...NOTHING_TO_DO,
+      ],
+    );
+  },
+);
+
+test("the table of alerts says that none fires only where it knows that rules are loaded", withPrometheus, () => {
+  assertShown(3, [{ members: upTo(3) }], [note("None")], [WITHOUT_PUSH_RULES]);
+  assertShown(3, [{ members: upTo(3) }], [note("None, or no rules are loaded")], [[MINIMAL_RULES], []]);
+  assertAnswers([], [note("Unknown: no node is scraped")]);
+});
+
+test(
+  "a node that is cut off is the only one without quorum, and the only one whose link is down",
   withPrometheus,
   () => {
     assertShown(
       3,
       [{ members: [1] }, { members: [2, 3] }],
-      [...headline("Lost on some nodes", [2, 2, 3], ["n1"]), rows(LINKS, { n1: "DOWN", n2: "up", n3: "up" })],
+      [
+        ...headline("Lost on some nodes", [2, 2, 3]),
+        ...nodes("No quorum", "Quorum", "Quorum"),
+        rows(LINKS, { n1: "Down", n2: "Up", n3: "Up" }),
+      ],
     );
     assertShown(
       32,
       [{ members: [32] }, { members: upTo(31) }],
       [
-        ...rowsOfMany(TIMELINE, "quorum", { n32: "NO QUORUM" }),
-        ...rowsOfMany(LINKS, "up", { n32: "DOWN" }),
+        ...rowsOfMany(TIMELINE, "Quorum", { n32: "No quorum" }),
+        ...rowsOfMany(LINKS, "Up", { n32: "Down" }),
         // The matrix is sorted by these labels.
         [
           `group by (node_name) (${queryOf(cluster, "Who sees whom")} and on (row_rank) label_replace(vector(1), "row_rank", "1001", "", ""))`,
@@ -183,44 +207,53 @@ test(
   },
 );
 
+test("nodes that are off are down, even if only a node without quorum misses them", withPrometheus, () => {
+  assertShown(
+    3,
+    [{ members: [1, 2] }],
+    [...headline("Voter missing", [2, 2, 3]), ...nodes("Quorum", "Quorum", "Down")],
+  );
+  assertShown(3, [{ members: [1] }], [...headline("No quorum", [1, 2, 3]), ...nodes("No quorum", "Down", "Down")]);
+});
+
 test("a link that is down between two of three members is partly down", withPrometheus, () => {
   const downTo = (peer: string) => ({ [`corosync_knet_link_connected peer_name="${peer}",link="0"`]: 0 });
   const input_series = [downTo("n2"), downTo("n1"), {}].flatMap((more, index) =>
     seriesOf(3, [{ members: upTo(3), more }]).filter(({ series }) => series.includes(`instance="n${index + 1}"`)),
   );
-  assertAnswers(input_series, [rows(LINKS, { n1: "partly down", n2: "partly down", n3: "up" })]);
+  assertAnswers(input_series, [rows(LINKS, { n1: "Partly down", n2: "Partly down", n3: "Up" })]);
 });
 
 test("forced quorum is a state of the headline and of the timeline, and has a mark", withPrometheus, () => {
-  const mark = cluster.annotations.list.find(({ name }) => name === "Expected votes changed") ?? assert.fail();
+  const mark = cluster.annotations.list.find(({ name }) => name === "Expected votes") ?? assert.fail();
   assertShown(
     3,
     [forcedAlone],
     [
-      ...headline("Forced quorum", [1, 1, 1, 3], ["n2", "n3"]),
-      rows(TIMELINE, { n1: "FORCED QUORUM", n2: "down", n3: "down" }),
-      [
-        `group by (severity) ((${queryOf(cluster, "Firing alerts")}) and on (alertname) ALERTS{alertname="CorosyncQuorumForced"})`,
-        { '{severity="warning (pending)"}': 1 },
-      ],
+      ...headline("Forced quorum", [1, 1, 1, 3]),
+      ...nodes("Forced quorum", "Down", "Down"),
       // The change came between the scrapes at 0 and 60 s, and its mark must not precede it.
       [`max_over_time((${mark.expr})[10m:1m])`, { '{direction="down"}': 60_000 }],
       ...totals({ Nodes: 3, "Clusters that need attention now": 1, "Clusters with a warning": 0 }),
     ],
   );
+  const ticket = `(${queryOf(cluster, "Firing alerts")}) and on (alertname) ALERTS{alertname="CorosyncQuorumForced"}`;
+  const isPending: Check = [`group by (severity) (${ticket})`, { '{severity="pending"}': 1 }];
+  assertShown(3, [forcedAlone], [isPending], [WITHOUT_PUSH_RULES, [MINIMAL_RULES]]);
 });
 
-test("a split brain is drawn as one, and the chart shows the node that expects 1 vote", withPrometheus, () => {
+test("a split brain is drawn as one", withPrometheus, () => {
   assertShown(
     3,
     [forcedAlone, { members: [2, 3] }],
-    [
-      ...headline("Split brain", [2, 2, 3], ["n1"]),
-      rows(TIMELINE, { n1: "SPLIT BRAIN", n2: "SPLIT BRAIN", n3: "SPLIT BRAIN" }),
-      [queryOf(cluster, "Votes", "Lowest expected"), { "{}": 1 }],
-    ],
+    [...headline("Split brain", [2, 2, 3]), ...nodes("Split brain", "Split brain", "Split brain")],
   );
-  assertShown(32, [forcedAlone, { members: upTo(32).slice(1) }], rowsOfMany(TIMELINE, "SPLIT BRAIN"));
+  assertShown(32, [forcedAlone, { members: upTo(32).slice(1) }], rowsOfMany(TIMELINE, "Split brain"));
+});
+
+test("a split brain is shown if only one side is scraped, and its exporter has found the other", withPrometheus, () => {
+  const side = { members: [2, 3], more: finding("split-brain", "critical") };
+  assertShown(3, [side], [...headline("Split brain", [2, 2, 3]), ...nodes("Down", "Split brain", "Split brain")]);
 });
 
 test("a blocked side with an old quorate flag is drawn as blocked, and not as a split brain", withPrometheus, () => {
@@ -228,10 +261,7 @@ test("a blocked side with an old quorate flag is drawn as blocked, and not as a 
   assertShown(
     3,
     [blocked, { members: [2, 3] }],
-    [
-      ...headline("Blocked services", [2, 2, 3], ["n1"]),
-      rows(TIMELINE, { n1: "BLOCKED SERVICES", n2: "quorum", n3: "quorum" }),
-    ],
+    [...headline("Blocked services", [2, 2, 3]), ...nodes("Blocked services", "Quorum", "Quorum")],
   );
 });
 
@@ -241,21 +271,21 @@ test("votes that do not fit the configuration are no plain yes, unless they are 
     3,
     [{ members, expected: 5, more: finding("expected-votes-raised") }],
     [
-      ...headline("Misconfigured votes", [3, 3, 5, 3], ["None"]),
+      ...headline("Misconfigured votes", [3, 3, 5, 3]),
       ...totals({ "Clusters that need attention now": 0, "Clusters with a warning": 1 }),
     ],
   );
-  assertShown(
-    3,
-    [{ members, more: finding("expected-votes-overridden", "info") }],
-    headline("Yes", [3, 2, 3], ["None"]),
-  );
+  assertShown(3, [{ members, more: finding("expected-votes-overridden", "info") }], headline("Yes", [3, 2, 3]));
 });
 
 test("without quorum, wait_for_all needs all votes, and without any node the votes are unknown", withPrometheus, () => {
   const waiting = { members: [1, 2], more: { votequorum_quorate: 0, 'votequorum_flag flag="wait_for_all"': 1 } };
-  assertShown(3, [waiting], headline("No quorum", [2, 3, 3], ["n3"]));
-  assertShown(2, [], [...headline("Unresponsive", [], ["No node responds"]), ...totals({ Clusters: 1, Nodes: 2 })]);
+  assertShown(3, [waiting], [...headline("No quorum", [2, 3, 3]), [queryOf(cluster, "Votes", "Needed"), { "{}": 3 }]]);
+  assertShown(
+    2,
+    [],
+    [...headline("Unresponsive", []), ...nodes("No data", "No data"), ...totals({ Clusters: 1, Nodes: 2 })],
+  );
 });
 
 test(
@@ -265,8 +295,8 @@ test(
     const input_series = seriesOf(32, [{ members: upTo(32) }]).filter(
       ({ series }) => !series.includes('instance="n32"'),
     );
-    assertAnswers(input_series, rowsOfMany(TIMELINE, "quorum", { n32: "exporter missing" }));
-    assertShown(32, [], rowsOfMany(TIMELINE, "unreachable"));
+    assertAnswers(input_series, rowsOfMany(TIMELINE, "Quorum", { n32: "Not monitored" }));
+    assertShown(32, [], rowsOfMany(TIMELINE, "No data"));
   },
 );
 
@@ -275,7 +305,7 @@ test("missing voters are a warning, and need attention once the next failure sto
     5,
     [{ members: upTo(4) }],
     [
-      ...headline("Voter missing", [4, 3, 5], ["n5"]),
+      ...headline("Voter missing", [4, 3, 5]),
       ...totals({ "Clusters that need attention now": 0, "Clusters with a warning": 1 }),
     ],
   );
@@ -283,49 +313,16 @@ test("missing voters are a warning, and need attention once the next failure sto
     5,
     [{ members: upTo(3) }],
     [
-      ...headline("At risk", [3, 3, 5], ["n4", "n5"]),
+      ...headline("At risk", [3, 3, 5]),
       ...totals({ "Clusters that need attention now": 1, "Clusters with a warning": 0 }),
     ],
   );
 });
 
-test("without the rules for states, quorum and votes are shown, and nothing is called healthy", withPrometheus, () => {
-  const earlierRules = [rulesFile(({ record = "" }) => !record.endsWith("_state:code"))];
-  for (const ruleFiles of [earlierRules, []]) {
-    // A timeline reads the step after a point, and the last point has none.
-    const timeline = (states: Readonly<Record<string, string>>): Check => {
-      const [expr, expected] = rows(TIMELINE, states);
-      return [`last_over_time((${expr})[2m:1m])`, expected];
-    };
-    const plain = "had quorum (no detail)";
-    const cases: readonly (readonly [readonly Partition[], readonly Check[]])[] = [
-      [
-        [{ members: [1, 2] }],
-        [...headline("Quorate (no detail)", [2, 2, 3], ["n3"]), timeline({ n1: plain, n2: plain })],
-      ],
-      [[{ members: [1] }], [...headline("No quorum", [1, 2, 3], ["n2", "n3"]), timeline({ n1: "NO QUORUM" })]],
-      [[forcedAlone], [...headline("Forced quorum", [1, 1, 1, 3], ["n2", "n3"]), timeline({ n1: "FORCED QUORUM" })]],
-      [[], headline("Unresponsive", [], ["No node responds"])],
-    ];
-    for (const [partitions, checks] of cases) assertShown(3, partitions, checks, ruleFiles);
-  }
-  assertShown(3, [forcedAlone, { members: [2, 3] }], headline("Split brain", [2, 2, 3], ["n1"]), earlierRules);
-  assertShown(3, [{ members: upTo(3) }], [note("No rule fires, or none is loaded")], []);
-});
-
-test("a panel without series has a row that says why", withPrometheus, () => {
-  const withoutKnet = seriesOf(2, [{ members: [1, 2] }]).filter(({ series }) => !series.includes("knet"));
-  assertAnswers(withoutKnet, [
-    rows(LINKS, { "All links": "unavailable: needs knet, its statistics and a second node" }),
-  ]);
+test("without any series, no panel of the first screens has a number or a state", withPrometheus, () => {
+  const panels = [...cluster.firstScreen, ...fleet.firstScreen].filter(({ title }) => title !== "Firing alerts");
   assertAnswers(
     [],
-    [
-      note("Unknown: no node is scraped"),
-      rows(TIMELINE, { "All nodes": "unknown: no data" }),
-      [`group by (peer_name) (${seriesShownIn(cluster, "Missing nodes")})`, { '{peer_name="Unknown: no data"}': 1 }],
-      rows(LINKS, { "All links": "unknown: no node responds" }),
-      rows("Vote of the quorum device", { "All nodes": "unknown: no response" }),
-    ],
+    panels.flatMap(({ targets }) => targets.map(({ expr }): Check => [expr, {}])),
   );
 });
