@@ -36,7 +36,7 @@ export const clusterStates: readonly State[] = [
 ];
 
 export const clusterStatesExplained =
-  "Red needs attention now. Yellow has quorum, and can wait. Unresponsive: no node reports its state, or one of several clusters with this name is down. Corosync down: all exporters respond, but corosync is stopped, hangs or refuses them. No quorum: on any node that responds. Blocked: cluster membership is stuck, even if corosync reports quorum. Forced: votes were changed by hand, so the missing nodes could form a second partition with quorum. At risk: two or more voters (nodes or the quorum device) are missing, and one more failure stops the cluster. Misconfigured: expected votes are too high, or corosync.conf allows a split brain. Partly monitored: the nodes that respond miss no voter, but a target of this cluster reports nothing.";
+  "Red needs attention now. Yellow has quorum, and can wait. Unresponsive: no node reports its state, or one of several clusters with this name is down. Corosync down: all exporters respond, but corosync is stopped, hangs or refuses them. No quorum: on any node that responds. Blocked: cluster membership is stuck, even if corosync reports quorum. Forced: votes were changed by hand, so the missing nodes could form a second partition with quorum. At risk: two or more voters (nodes or the quorum device) are missing, and one more failure stops the cluster. Misconfigured: expected votes are too high, or corosync.conf allows a split brain. Partly monitored: the nodes that respond miss no voter, but a target of this cluster reports nothing, and without the full rules it could be a dead cluster of the same name.";
 
 /** Matchers for votequorum_finding. */
 export const FORCED = 'code="expected-votes-lowered"';
@@ -46,13 +46,14 @@ const MISCONFIGURED =
 
 /**
  * `CLUSTER.splitBrain` per cluster in which partitions with quorum name different leaders. A node counts once it has kept
- * its leader for a minute, by when all others have been scraped too. The full rules decide where they are loaded, because
- * they can tell the last samples of a fenced node from those of a live one.
+ * its leader for 2 minutes. By then all others have been scraped too, and the last pushed sample of a node that was fenced
+ * is too old to count. The full rules find the same sooner, so they decide where they are loaded.
  */
 export function splitBrain(clusters: string): string {
   const leader = `votequorum_ring_representative_node_id{${clusters}}`;
   const leadersDiffer = `stddev by (cluster_name) (
-    ${leader} == ${leader} offset 1m
+    ${leader} == ${leader} offset 2m
+    and present_over_time(${leader}[70s])
     and votequorum_quorate{${clusters}} == 1
     and votequorum_missing_voters{${clusters}} > 0
     and votequorum_sync_blocked_seconds{${clusters}} == 0
@@ -86,11 +87,12 @@ function worstOf(lines: readonly string[]): string {
 
 /**
  * The state of each cluster in which a node reports on quorum. A target that reports nothing may belong to a dead cluster of
- * the same name, which only the full rules can find out, so it keeps a cluster from being healthy.
+ * the same name. Only the full rules can find that out, so without them such a target keeps a cluster from being healthy.
  */
 function whileNodesReport(clusters: string): string {
   const quorate = current("votequorum_quorate", clusters);
-  const silentTargets = `${targets(clusters)} unless on (job, instance, cluster_name) ${quorate}`;
+  const silentTargets = `${targets(clusters)} unless on (job, instance, cluster_name) ${quorate}
+  unless on (cluster_name) cluster:votequorum_state:code{${clusters}}`;
   return `${worstOf([
     splitBrain(clusters),
     `${CLUSTER.splitBrain} * ALERTS{${clusters}, alertname="CorosyncSplitBrain", alertstate="firing"}`,

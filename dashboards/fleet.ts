@@ -42,9 +42,10 @@ const MONITORED = `${current("votequorum_up", ALL_CLUSTERS)} == 1`;
 
 const LISTED_NODES = `group by (cluster_name, peer_name) ${current("votequorum_node_state", `${ALL_CLUSTERS}, state="member"`)}`;
 
-const SILENT_TARGETS = `${knownTargets(ALL_CLUSTERS)}\nunless on (cluster_name, job, instance) ${MONITORED}`;
+/** A cluster in which no node responds lists no nodes, so its targets stand for them. */
+const SILENT_TARGETS = `${knownTargets(ALL_CLUSTERS)}\nunless on (cluster_name) ${MONITORED}`;
 
-/** Per cluster. The listed nodes include those without a target, and a cluster in which no node responds lists none. */
+/** Per cluster. The listed nodes include those that are not a target. */
 const NOT_MONITORED = `
 count by (cluster_name) (
   label_replace(${LISTED_NODES}, "node_name", "$1", "peer_name", "(.+)")

@@ -21,14 +21,14 @@ export function when(value: number, condition: string): string {
 
 /**
  * The series of the targets. An unreachable one is known from the last hour, from the full rules, or from the ticket of the
- * minimal rules, which alone has the label `job`.
+ * minimal rules, which alone has the label `instance`.
  */
 export function targets(clusters: string): string {
   return `(
   votequorum_up{${clusters}}
   or last_over_time(votequorum_up{${clusters}}[1h]) and on (job, instance) up == 0
   or instance:votequorum_cluster:last{${clusters}}
-  or ALERTS{${clusters}, alertname="VotequorumExporterDown", job!=""}
+  or ALERTS{${clusters}, alertname="VotequorumExporterDown", instance!=""}
 )`;
 }
 

@@ -255,20 +255,25 @@ test("a healthy cluster does not hide a dead one of the same name behind a yes",
     [of("n2", "votequorum_quorate")]: "1x9 stale",
   };
   const shows = (text: string) => ({ '{cluster_name="shop"}': stateOf("Quorum", text) });
-  for (const rules of ANY_RULES) assertQuery(queryOf(cluster, "Quorum"), input, shows("Partly monitored"), rules);
+  for (const rules of [[MINIMAL_RULES], []]) {
+    assertQuery(queryOf(cluster, "Quorum"), input, shows("Partly monitored"), rules);
+  }
   const found = { ...input, 'cluster:votequorum_namesakes_down:count{cluster_name="shop"}': "1x20" };
   assertQuery(queryOf(cluster, "Quorum"), found, shows("Unresponsive"), []);
 });
 
-test("nodes that name different leaders for one scrape are no split brain", () => {
-  const node = (name: string, leaders: string) => ({
-    [of(name, "votequorum_quorate")]: "1x20",
-    [of(name, "votequorum_missing_voters")]: "1x20",
-    [of(name, "votequorum_sync_blocked_seconds")]: "0x20",
+test("nodes that name different leaders for one scrape are no split brain, nor is a pushing node that was fenced", () => {
+  const node = (name: string, leaders: string, minutes = 20) => ({
+    [of(name, "votequorum_quorate")]: `1x${minutes}`,
+    [of(name, "votequorum_missing_voters")]: `1x${minutes}`,
+    [of(name, "votequorum_sync_blocked_seconds")]: `0x${minutes}`,
     [of(name, "votequorum_ring_representative_node_id")]: leaders,
   });
-  const input = { ...node("n2", "1x19 2"), ...node("n3", "1x20") };
-  assertQuery(queryOf(cluster, "Quorum"), input, { '{cluster_name="shop"}': stateOf("Quorum", "Voter missing") }, []);
+  const scrapedLater = { ...node("n2", "1x19 2"), ...node("n3", "1x20") };
+  const fenced = { ...node("n1", "1x18", 18), ...node("n2", "1x17 2x2") };
+  for (const input of [scrapedLater, fenced]) {
+    assertQuery(queryOf(cluster, "Quorum"), input, { '{cluster_name="shop"}': stateOf("Quorum", "Voter missing") }, []);
+  }
 });
 
 test("the former name of a cluster is not listed as a dead cluster", () => {
@@ -328,19 +333,34 @@ test("targets that were never scraped count as not monitored with either rule fi
   }
 });
 
-test("a node that is off counts as not monitored with any rule file, also beside targets that were never scraped", () => {
+test("a node that is off counts once as not monitored with any rule file, even if two jobs scrape it", () => {
+  const ofJob = (job: string) =>
+    Object.entries({
+      'up{instance="n1"}': "1x20",
+      [of("n1", "votequorum_up")]: "1x20",
+      [sees("n1", "n2")]: "1 0x19",
+      'up{instance="n2"}': "1 0x19",
+      [of("n2", "votequorum_up")]: "1 stale",
+    }).map(([series, values]) => [series.replace("{", `{job="${job}",`), values] as const);
+  const input = Object.fromEntries(["first", "second"].flatMap(ofJob));
+  for (const rules of ANY_RULES) assertQuery(queryOf(fleet, "Nodes not monitored"), input, { "{}": 1 }, rules);
+});
+
+test("with the full rules, a remembered target does not spoil a cluster whose nodes all report", () => {
   const input = {
-    'up{instance="n1"}': "1x20",
     [of("n1", "votequorum_up")]: "1x20",
-    [sees("n1", "n2")]: "1 0x19",
-    'up{instance="n2"}': "1 0x19",
-    [of("n2", "votequorum_up")]: "1 stale",
+    [of("n1", "votequorum_quorate")]: "1x20",
+    [sees("n1", "n1")]: "1x20",
+    // The node pushed its samples, and was removed from the cluster.
+    [of("n2", "votequorum_up")]: "1x2",
   };
-  const expr = queryOf(fleet, "Nodes not monitored");
-  for (const rules of ANY_RULES) assertQuery(expr, input, { "{}": 1 }, rules);
-  for (const file of [RULES, MINIMAL_RULES]) {
-    assertQuery(expr, { ...input, 'up{instance="other:10064"}': "0x20" }, { "{}": 2 }, [file]);
-  }
+  assertQuery(
+    queryOf(cluster, "Quorum"),
+    input,
+    { '{cluster_name="shop"}': stateOf("Quorum", "Yes") },
+    WITH_PUSH_RULES,
+  );
+  assertQuery(queryOf(fleet, "Nodes not monitored"), input, { "{}": 0 }, WITH_PUSH_RULES);
 });
 
 test("a healthy cluster with two firing tickets is one cluster with a warning", () => {

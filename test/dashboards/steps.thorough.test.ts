@@ -91,9 +91,10 @@ test("nodes that were rebooted in turn within one query step are each shown as '
   assertFaults(QUORUM, history, { Down: NODES });
 });
 
-test("nodes that are scraped later than the others at both ends of a power loss are not drawn as not monitored", () => {
+// If a whole minute lies between the last scrapes of two nodes, the first one has been a silent member for that long.
+test("nodes whose scrapes end and return 30 s apart in a power loss are not drawn as not monitored", () => {
   const history: History = (node, minute) => {
-    const delay = node === "n3" ? 0.5 : 0;
+    const delay = node === "n3" ? 0.75 : 0.25;
     return isFault(minute - delay) ? "stale" : {};
   };
   assertFaults(QUORUM, history, { "No data": NODES });
