@@ -151,23 +151,23 @@ groups:
   - name: votequorum-minimal-targets
     interval: 2m
     rules:
-      # A target gives no data about a named cluster, or one of its labels has replaced ours, which Prometheus then renames
-      # to exported_NAME. The last line adds targets that were not scraped in the last day, which only their job or port
-      # identifies.
+      # A target gives no data about a named cluster. The second line adds those that were not scraped in the last day,
+      # which only their job or port identifies. The rest is for a target label that has replaced ours, which Prometheus
+      # then renames to exported_NAME. It has a label of its own, so that it does not hide an exporter that dies later.
       - alert: VotequorumExporterDown
         expr: |
-          (
-            last_over_time(votequorum_up[1d])
-            unless on (job, instance) votequorum_up{cluster_name!="", exported_cluster_name="", exported_node_name=""} == 1
-          )
-          and on (job, instance) up
+          (last_over_time(votequorum_up[1d]) unless on (job, instance) votequorum_up{cluster_name!=""} == 1) and on (job, instance) up
           or on (job, instance) (up{job="votequorum"} == 0 or up{instance=~".+:10064"} == 0)
+          or label_replace(
+            last_over_time(votequorum_up{exported_cluster_name!=""}[3m]) or last_over_time(votequorum_up{exported_node_name!=""}[3m]),
+            "clash", "true", "", ""
+          )
         for: 10m
         labels: { severity: warning }
         annotations:
           summary: "{{ if $labels.cluster_name }}A node of cluster {{ $labels.cluster_name }} is not monitored.{{ else }}A cluster node is not monitored.{{ end }}"
           description: |-
-            {{ if or $labels.exported_cluster_name $labels.exported_node_name -}}
+            {{ if $labels.clash -}}
             The target {{ $labels.instance }} has a label cluster_name or node_name, which replaces the one from corosync. Drop that label from the target.
             {{- else -}}
             The exporter at {{ $labels.instance }} does not answer, cannot read corosync, or does not know its cluster's name.

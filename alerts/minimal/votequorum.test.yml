@@ -397,17 +397,17 @@ tests:
     interval: 1m
     input_series:
       - series: votequorum_quorate{cluster_name="shop"}
-        values: 1x12
+        values: 1x14
       - series: votequorum_up{cluster_name="shop", node_name="n1.example.com", exported_node_name="n1", instance="n1"}
         values: 1x10 stale
       - series: votequorum_up{cluster_name="shop", node_name="n1", instance="n1"}
-        values: _x11 1
+        values: _x11 1x3
       - series: up{instance="n1"}
-        values: 1x12
+        values: 1x14
       - series: votequorum_up{cluster_name="shop", node_name="n2", exported_cluster_name="mail", instance="n2"}
-        values: 1x12
+        values: 1x14
       - series: up{instance="n2"}
-        values: 1x12
+        values: 1x14
     promql_expr_test:
       - expr: *firing
         eval_time: 10m
@@ -415,6 +415,25 @@ tests:
           - { labels: '{alertname="VotequorumExporterDown", node_name="n1.example.com"}', value: 1 }
           - { labels: '{alertname="VotequorumExporterDown", node_name="n2"}', value: 1 }
       - expr: *firing
-        eval_time: 11m
+        eval_time: 14m
         exp_samples:
           - { labels: '{alertname="VotequorumExporterDown", node_name="n2"}', value: 1 }
+
+  - name: The ticket about a target label does not hide an exporter that dies later
+    interval: 1m
+    input_series:
+      - series: votequorum_quorate{cluster_name="shop"}
+        values: 1x32
+      - series: votequorum_up{cluster_name="shop", node_name="n1", exported_node_name="n1", instance="n1"}
+        values: 1x20 stale
+      - series: up{instance="n1"}
+        values: 1x20 0x11
+    promql_expr_test:
+      - expr: &clashes count by (clash) (ALERTS{alertname="VotequorumExporterDown", alertstate="firing"})
+        eval_time: 22m
+        exp_samples:
+          - { labels: '{clash="true"}', value: 1 }
+      - expr: *clashes
+        eval_time: 32m
+        exp_samples:
+          - { labels: "{}", value: 1 }
