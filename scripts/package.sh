@@ -40,6 +40,11 @@ done
   rm -r package-lock.json .npmrc node_modules/.package-lock.json node_modules/.bin
   find . \( -name '*.map' -o -name '*.ts' -o -name '*.cts' -o -name '*.mts' \) -delete
   rm -rf node_modules/*/test node_modules/*/docs node_modules/nodemailer/dist/cjs node_modules/re2js/build/index.cjs node_modules/re2js/build/index.umd.js
+  # The dependencies also ship the settings of their own tools, their docs and their commands. Their licences must stay.
+  find node_modules -mindepth 1 -name '.*' -prune -exec rm -r {} +
+  find node_modules -type f \( -name '*.md' -o -name '*.markdown' -o -name '*.html' -o -name '*.sh' \) \
+    ! -iname 'licen[cs]e*' ! -iname 'notice*' -delete
+  rm -rf node_modules/bcryptjs/bin node_modules/pino/bin.js node_modules/yaml/bin.mjs
   find . -type f -exec chmod 644 {} +
 )
 
@@ -73,6 +78,14 @@ rpmbuild -bb --quiet packaging/$name.spec --define "_topdir $PWD/build/rpm" --de
 # molly-guard is a Debian package.
 install -D -m 644 packaging/$name.default "$tree/etc/default/$name"
 install -D packaging/molly-guard "$tree/etc/molly-guard/run.d/40-$name"
+# Debian's policy requires this file of every package.
+gzip -9n >"$tree/usr/share/doc/$name/changelog.Debian.gz" <<END
+$name ($version-$revision) stable; urgency=medium
+
+  * CHANGELOG.md in this folder lists the changes.
+
+ -- $(sed -n 's/^Maintainer: //p' packaging/deb/control)  $(date -R)
+END
 mkdir "$tree/DEBIAN"
 printf '%s\n' /etc/default/$name /etc/molly-guard/run.d/40-$name >"$tree/DEBIAN/conffiles"
 install packaging/deb/p* "$tree/DEBIAN/"

@@ -1,6 +1,6 @@
 // What `npm run package` says about its packages is true of what is in them.
 import assert from "node:assert/strict";
-import { mkdtempSync, rmSync } from "node:fs";
+import { mkdtempSync, readdirSync, rmSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { after, test } from "node:test";
@@ -48,6 +48,21 @@ test("the SBOM lists exactly the packaged npm modules and node-addon-api", async
   const listed = components.map(({ name, version }) => `${name}@${version}`);
   assert.ok(listed.some((name) => name.startsWith("express@")));
   assert.deepEqual(listed.sort(), found.sort());
+});
+
+test("lintian finds no error in the .deb", async () => {
+  const report = await linesOf("lintian --fail-on=none build/packages/*.deb");
+  assert.deepEqual(
+    report.filter((line) => line.startsWith("E:")),
+    [],
+  );
+});
+
+test("each packaged npm module keeps its licence", async () => {
+  const list = "npm ls --all --parseable --omit=dev --omit=optional";
+  const folders = await linesOf(`cd ${root}/usr/lib/votequorum-exporter; ${list} | grep /node_modules/`);
+  const unlicensed = folders.filter((folder) => !readdirSync(folder).some((file) => /^licen[cs]e/i.test(file)));
+  assert.deepEqual(unlicensed, []);
 });
 
 test("the .deb depends on the package of each library that an addon links", async () => {
