@@ -186,7 +186,7 @@ test("forced quorum and a later shutdown of that node are told in the order in w
   assert.match(messages.map(({ message }) => message).join("\n"), /Quorum was restored on n3 .* Then n3 was shut down/);
 });
 
-test("the list of incidents gives the expected votes, and says that quorum was forced unless they were only corrected", () => {
+test("the list of incidents gives the expected votes, and says that lowering them restored quorum", () => {
   const summaries = (to: number) => {
     const votes: Lines = [
       [10, "expected-votes-changed", { from: 3, to: 5 }],
@@ -201,9 +201,12 @@ test("the list of incidents gives the expected votes, and says that quorum was f
   };
   assert.deepEqual(summaries(2), [
     "Expected votes were changed from 3 to 5, as seen by n1",
-    "Contact with n3 was lost; quorum was forced on n1 by lowering expected votes from 5 to 2",
+    "Contact with n3 was lost; quorum was restored on n1 by lowering expected votes from 5 to 2",
   ]);
-  assert.equal(summaries(3)[1], "Contact with n3 was lost");
+  assert.equal(
+    summaries(3)[1],
+    "Contact with n3 was lost; quorum was restored on n1 by lowering expected votes from 5 to 3",
+  );
 });
 
 test("lowering expected votes is named if it restored quorum, also long after the fault began", () => {

@@ -10,9 +10,7 @@ import { canBeNetworkFailure, type Fault } from "./fault.ts";
 export function addDegradationAndForcedQuorum(faults: readonly Fault[], timeline: Timeline): readonly Fault[] {
   const known = { faults: indexPeriods(faults), timeline };
   const forced = groupBy(
-    timeline.expectedVotes.all
-      .filter((change) => hasRestoredQuorum(change, timeline))
-      .map((change) => ({ ...change, isForced: change.to < timeline.nodeIds.length })),
+    timeline.expectedVotes.all.filter((change) => hasRestoredQuorum(change, timeline)),
     (change) => faultBehindExpectedVotes(change, known),
   );
   return faults.map((fault) => ({

@@ -14,16 +14,11 @@ export interface Fault extends FaultExtent {
   /** What the network was like in the minute before. */
   readonly degradations: readonly NetworkDegradation[];
   /** The decreases of expected votes that restored quorum while the fault lasted. */
-  readonly forcedQuorum: readonly QuorumRestoration[];
+  readonly forcedQuorum: readonly ExpectedVotesChange[];
   /** The changes of expected votes of which the fault consists. */
   readonly expectedVotes: readonly ExpectedVotesChange[];
   /** The edits of corosync.conf of which the fault consists. */
   readonly configChanges: readonly ConfigChange[];
-}
-
-interface QuorumRestoration extends ExpectedVotesChange {
-  /** False if the new value has a vote for each node, as when votes that were too high are corrected. */
-  readonly isForced: boolean;
 }
 
 /** Which rule decided a cause, for `why --debug`. */

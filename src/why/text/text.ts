@@ -215,13 +215,15 @@ function laterResetClause(fault: Fault, subject: (nodes: readonly NodeId[]) => F
   return `, and ${nodes} ${was} reset`;
 }
 
-/** Without this clause, a list of incidents would not show that somebody has forced quorum. */
+/**
+ * Without this clause, a list of incidents would not show that somebody has forced quorum. It does not say "forced", because
+ * the same step corrects expected votes that were too high.
+ */
 function forcedQuorumClause({ forcedQuorum }: Fault, subject: (nodes: readonly NodeId[]) => FaultTextParams): string {
-  const forced = forcedQuorum.filter(({ isForced }) => isForced);
-  const [first] = forced;
+  const [first] = forcedQuorum;
   if (first === undefined) return "";
-  const { nodes } = subject(nodesOf(forced));
-  return `; quorum was forced on ${nodes} by lowering expected votes from ${first.from} to ${first.to}`;
+  const { nodes } = subject(nodesOf(forcedQuorum));
+  return `; quorum was restored on ${nodes} by lowering expected votes from ${first.from} to ${first.to}`;
 }
 
 /** The boots and the forcing of quorum that followed a fault, in the order in which they happened. */
