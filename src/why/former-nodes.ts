@@ -29,9 +29,10 @@ function isNodeAddedEvent(event: KnownEvent): event is NodeAddition {
 }
 
 /**
- * Gives a removed node another ID if a new node has taken over its own. The new node can join before the exporter reads
- * the node list again, so the old node's events end when that ID last left.
- * @param additions from all journals
+ * If a new node has reused the ID of a removed one, gives the events of the removed node a separate ID. `node-added` is not
+ * the boundary between the two, because the new node can join before the exporter reads the node list again and records
+ * that event. The boundary is the last time before it at which that ID left.
+ * @param additions the `node-added` events of all journals
  */
 function renumberInJournal(journal: NodeJournal, additions: readonly NodeAddition[]): NodeJournal {
   let result = journal;

@@ -40,8 +40,8 @@ export function startHeartbeat(config: EndpointConfig, deps: HeartbeatDeps): Hea
   const dispatcher = startDispatcher(
     {
       due() {
-        // Always schedule the next heartbeat, so that its timer runs without another update. Whether the cluster works is
-        // checked only once the heartbeat is due.
+        // Before `nextMs`, the heartbeat is always returned, so that the dispatcher sets a timer and asks again at that time.
+        // From then on, it is returned only if there is no reason to skip it.
         const isDue = nowMs() < nextMs || reasonToSkipHeartbeat(deps) === undefined;
         const groupWaitMs = (deps.lowerMemberIds().length * STAGGER_MS) % INTERVAL_MS;
         return isDue ? [{ key: "heartbeat", groupWaitMs, notBeforeMs: nextMs, atMs: nowMs() }] : [];

@@ -46,7 +46,10 @@ interface RingEvidence {
   readonly hasLinkFailed: boolean;
   /** Whether two nodes may have lost all their links. If one link is left, the token is only delayed by the failover. */
   readonly isCutOff: boolean;
-  /** Whether a node left at that time for another reason, or can have left without any journal showing it. */
+  /**
+   * Whether two nodes lost contact during these stalls or link failures, or just after them. It is also true if the token
+   * was lost while a member's journal is unavailable, because that member may have been alone for a moment unnoticed.
+   */
   readonly mayNodeHaveLeft: boolean;
 }
 
