@@ -19,6 +19,11 @@ export interface Heartbeat extends ConfiguredReceiver<EndpointConfig> {
   readonly kind: "heartbeat";
   /** Call after each batch of events. */
   readonly update: () => void;
+  /**
+   * When the next heartbeat is due, on the monotonic clock. If it has to be skipped then, only a call of `update` sends
+   * it later.
+   */
+  readonly dueAtMs: () => number;
 }
 
 export interface HeartbeatDeps extends ReceiverDeps {
@@ -69,6 +74,7 @@ export function startHeartbeat(config: EndpointConfig, deps: HeartbeatDeps): Hea
     adopt: endpoint.adopt,
     remove: dispatcher.cancel,
     update: dispatcher.wake,
+    dueAtMs: () => nextMs,
     reload: endpoint.reload,
     status: () => ({ ...endpoint.status(), pending: hasFailed ? 1 : 0 }),
     async test() {

@@ -263,7 +263,7 @@ test("alerts and routes stay the same objects while nothing changes, so that not
   assert.equal(node.evaluation().routes, routes);
 });
 
-test("after hours without any alert, when the rules are mostly skipped, a hang still pages", () => {
+test("after hours without any alert, a hang still pages", () => {
   const node = scriptedNode();
   node.wait(8_000);
   node.wait(10);

@@ -1,13 +1,16 @@
 // The events that an exporter gets from a simulated corosync.
 import assert from "node:assert/strict";
+import { isDeepStrictEqual } from "node:util";
 import { subtractMs, type Instant } from "../../../src/instant.ts";
-import type { CorosyncEvent } from "../../../src/state/quorum/corosync-event.ts";
+import type { CorosyncEvent, NodeInfo } from "../../../src/state/quorum/corosync-event.ts";
 import { cmap, config } from "../../helpers/events.ts";
 import { CONSENSUS_MS, type Corosync, isRunning, type News, TOKEN_MS } from "./ring.ts";
 import { type Layout, qdeviceVotesOf } from "./votes.ts";
 
 /** Returns the events for some news, or for a poll. Connects first if it has to. */
 export type Client = (news: News | "poll", at: Instant) => readonly CorosyncEvent[];
+
+type Answers = readonly [NodeInfo, ...NodeInfo[]];
 
 export function simulateClient(layout: Layout, node: Corosync): Client {
   const defaults = config(node.votes.infos.map(({ nodeId }) => nodeId));
@@ -22,6 +25,14 @@ export function simulateClient(layout: Layout, node: Corosync): Client {
   const stats = { ...(cmap(0).stats ?? assert.fail()), links: [] };
   let connectedTo: number | undefined;
   let memberships = 0;
+  let answers: Answers | undefined;
+
+  /** Unchanged answers stay the same array, as in src/corosync/watch.ts. Otherwise alerting would never be idle. */
+  function poll(at: Instant): CorosyncEvent {
+    const latest = answersOf(node);
+    if (answers === undefined || !isDeepStrictEqual(answers, latest)) answers = latest;
+    return { kind: "poll", at, askedAt: at, nodes: answers };
+  }
 
   function token(at: Instant): CorosyncEvent {
     const hasArrived = node.tokenAwaySinceMs === undefined;
@@ -46,9 +57,9 @@ export function simulateClient(layout: Layout, node: Corosync): Client {
     const nodelist = { kind: "nodelist", at, ringNodeId, ringSequence, members } as const;
     if (isSyncing) {
       const first = isFirst ? [{ ...declared, isProvisional: true }] : [];
-      return [nodelist, ...first, poll(node, at), { kind: "cmap-timeout", at }];
+      return [nodelist, ...first, poll(at), { kind: "cmap-timeout", at }];
     }
-    return [nodelist, declared, read(at), poll(node, at), token(at)];
+    return [nodelist, declared, read(at), poll(at), token(at)];
   }
 
   return (news, at) => {
@@ -65,22 +76,17 @@ export function simulateClient(layout: Layout, node: Corosync): Client {
         return membership(at, false);
       case "process":
       case "token":
-        return node.isSyncing ? [poll(node, at)] : [token(at), poll(node, at)];
+        return node.isSyncing ? [poll(at)] : [token(at), poll(at)];
       case "poll":
         // Most reads of cmap are left out, but forced votes count only once a later one has confirmed them.
-        return node.circumstances.isForced ? [poll(node, at), read(at)] : [poll(node, at)];
+        return node.circumstances.isForced ? [poll(at), read(at)] : [poll(at)];
     }
   };
 }
 
-function poll({ nodeId, met, votes: { infos } }: Corosync, at: Instant): CorosyncEvent {
+function answersOf({ nodeId, met, votes: { infos } }: Corosync): Answers {
   const own = infos[nodeId - 1] ?? assert.fail();
-  return {
-    kind: "poll",
-    at,
-    askedAt: at,
-    nodes: [own, ...infos.filter((each) => each !== own && met.has(each.nodeId))],
-  };
+  return [own, ...infos.filter((each) => each !== own && met.has(each.nodeId))];
 }
 
 function silence({ circumstances: { process } }: Corosync, at: Instant): CorosyncEvent {

@@ -5,6 +5,7 @@ import type { Instant } from "../../../src/instant.ts";
 import { parseSavedState, type SavedParts } from "../../../src/journal/saved-state.ts";
 import type { HttpSender } from "../../../src/net/client.ts";
 import type { Pager, PagerDeps } from "../../../src/alerting/delivery/pager.ts";
+import { trackQuiet } from "../../../src/service/quiet.ts";
 import { statusDocument } from "../../../src/service/status-document.ts";
 import { initialState, toSavedState } from "../../../src/state/quorum/state.ts";
 import { createStore, type Store } from "../../../src/state/store.ts";
@@ -102,6 +103,7 @@ export function simulateHost({ clock, connect, send, config, createPager }: Host
     const pager = createPager(isBroken ? noReceivers : config, {
       ...realDeps,
       now,
+      isQuiet: trackQuiet(store, now),
       onChange: write,
       createClient: () => (request) => (exporter?.pid === pid ? send(request) : new Promise(() => undefined)),
     });
