@@ -79,7 +79,7 @@ function stateAfterEvent(state: State, event: CorosyncEvent): State {
       };
     case "poll":
       return {
-        ...suspectForcedVotes(applyPoll(state, event.nodes, event.askedAt), at),
+        ...suspectForcedVotes(state, applyPoll(state, event.nodes, event.askedAt), at),
         exit: undefined,
         closedAt: undefined,
       };

@@ -36,11 +36,21 @@ export function currentForcedVotes(state: State): ForcedVotes | undefined {
 }
 
 /** Call after a poll. That alone does not prove forced votes, because a reload changes them seconds before it is read. */
-export function suspectForcedVotes(state: State, at: Instant): State {
+export function suspectForcedVotes(before: State, state: State, at: Instant): State {
   const { known, votesDifferSince = at } = state;
-  if (compareVotesWithConfig(state) !== undefined) return { ...state, votesDifferSince };
+  if (compareVotesWithConfig(state) !== undefined || awaitsConfig(before, state)) return { ...state, votesDifferSince };
   if (state.areInfosProvisional || (state.votesDifferSince === undefined && !known.areVotesForced)) return state;
   return { ...state, votesDifferSince: undefined, known: { ...known, areVotesForced: false } };
+}
+
+/**
+ * Whether expected votes have dropped, or were suspected, too recently for the configuration to explain that. With a quorum
+ * device or last_man_standing, only the number that was typed may show that they are forced, and that is read from cmap.
+ */
+function awaitsConfig(before: State, { known, votesDifferSince, configAt }: State): boolean {
+  if (known.areVotesForced === true || configAt === undefined) return false;
+  if (votesDifferSince !== undefined) return configAt.monotonicMs - votesDifferSince.monotonicMs < CONFIG_READ_MS;
+  return (known.expectedVotes ?? 0) < (before.known.expectedVotes ?? 0);
 }
 
 /** Call after a read of the configuration. The votes are forced if they differed before it, and still do. */

@@ -49,7 +49,7 @@ interface CorosyncProcessState {
   readonly infos: readonly NodeInfo[];
   /** Whether `infos` was polled during a membership change, when votes are not final. */
   readonly areInfosProvisional: boolean;
-  /** Since when polls show votes that are forced, unless corosync.conf has changed since it was last read. */
+  /** Since when polls show votes that may be forced. A later read of the configuration decides whether they are. */
   readonly votesDifferSince: Instant | undefined;
   /** Whether the quorum state is still unknown, because the exporter connected during a sync that has not ended. */
   readonly isUndeclared: boolean;

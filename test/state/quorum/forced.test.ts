@@ -91,3 +91,16 @@ test("forced votes do not end on a poll during a membership change, whose votes 
   const joining = [nodelist(5_000, [1, 2]), poll(5_100, [1, 2])];
   assert.deepEqual(outcomeOf([...showing({ expectedVotes: 1 }), ...joining]).kinds, ["votes-forced"]);
 });
+
+test("votes that only the typed number shows to be forced are reported with the first read of that number", () => {
+  const shown = (ms: number, expectedVotes: number) => poll(ms, [1], { expectedVotes, qdeviceVotes: 2 });
+  const lowered = [read(1_000, { [BARRIER]: 3 }), shown(1_500, 5), shown(2_000, 3), shown(3_000, 3)];
+  assert.deepEqual(outcomeOf([...lowered, read(3_500, { [BARRIER]: 1 })]).kinds, ["votes-forced"]);
+});
+
+test("votes that last_man_standing has lowered do not make a later reload look forced", () => {
+  const shown = (ms: number) => poll(ms, [1], { expectedVotes: 2, flags: lastManStanding });
+  const adapted = [shown(2_000), read(3_500, { [BARRIER]: 3 }), shown(4_000)];
+  // This read has the new node list, but still the barrier from before the reload.
+  assert.deepEqual(outcomeOf([...adapted, read(4_500, { [BARRIER]: 3 }, [1, 2, 3, 4])]).kinds, []);
+});
