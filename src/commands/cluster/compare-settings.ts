@@ -1,4 +1,5 @@
 // Finds settings that differ between nodes, and other reasons why running nodes may fail to form one cluster.
+import * as v from "valibot";
 import { hasFinding } from "../../api/health.ts";
 import type { Severity } from "../../state/health/finding.ts";
 import {
@@ -40,10 +41,14 @@ interface ComparedSetting {
   /** Returns the value, or undefined if the node does not report it. */
   readonly read: (view: NodeView) => string | undefined;
   readonly advice?: string;
+  /** Returns false if the value of this node can differ from another and still mean the same. By default it cannot. */
+  readonly isConclusive?: (view: NodeView) => boolean;
 }
 
 /** knet supports no more links than this. */
 const MAX_LINKS = 8;
+
+const ipAddressesSchema = v.array(v.pipe(v.string(), v.ip()));
 
 const nodeListSetting: ComparedSetting = {
   code: "node-lists-differ",
@@ -145,7 +150,9 @@ export function detectKnownCause(nodes: readonly NodeStatus[]): Conclusion<Setti
   const [separating] = allSettings(nodes, views)
     .filter(({ code }) => separatingCodes.includes(code))
     .filter(({ read }) => groupByValue(views, read).length > 1)
-    .filter(({ read }) => pairs.some((pair) => groupByValue(pair, read).length > 1))
+    .filter(({ read, isConclusive = () => true }) =>
+      pairs.some((pair) => groupByValue(pair, read).length > 1 && pair.every(isConclusive)),
+    )
     .flatMap((setting) => compareSetting(setting, views));
   return detectRemovedNodes(views) ?? detectUnlistedMembers(pairs, views) ?? separating;
 }
@@ -215,16 +222,18 @@ function detectRemovedNodes(views: readonly NodeView[]): Conclusion<SettingsProb
 }
 
 function ringAddressSetting({ nodeId, name }: NodeStatus): ComparedSetting {
+  const addressesIn = ({ status }: NodeView) =>
+    status.config?.nodes
+      .find((node) => node.nodeId === nodeId)
+      // Strip the zone (%eth0) from link-local addresses, because it names an interface and can differ between nodes.
+      ?.addresses.map((address) => address.replace(/%.*/, "").toLowerCase());
   return {
     code: "ring-addresses-differ",
     severity: "info",
     name: `the ring addresses of ${name}`,
-    read: ({ status }) =>
-      status.config?.nodes
-        .find((node) => node.nodeId === nodeId)
-        // Strip the zone (%eth0) from link-local addresses, because it names an interface and can differ between nodes.
-        ?.addresses.map((address) => address.replace(/%.*/, "").toLowerCase())
-        .join(" and "),
+    read: (view) => addressesIn(view)?.join(" and "),
+    // A host name in one file can stand for the IP address in another.
+    isConclusive: (view) => v.is(ipAddressesSchema, addressesIn(view)),
     advice: "Compare corosync.conf on all nodes. A reload cannot change an address.",
   };
 }

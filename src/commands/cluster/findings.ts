@@ -14,18 +14,18 @@ export interface NodeFinding extends Finding {
 }
 
 /** Nodes that keep trying to form one cluster show these, and each would send the reader to the network. */
-const signsOfFailedJoin: readonly FindingCode[] = [
-  "never-joined",
-  "no-consensus",
+const signsOfFailedJoin: readonly FindingCode[] = ["never-joined", "no-consensus"];
+
+/** On a node that is stuck or has no quorum, these follow from that. On one that works, they can be a fault of their own. */
+const signsOfOutage: readonly FindingCode[] = [
+  "token-lost",
+  "no-margin",
   "token-overdue",
   "token-late",
   "link-slow",
   "link-loss",
   "retransmits",
 ];
-
-/** These add nothing on a node that is stuck or has no quorum. */
-const lesserThanOutage: readonly FindingCode[] = ["token-lost", "no-margin"];
 
 /** Returns a node's findings without what the comparison of all nodes says better. */
 export function withoutSupersededFindings(status: StatusDocument, nodes: readonly NodeStatus[]): readonly Finding[] {
@@ -37,7 +37,7 @@ export function withoutSupersededFindings(status: StatusDocument, nodes: readonl
 function withoutEffectsOfCause(findings: readonly Finding[]): readonly Finding[] {
   const isDown = findings.some((each) => hasCode(each, "membership-stuck", "no-quorum"));
   return findings
-    .filter((each) => !hasCode(each, ...signsOfFailedJoin, ...(isDown ? lesserThanOutage : [])))
+    .filter((each) => !hasCode(each, ...signsOfFailedJoin, ...(isDown ? signsOfOutage : [])))
     .map((each) => (hasCode(each, "membership-stuck") ? { ...each, message: MEMBERSHIP_STUCK_FACT } : each));
 }
 

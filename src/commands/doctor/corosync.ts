@@ -56,7 +56,7 @@ function checkListedNodes(conf: CorosyncConf, peers: readonly NodeView[]): reado
   return [
     failed(
       "node-list",
-      `The node lists differ: ${COROSYNC_CONF} has the IDs ${listed}, but corosync runs with ${other.value} on ${listNames(other.items)}. A start with an old file can block the whole cluster.`,
+      `The node lists differ: ${COROSYNC_CONF} has the IDs ${listed}, but corosync runs with ${other.value} on ${listNames(other.items)}. A start with another list than theirs can block the whole cluster.`,
     ),
   ];
 }

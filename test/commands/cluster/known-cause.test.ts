@@ -88,3 +88,21 @@ test("messages that do not get through stop all members, so they come before a m
   assert.match(compareViews(nodes, status).headline, /^messages are not getting through/);
   assert.equal(clusterRunbook(nodes, status), "CorosyncRetransmitting.md");
 });
+
+test("a known cause does not hide a bad link between nodes that work", () => {
+  const { first, nodes } = apart(2, [findingOf("link-loss"), findingOf("no-consensus")]);
+  assert.deepEqual(codesOf(compareViews(nodes, first).findings), ["no-quorum", "link-loss"]);
+});
+
+test("differing ring addresses are the known cause only if both are IP addresses, because a name may mean the same", () => {
+  const firstCodeWith = (addressOnFirst: string) => {
+    const { first, others } = apart(3, []);
+    const addressed = (status: StatusDocument) => {
+      const addresses = [status === first ? addressOnFirst : "10.0.0.3"];
+      const nodes = status.config?.nodes.map((node) => (node.nodeId === 3 ? { ...node, addresses } : node)) ?? [];
+      return withConfig(status, { nodes });
+    };
+    return compareViews(nodesOf([first, ...others].map(addressed)), first).conclusions[0]?.code;
+  };
+  assert.deepEqual(["10.0.0.9", "node3"].map(firstCodeWith), ["ring-addresses-differ", "partitioned"]);
+});
