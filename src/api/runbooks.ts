@@ -132,18 +132,26 @@ export function runbookFor(
   return firstFound(Object.entries({ ...linksByCause, ...(leadsToStart && linksBeforeStart) })) ?? link;
 }
 
+/**
+ * The code for `runbookFor` if any of these journals cannot be written. That is no finding, so only an output that prints
+ * the problems of these nodes should lead to its runbook.
+ */
+export function journalCodes(statuses: readonly StatusDocument[]): readonly string[] {
+  return statuses.some(({ journalFailing }) => journalFailing === true) ? ["journal"] : [];
+}
+
 function hasFailingAlertmanager({ alertmanagers }: StatusDocument): boolean {
   return alertmanagers.some(({ error }) => error !== null);
 }
 
-function codesOf({ quorum, downReason = "error", findings, journalFailing }: StatusDocument): readonly string[] {
+function codesOf({ quorum, downReason = "error", findings }: StatusDocument): readonly string[] {
   const relevant = findings.filter((finding) => needsAttention(finding) || Object.hasOwn(linksByCause, finding.code));
   const codes = relevant.map((finding) => {
     const { effect, runbook } = findingDefinitionOf(finding);
     // An outage that only a newer exporter knows gets the most general runbook, which begins with a look at all nodes.
     return effect === "outage" && runbook === null ? "no-quorum" : finding.code;
   });
-  return [...(quorum === null ? [downReason] : []), ...codes, ...(journalFailing === true ? ["journal"] : [])];
+  return [...(quorum === null ? [downReason] : []), ...codes];
 }
 
 /** Every node without quorum reports wait_for_all. That is the cause only if it has the votes, and no other node works. */

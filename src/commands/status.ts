@@ -1,6 +1,6 @@
 // `status`: the first line and the exit code are for Nagios and Icinga, the rest is for people.
 import { type NagiosHealth, healthOf, healthSummary } from "../api/health.ts";
-import { type ManualLink, NO_EXPORTER_RUNBOOK, runbookFor } from "../api/runbooks.ts";
+import { journalCodes, type ManualLink, NO_EXPORTER_RUNBOOK, runbookFor } from "../api/runbooks.ts";
 import { compareViews } from "./cluster/compare-views.ts";
 import { clusterRunbook } from "./cluster/runbook.ts";
 import { failureText } from "../peers/failure.ts";
@@ -60,7 +60,7 @@ function nodeReport({ status, json }: EntryPointExporter): StatusOutput {
     health: healthOf(status),
     headline: healthSummary(status),
     details: nodeDetailLines(status),
-    runbook: runbookFor([status]),
+    runbook: runbookFor([status], journalCodes([status])),
     json,
   };
 }
@@ -79,11 +79,12 @@ async function clusterReport(first: EntryPointExporter, env: Environment): Promi
           ...(status.up ? [] : await checkConfIsCurrent(host, nodes)),
         ]
       : [];
+  const statuses = nodes.flatMap((node) => node.status ?? []);
   return {
     health: state.health,
     headline: state.headline,
     details: clusterDetailLines({ first: status, nodes, state, hostChecks }),
-    runbook: clusterRunbook(nodes, status, failedCodes(hostChecks)),
+    runbook: clusterRunbook(nodes, status, [...failedCodes(hostChecks), ...journalCodes(statuses)]),
     json: nodes.map(({ nodeId, label, failure, exporter }) => ({
       nodeId,
       name: label,

@@ -2,7 +2,7 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import { healthSummary } from "../../../src/api/health.ts";
-import { runbookFor } from "../../../src/api/runbooks.ts";
+import { journalCodes, runbookFor } from "../../../src/api/runbooks.ts";
 import type { StatusDocument } from "../../../src/api/status.ts";
 import { upgradeStatus } from "../../../src/api/upgrade-status.ts";
 import { compareViews } from "../../../src/commands/cluster/compare-views.ts";
@@ -173,6 +173,11 @@ test("the repairs of version 0.8.0 are not passed on, but its advice about the e
 
 test("a journal that cannot be written leads to its runbook, unless something is wrong with the cluster", () => {
   const full = { ...quorate, journalFailing: true };
-  assert.equal(runbookFor([quorate, full]), "VotequorumJournalFailing.md");
-  assert.equal(runbookFor([withFindings(full, "link-down")]), "CorosyncLinkDown.md");
+  assert.equal(runbookFor([quorate, full], journalCodes([quorate, full])), "VotequorumJournalFailing.md");
+  assert.equal(runbookFor([quorate], journalCodes([quorate])), undefined);
+  assert.equal(runbookFor([withFindings(full, "link-down")], journalCodes([full])), "CorosyncLinkDown.md");
+});
+
+test("a command that does not print the problems of another node does not lead to the runbook of its journal", () => {
+  assert.equal(runbookFor([quorate, { ...quorate, journalFailing: true }]), undefined);
 });
