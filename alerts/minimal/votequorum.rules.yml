@@ -33,12 +33,13 @@ groups:
 
       # A cluster was scraped in the last day, and none of its nodes reports quorum now. A cluster that you retire or
       # rename looks the same, so silence it first. A newly installed Debian node starts as a cluster "debian" of its
-      # own, so that name counts only for a target that has had no other in the last day.
+      # own, as "node1". So that node counts only if its target has had no other name in the last day.
       - alert: CorosyncClusterDown
         expr: |
           group without (instance, node_name) (
             last_over_time(votequorum_up{cluster_name!="", cluster_name!="debian"}[1d])
             or ignoring (cluster_name, node_name) last_over_time(votequorum_up{cluster_name="debian"}[1d])
+            or last_over_time(votequorum_up{cluster_name="debian", node_name!="node1"}[1d])
           )
           unless on (cluster_name) votequorum_quorate == 1
         for: 80s
@@ -74,7 +75,7 @@ groups:
       # A node counts each quorum loss, also one between two scrapes. A page about a short loss can end before it is sent,
       # so this ticket comes for every loss, paged or not. The count has risen in the last 15 minutes, or since the last
       # scrape before them, as on a node that was fenced. It becomes the label `losses`, so that an open ticket does not
-      # hide the next loss. The last line adds other outages whose page the node did not send, such as a crash of corosync.
+      # hide the next loss. The last clause adds other outages whose page the node did not send, such as a crash of corosync.
       - alert: CorosyncQuorumLostUnnoticed
         expr: |
           count_values without (to) ("losses",
@@ -82,8 +83,9 @@ groups:
             > min_over_time(votequorum_quorum_changes_total{to="inquorate"}[15m])
             or last_over_time(votequorum_quorum_changes_total{to="inquorate"}[15m])
             > last_over_time(votequorum_quorum_changes_total{to="inquorate"}[6h] offset 15m)
+            or last_over_time(votequorum_quorum_changes_total{to="inquorate"}[15m])
+            and ignoring (to) increase(votequorum_alerts_missed_total[15m]) > 0
           )
-          or ignoring (losses) increase(votequorum_alerts_missed_total[10m]) > 0
         labels: { severity: warning }
         annotations:
           summary: "A node of cluster {{ $labels.cluster_name }} lost quorum, at least briefly."

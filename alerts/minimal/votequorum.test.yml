@@ -213,8 +213,21 @@ tests:
         exp_samples:
           - { labels: '{node_name="n1", team="db", losses="5"}', value: 1 }
       - expr: *losses
-        eval_time: 20m
+        eval_time: 21m
         exp_samples: []
+
+  - name: A loss of 8 minutes whose page the node did not send stays one ticket
+    interval: 1m
+    input_series:
+      - series: votequorum_quorum_changes_total{cluster_name="shop", node_name="n1", instance="n1", team="db", rack="r1", to="inquorate"}
+        values: 0 1x30
+      - series: votequorum_alerts_missed_total{cluster_name="shop", node_name="n1", instance="n1", team="db", rack="r1"}
+        values: 0x8 1x22
+    promql_expr_test:
+      - expr: group by (losses) (last_over_time(ALERTS[1h]))
+        eval_time: 30m
+        exp_samples:
+          - { labels: '{losses="1"}', value: 1 }
 
   - name: A loss is a ticket if the node is fenced before the next scrape and returns much later, or has a new journal
     interval: 1m
@@ -240,14 +253,16 @@ tests:
     interval: 1m
     input_series:
       - series: votequorum_alerts_missed_total{cluster_name="shop", node_name="n1", instance="n1", team="db", rack="r1"}
-        values: 3 3 stale 4x20
+        values: 3 3 stale _x10 4x20
+      - series: votequorum_quorum_changes_total{cluster_name="shop", node_name="n1", instance="n1", team="db", rack="r1", to="inquorate"}
+        values: 2 2 stale _x10 2x20
     promql_expr_test:
       - expr: *losses
-        eval_time: 3m
+        eval_time: 13m
         exp_samples:
-          - { labels: '{node_name="n1", team="db"}', value: 1 }
+          - { labels: '{node_name="n1", team="db", losses="2"}', value: 1 }
       - expr: *losses
-        eval_time: 12m
+        eval_time: 17m
         exp_samples: []
 
   - name: A reboot, a new or older journal, a new target and a gain of quorum are no loss
@@ -437,3 +452,18 @@ tests:
         eval_time: 32m
         exp_samples:
           - { labels: "{}", value: 1 }
+
+  - name: A dead cluster "debian" pages although a node of another cluster has the same instance
+    interval: 1m
+    input_series:
+      - series: votequorum_up{cluster_name="debian", node_name="n1", instance="localhost:10064"}
+        values: 1 stale
+      - series: votequorum_up{cluster_name="shop", node_name="n2", instance="localhost:10064"}
+        values: 1x3
+      - series: votequorum_quorate{cluster_name="shop", node_name="n2", instance="localhost:10064"}
+        values: 1x3
+    promql_expr_test:
+      - expr: *fired
+        eval_time: 3m
+        exp_samples:
+          - { labels: '{alertname="CorosyncClusterDown", cluster_name="debian"}', value: 1 }
