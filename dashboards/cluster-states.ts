@@ -69,12 +69,12 @@ function asSeenByNodes(clusters: string): string {
   const quorate = `votequorum_quorate{${clusters}}`;
   const missingVoters = `votequorum_missing_voters{${clusters}}`;
   return `(
-  ${CLUSTER.splitBrain} * votequorum_finding{${clusters}, ${SPLIT_BRAIN}}
+  ${CLUSTER.splitBrain} * ${current("votequorum_finding", `${clusters}, ${SPLIT_BRAIN}`)}
   or ${when(CLUSTER.blocked, `votequorum_sync_blocked_seconds{${clusters}} > 0`)}
-  or ${CLUSTER.forced} * votequorum_finding{${clusters}, ${FORCED}}
+  or ${CLUSTER.forced} * ${current("votequorum_finding", `${clusters}, ${FORCED}`)}
   or ${when(CLUSTER.partial, `${quorate} == 0`)}
   or ${when(CLUSTER.atRisk, `${missingVoters} >= 2 and votequorum_node_failures_tolerated{${clusters}} == 0`)}
-  or ${CLUSTER.misconfigured} * votequorum_finding{${clusters}, ${MISCONFIGURED}}
+  or ${CLUSTER.misconfigured} * ${current("votequorum_finding", `${clusters}, ${MISCONFIGURED}`)}
   or ${when(CLUSTER.voterMissing, `${missingVoters} > 0`)}
   or ${CLUSTER.healthy} * ${quorate}
 ) and on (job, instance, cluster_name, node_name) present_over_time(${quorate}[2m])`;

@@ -45,12 +45,12 @@ const REPORTING = current("votequorum_quorate", THIS_CLUSTER);
 
 /** Of lines with the same labels, the first one counts. */
 const OWN_WORD = `max by (node_name) ((
-  ${NODE.splitBrain} * votequorum_finding{${THIS_CLUSTER}, ${SPLIT_BRAIN}}
+  ${NODE.splitBrain} * ${current("votequorum_finding", `${THIS_CLUSTER}, ${SPLIT_BRAIN}`)}
   or ${when(NODE.splitBrain, `votequorum_missing_voters{${THIS_CLUSTER}} > 0 and ${QUORATE} == 1 and on () ${splitBrain(THIS_CLUSTER)}`)}
   or ${when(NODE.blocked, `votequorum_sync_blocked_seconds{${THIS_CLUSTER}} > 0`)}
   or ${when(NODE.noQuorum, `${QUORATE} == 0`)}
   or ${when(NODE.corosyncDown, `${EXPORTERS} == 0`)}
-  or ${NODE.forced} * votequorum_finding{${THIS_CLUSTER}, ${FORCED}}
+  or ${NODE.forced} * ${current("votequorum_finding", `${THIS_CLUSTER}, ${FORCED}`)}
   or ${NODE.quorum} * ${QUORATE}
 ) and on (job, instance, node_name) present_over_time(${EXPORTERS}[2m]))`;
 

@@ -55,7 +55,8 @@ or max by (cluster_name) (${current("votequorum_node_failures_tolerated", cluste
 
 /**
  * How often each series of a counter rose in the selected time range. `increase()` extrapolates to the ends of the range,
- * which only ever adds a fraction, so the result is rounded down.
+ * so the result is rounded down. It is still too high if the counter rose about once for each scrape in the range, as with
+ * four losses in 5 minutes and a scrape every minute.
  */
 export function timesInRange(series: string): string {
   return `floor(increase(${series}[$__range]))`;

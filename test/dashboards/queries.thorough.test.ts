@@ -455,3 +455,14 @@ test('the row of an exporter that does not answer does not say "Not monitored: 0
     { '{node_name="n1"}': 0 },
   );
 });
+
+test("a split brain or forced quorum that has ended without a stale marker is shown for at most 2 minutes", () => {
+  for (const code of ["split-brain", "expected-votes-lowered"]) {
+    const input = {
+      [of("n1", "votequorum_quorate")]: "1x20",
+      [of("n1", "votequorum_missing_voters")]: "1x17 0x2",
+      [of("n1", "votequorum_finding").replace("{", `{code="${code}",`)]: "1x17",
+    };
+    assertQuery(queryOf(cluster, "Quorum"), input, { '{cluster_name="shop"}': stateOf("Quorum", "Yes") }, []);
+  }
+});
