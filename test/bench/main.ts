@@ -1,7 +1,7 @@
 // `npm run bench`: writes all of docs/reference/performance.md. With names of parts, it renews only their sections.
 //   --compare=LAUNCHER  the parts `minute`, `minute-large`, `start`, `delays` and `page` also measure that version
 //   --minutes=FROM-TO   another window for `minute` and `minute-large`, to try a change
-//   --output=FILE       writes the page there. Otherwise the two flags above only print, and leave the manual alone.
+//   --output=FILE       writes the page there, without the other version. Otherwise the two flags above only print.
 import { execFileSync } from "node:child_process";
 import { readFileSync, writeFileSync } from "node:fs";
 import { cpus, loadavg, release, totalmem } from "node:os";
@@ -55,18 +55,18 @@ const parts: Readonly<Record<string, () => Promise<Section>>> = {
 const chosen = (names.length > 0 ? names : Object.keys(parts)).map((name) => {
   const part = parts[name];
   if (part === undefined) throw new Error(`There is no part ${name}: expected ${Object.keys(parts).join(", ")}`);
-  return { name, part };
+  return part;
 });
 const circumstances = describeCircumstances();
 process.stdout.write(`${circumstances} Load before the run: ${loadavg()[0]?.toFixed(1)}.\n`);
 // A whole run keeps nothing of the old page.
 const { head, sections } = splitPage(names.length > 0 ? readFileSync(PAGE, "utf8") : manualHead(circumstances));
-for (const { name, part } of chosen) {
+for (const part of chosen) {
   const section = await part();
   process.stdout.write(fullSection(section));
-  const text = manualSection(name, section);
+  const text = manualSection(section);
   // A table that is renewed with another version or machine than the rest of the page has to say so.
-  const isException = text.includes("\n|") && !head.includes(circumstances);
+  const isException = !head.includes(circumstances);
   sections.set(section.title, isException ? `${text}\n${circumstances}\n` : text);
   // After each part, so that a failure of a later one does not lose it.
   if (output !== undefined)

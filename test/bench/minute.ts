@@ -97,9 +97,7 @@ export async function measureSmallClusters(options: MinuteOptions): Promise<Sect
   ];
   return {
     title: "A minute",
-    text: `The total is the CPU time of a quiet minute in the exporter and its child processes, plus what they cause in corosync's main thread; 600 ms are 1% of a core. It is the mean of minutes ${from} to ${to} after the start, with 3 nodes, default timeouts and a scrape every 15 s. The receivers are ntfy, a heartbeat and an Alertmanager. Resident memory, which \`top\` shows, includes the shared code of Node.js.
-
-The ratio varies. On another processor, over minutes 15 to 70 and with all of corosync's threads, version 0.10.0 took 1.18 times as much as ha_cluster_exporter under Node.js 20, and 1.08 times under 24.`,
+    text: `The total is the CPU time of a quiet minute in the exporter and its child processes, plus what they cause in corosync's main thread; 600 ms are 1% of a core. It is the mean of minutes ${from} to ${to} after the start, with 3 nodes, default timeouts and a scrape every 15 s. The receivers are ntfy, a heartbeat and an Alertmanager. Resident memory, which \`top\` shows, includes the shared code of Node.js. The ratios depend on the processor.`,
     details:
       "The three clusters have one link and run side by side. Each exporter has a node of its own, and no two are scraped at once. ntfy and the heartbeat use HTTPS. With TLS, all exporters also have a password. corosync's time is what its main thread uses more than after the exporter has ended, or 0 if that is lost in the noise. Requests count on lasting connections only.",
     table: await measureSideBySide(setups, options),

@@ -1,15 +1,20 @@
 // Turns measurements into Markdown: all of them for the terminal, and for the manual those that a user chooses or sizes by.
 import type { Section } from "./measure.ts";
 
-/** These parts keep only their heading in the manual, because released pages can link to it. */
-const DETAIL_PARTS = ["start", "scrapes", "sizes", "why"];
-/** The manual leaves out the columns and rows with these names. */
+/** The manual leaves out the columns and rows with these names, and the rows of another version. */
 const DETAILS: readonly (string | number | undefined)[] = [
   "exporter, ms",
   "corosync, ms",
   "wake-ups",
   "requests/s",
   "scrape, ms",
+  "`--no-collector.cmap`",
+  "files",
+  "lines",
+  "express with a constant body",
+  "private memory, MiB",
+  "resident memory, MiB",
+  "Relative",
   "private memory before, MiB",
   "group of the pages, median s",
   "all other groups, median s",
@@ -27,11 +32,12 @@ ${circumstances}
 `;
 }
 
-export function manualSection(part: string, { title, text, table }: Section): string {
-  if (DETAIL_PARTS.includes(part)) return `\n## ${title}\n\nRun \`npm run bench -- ${part}\`.\n`;
+export function manualSection({ title, text, table }: Section): string {
   const [head = []] = table;
   const kept = table
-    .filter(([name]) => !DETAILS.includes(name))
+    .filter(
+      (row) => row === head || !row.some((cell) => DETAILS.includes(cell) || String(cell).endsWith("other version")),
+    )
     .map((row) => row.filter((_, column) => !DETAILS.includes(head[column])));
   return fullSection({ title, text, table: kept });
 }

@@ -29,7 +29,9 @@ export async function measureScrapes(cluster: Cluster): Promise<Section> {
   const peer = await startHaClusterExporter(node);
   return {
     title: "A scrape",
-    text: "This is the cost of one scrape on a node of a cluster with three nodes. The duration is the median of 200 scrapes at 10 per second. The figures of ha_cluster_exporter include the CPU time of the programs that it starts for each scrape. The row for express, the web framework of this exporter, shows what serving the same text costs without computing it.",
+    text: "This is the cost of one scrape on a node of a cluster with three nodes. The duration is the median of 200 scrapes at 10 per second. The figures of ha_cluster_exporter include the CPU time of the programs that it starts for each scrape.",
+    details:
+      "The row for express, the web framework of this exporter, shows what serving the same text costs without computing it.",
     table: [
       ["", "duration, ms", "CPU time, ms", "CPU time of corosync, ms", "private memory, MiB", "resident memory, MiB"],
       ["this exporter", ...(await costs(node, exporter, 5_000))],

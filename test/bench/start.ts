@@ -26,7 +26,8 @@ export async function measureStart(otherLauncher?: string): Promise<Section> {
   }
   return {
     title: "The start",
-    text: `The files of \`src/\` that the service loads, and the median of ${STARTS} starts until a scrape shows quorum.`,
+    text: `The time until a scrape shows quorum is the median of ${STARTS} starts.`,
+    details: "The files and lines are those of `src/` that the service loads.",
     table: [["", "receivers", "files", "lines", "first scrape, ms", "private MiB"], ...rows],
   };
 }
