@@ -122,7 +122,7 @@ export function estimateDowntimeStartMs(
   }
 }
 
-/** @param group sorted by start */
+/** The extents in `group` must be sorted by their start. */
 export function mergeFaultExtents(group: Group<FaultExtent>): FaultExtent {
   const [{ startMs, times, links }] = group;
   return {

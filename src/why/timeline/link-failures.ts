@@ -8,7 +8,7 @@ import type { LinkFailure, Timeline } from "./timeline.ts";
 
 type ContactLossTimeline = Pick<Timeline, "contactLosses" | "timersAt">;
 
-/** @param histories by link number */
+/** The keys of `histories` are link numbers. */
 export function findLinkFailures(
   histories: ReadonlyMap<number, readonly LossHistory[]>,
   contacts: ContactLossTimeline,

@@ -68,7 +68,7 @@ interface MutableLossHistory extends LossHistory {
   readonly losses: MutableLossPeriod[];
 }
 
-/** @param startsOf when corosync or the exporter of a node has started so far, oldest first */
+/** `startsOf` returns the times at which corosync or the exporter of a node has started so far, oldest first. */
 export function createLossTracker(startsOf: (node: NodeId) => readonly number[]): LossTracker {
   const histories = new Map<NodeId, Map<NodeId | undefined, MutableLossHistory>>();
   const lastStart = (node: NodeId) => startsOf(node).at(-1) ?? 0;

@@ -50,7 +50,7 @@ export interface Timeline {
   /** A node's losses of contact that ended after a time, in the order of their ends. */
   readonly reunionsOf: (node: NodeId, afterMs: number) => Iterable<LossPeriod>;
   readonly linkFailures: PeriodIndex<LinkFailure>;
-  /** @param pair in ascending order */
+  /** Returns what is known about the links between two nodes, whose IDs must be in ascending order. */
   readonly linksOf: (pair: readonly NodeId[]) => NodePairLinks;
   readonly stalls: PeriodIndex<TokenStall>;
   readonly degradations: PeriodIndex<NetworkDegradation>;
