@@ -66,7 +66,7 @@ export function isTwoNode(quorum: CmapValues): boolean {
   return quorum["runtime.votequorum.two_node"] === 1;
 }
 
-/** @param quorum votequorum's keys in cmap */
+/** Whether votequorum's keys in cmap show that last_man_standing is on. */
 export function hasLastManStanding(quorum: CmapValues): boolean {
   return quorum["quorum.last_man_standing"] === 1;
 }

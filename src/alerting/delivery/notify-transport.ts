@@ -31,7 +31,10 @@ interface NotifyTransport extends Pick<Receiver, "test"> {
 }
 
 export interface SendOptions {
-  /** Called once the receiver has been reached, so that the message may arrive even if no answer does. */
+  /**
+   * Called once the HTTP request has been sent, or the connection to the mail server is open. From then on, the message
+   * may arrive even if no answer comes back.
+   */
   readonly onSent?: (() => void) | undefined;
   /** Limits a mail to these recipients, who are `deferred` in the outcome of an earlier attempt. */
   readonly recipients?: readonly string[] | undefined;

@@ -21,7 +21,7 @@ export interface Relabelling {
   readonly restore: (saved: OpenAlertLabels) => void;
 }
 
-/** @param rules returns the current rules, which a reload can replace */
+/** `rules` is a function, because a reload can replace the rules. */
 export function createRelabelling(rules: () => readonly RelabelRule[]): Relabelling {
   let pinned = new Map<string, Labels>();
 

@@ -31,7 +31,7 @@ type SmtpReply = v.InferOutput<typeof replySchema>;
 /** nodemailer overwrites the `code` of a Node.js error with its own, so the original is read from `originalCode`. */
 const socketErrorSchema = v.object({ originalCode: v.string() });
 
-/** @param refusals nodemailer's errors for the recipients that were refused */
+/** `refusals` has nodemailer's error for each recipient that the mail server has refused. */
 export function mailReceipt(refusals: readonly unknown[], recipients: number): MailReceipt {
   const replies = v.parse(v.array(replySchema), refusals);
   const worst = replies.find(isPermanentFailure) ?? replies[0];

@@ -9,7 +9,7 @@ const FNV_PRIME = 0x100000001b3n;
 /** This byte is not valid in UTF-8, so no label contains it. */
 const LABEL_SEPARATOR_BYTE = 0xff;
 
-/** @param exporterUrl stands in for the URLs of both Prometheus and Alertmanager */
+/** Where Alertmanager's format has a link to Prometheus or to Alertmanager, the body has `exporterUrl`. */
 export function webhookBody(notification: Notification, exporterUrl: string): string {
   const { annotations, startsAtMs, endsAtMs } = notification;
   const labels = webhookLabels(notification.labels);

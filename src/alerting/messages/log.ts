@@ -46,7 +46,7 @@ export function mergeMessageLog(log: MessageLog, theirs: Partial<MessageLog>, no
   return pruneExpiredEntries({ ...log, sent, unconfirmed }, nowMs);
 }
 
-/** @param entries dated when the message was written */
+/** Adds a delivered message to the log. The times in `entries` say when it was composed, not when it arrived. */
 export function recordDelivered(log: MessageLog, entries: readonly SentMessage[], nowMs: number): MessageLog {
   // If the problem came back while its all-clear was in flight, the all-clear may have arrived after the new failure
   // message. Record the all-clear with the current time, so that the failure message is sent again.

@@ -78,7 +78,7 @@ const phrasesByProblemKind: Readonly<Record<ProblemKind, ProblemPhrases>> = {
   forced: { now: { one: "is forced" }, past: { one: "was forced" }, again: { one: "is regular again" } },
 };
 
-/** @param alike all problems of the kind of `first`, as any node has seen them */
+/** Writes one message for `alike`, which are all problems of the same kind as `first` that any node has seen. */
 export function problemText(first: TrackedProblem, alike: readonly TrackedProblem[], view: ClusterView): MessageText {
   const { kind } = first;
   const problems = mergeProblemsBySubject(alike);
@@ -126,7 +126,7 @@ export function flappingText(flapping: readonly TrackedProblem[], view: ClusterV
   ]);
 }
 
-/** @param lasting the problems that are not over yet */
+/** Writes the all-clear. `lasting` has the problems that are not over yet. */
 export function allClearText(
   over: readonly TrackedProblem[],
   lasting: readonly TrackedProblem[],

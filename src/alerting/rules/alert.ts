@@ -146,7 +146,7 @@ export function hasResolvedRecently({ phase }: Alert, now: Instant): boolean {
   return phase.kind === "resolved" && now.realtimeMs - phase.endsAtMs < FLAP_WINDOW_MS;
 }
 
-/** @param forMs how long the alert stays pending, like `for` in a Prometheus rule */
+/** The alert stays pending for `forMs`, which is like `for` in a Prometheus rule. */
 export function nextPhase(
   { phase, openedAtMs, incidentsInARow = 1 }: Alert,
   condition: AlertCondition,

@@ -27,7 +27,7 @@ export function routeOfAlert(alert: Alert, routes: AlertRoutes): AlertRoute {
   return routes.get(alertKey(alert)) ?? noRoute;
 }
 
-/** Returns `before` if nothing changes. @param input what `alerts` were evaluated from */
+/** Returns `before` if nothing changes. `input` must be the one from which `alerts` were evaluated. */
 export function updateAlertRoutes(before: AlertRoutes, alerts: readonly Alert[], input: RuleInput): AlertRoutes {
   const routes = alerts.map(
     (alert) => [alertKey(alert), addReceiversToRoute(routeOfAlert(alert, before), alert, input)] as const,

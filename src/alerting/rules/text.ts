@@ -137,7 +137,7 @@ export function heldOpenAlertText(name: AlertName, labels: Labels): NonNullable<
   return { labels, annotations };
 }
 
-/** @param labels from `nodeLabels` */
+/** `labels` identify this node and its cluster, as `nodeLabels()` returns them. */
 export function testAlertText(labels: Labels, severity: Severity): NonNullable<Alert["text"]> {
   const cluster = labels["cluster_name"];
   return {

@@ -122,8 +122,9 @@ function findClockPause(
 }
 
 /**
- * Whether the other journals prove a pause, as opposed to a clock that was behind since the boot. If it had been behind
- * all along, the node would have recorded other members at a time at which none of them saw it.
+ * Whether the other journals prove a pause, as opposed to a clock that was behind since the boot. The node's first
+ * entry that shows other members was written at `atMs` if the clock was behind all along, or `lostMs` earlier if a
+ * pause followed. The pause is proven if the other nodes can have seen this node only at the earlier time.
  */
 function isPauseProvenByPeers({ assumes, entries, lostMs }: ClockOffsetChange, unseen: PeriodIndex<Period>): boolean {
   const together = entries.find(showsOtherMembers);
