@@ -128,7 +128,7 @@ function stateAfterEvent(state: State, event: CorosyncEvent): State {
 
 function applyCmap(state: State, { config, stats, at }: Extract<CorosyncEvent, { kind: "cmap" }>): State {
   const counted = stats === undefined ? state : applyStats(state, stats, at);
-  return { ...confirmForcedVotes(applyConfig(counted, config, at), at), isCmapSilent: false };
+  return { ...confirmForcedVotes(state, applyConfig(counted, config, at), at), isCmapSilent: false };
 }
 
 /** Whether corosync answers, but runs without votequorum. Its libraries report that like a corosync that is not running. */

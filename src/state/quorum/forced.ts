@@ -54,11 +54,17 @@ function awaitsConfig(before: State, { known, votesDifferSince, configAt }: Stat
 }
 
 /** Call after a read of the configuration. The votes are forced if they differed before it, and still do. */
-export function confirmForcedVotes(state: State, at: Instant): State {
+export function confirmForcedVotes(before: State, state: State, at: Instant): State {
+  // If this read is the first after a reload, the last poll can be from before that reload.
+  if (haveConfiguredVotesChanged(before.config, state.config)) return state;
   const { known, votesDifferSince = at } = state;
   const isConfirmed = at.monotonicMs - votesDifferSince.monotonicMs >= CONFIG_READ_MS;
   if (!isConfirmed || compareVotesWithConfig(state) === undefined) return state;
   return { ...state, known: { ...known, areVotesForced: true } };
+}
+
+function haveConfiguredVotesChanged(from: ClusterConfig | undefined, to: ClusterConfig | undefined): boolean {
+  return from !== undefined && to !== undefined && configuredExpectedVotes(from) !== configuredExpectedVotes(to);
 }
 
 function compareVotesWithConfig({ infos, config, isUnlisted }: State): ForcedVotes | undefined {

@@ -98,9 +98,15 @@ test("votes that only the typed number shows to be forced are reported with the 
   assert.deepEqual(outcomeOf([...lowered, read(3_500, { [BARRIER]: 1 })]).kinds, ["votes-forced"]);
 });
 
-test("votes that last_man_standing has lowered do not make a later reload look forced", () => {
+test("votes that last_man_standing has lowered are no longer suspected after the next read", () => {
   const shown = (ms: number) => poll(ms, [1], { expectedVotes: 2, flags: lastManStanding });
-  const adapted = [shown(2_000), read(3_500, { [BARRIER]: 3 }), shown(4_000)];
-  // This read has the new node list, but still the barrier from before the reload.
-  assert.deepEqual(outcomeOf([...adapted, read(4_500, { [BARRIER]: 3 }, [1, 2, 3, 4])]).kinds, []);
+  const adapted = [read(1_500, { [BARRIER]: 3 }), shown(2_000), read(3_500, { [BARRIER]: 3 }), shown(4_000)];
+  const { kinds, state } = outcomeOf(adapted);
+  assert.deepEqual([kinds, state.votesDifferSince], [[], undefined]);
+});
+
+test("two reloads that replace a node within seconds are not recorded as forced", () => {
+  const fewer = (ms: number) => poll(ms, [1], { expectedVotes: 2 });
+  const removed = [read(1_500), fewer(2_000), read(2_500, {}, [1, 2]), fewer(3_000)];
+  assert.deepEqual(outcomeOf([...removed, read(4_500, {}, [1, 2, 4])]).kinds, []);
 });
