@@ -1,6 +1,6 @@
 // All checks of `doctor`.
 import type { ConfigReport } from "../../api/config.ts";
-import { type ManualLink, NO_EXPORTER_RUNBOOK, runbookFor } from "../../api/runbooks.ts";
+import { journalCodes, type ManualLink, NO_EXPORTER_RUNBOOK, runbookFor } from "../../api/runbooks.ts";
 import type { StatusDocument } from "../../api/status.ts";
 import type { NodeStatus } from "../cluster/compare.ts";
 import { clusterRunbook } from "../cluster/runbook.ts";
@@ -78,7 +78,8 @@ export async function runAllChecks(
     ...checkCertificates(status),
     ...checkClusterDesign(status, await host?.clusterManager()),
   ];
-  return { checks, runbook: clusterRunbook(nodes, status, failedCodes(checks)) ?? runbookForWarnings(checks) };
+  const codes = [...failedCodes(checks), ...journalCodes([status])];
+  return { checks, runbook: clusterRunbook(nodes, status, codes) ?? runbookForWarnings(checks) };
 }
 
 function runbookForWarnings(checks: readonly CheckResult[]): ManualLink | undefined {
