@@ -115,7 +115,7 @@ async function followText(reading: Reading, text: string, nodes: readonly string
   for (const sentence of text.split(/(?<=\.) (?=[A-Z`])/)) {
     if (!(await applies(reading, sentence))) continue;
     if (/^Power off \w+ missing node/.test(sentence)) for (const node of reading.missing) await reading.powerOff(node);
-    if (sentence.startsWith("If the sums differ, copy")) {
+    if (sentence.startsWith("If the sums differ")) {
       const { copyConf = assert.fail("Files with the same settings have different sums") } = reading;
       await copyConf(reading.node);
     }
