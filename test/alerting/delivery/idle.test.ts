@@ -253,3 +253,15 @@ test("an update that has thrown is repeated with the next batch", async (t) => {
   await node.wait(1);
   assert.deepEqual(node.updateSeconds, [IDLE_AT_SECONDS, IDLE_AT_SECONDS + 1]);
 });
+
+test("an update between two queries to peers does not delay the second", async (t) => {
+  const askStatus = t.mock.fn(() => Promise.reject(new Error("no answer")));
+  const node = await startIdleNode(t, { deps: { askStatus } });
+  askStatus.mock.resetCalls();
+  node.pager.reconfigure(onlyPhone);
+  // The first query was 5 s after the start, and one has followed every 120 s.
+  await node.wait(5 + 6 * 120 - IDLE_AT_SECONDS - 1);
+  assert.equal(askStatus.mock.callCount(), 0);
+  await node.wait(1);
+  assert.equal(askStatus.mock.callCount(), 1);
+});
