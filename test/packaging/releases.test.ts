@@ -24,6 +24,7 @@ const releases = [
   { commit: "b9c3999a", commands: ["status", "status --cluster", "ok-to-stop", "why"] },
   { commit: "14de2238", commands: ["status", "status --cluster", "ok-to-stop", "why"] },
   { commit: "dbd92583", commands: ["status", "status --cluster", "ok-to-stop", "why"] },
+  { commit: "a4cfb03f", commands: ["status", "status --cluster", "ok-to-stop", "why"] },
 ];
 
 /**
