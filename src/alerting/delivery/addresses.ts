@@ -8,14 +8,14 @@ import { errorText } from "../../text.ts";
 import { UnconfirmedError } from "./answer.ts";
 
 /**
- * The host at the second address is often switched off. A short timeout keeps it from delaying the next attempt at the
- * first address.
+ * The connect timeout for the fallback, which tries a receiver's other addresses after a request has failed. The host
+ * at such an address is often switched off, and a long wait for it would delay the next regular attempt.
  */
 const SECOND_CONNECT_TIMEOUT_MS = 2_000;
 
 export interface Dialer {
   readonly connect: Connect;
-  /** Whether it has connected to an address that the name no longer has. */
+  /** Whether `connect` has connected to an address to which the receiver's name no longer resolves. */
   readonly isAtFormerAddress: () => boolean;
 }
 
@@ -30,7 +30,10 @@ interface Connection {
   readonly others: readonly string[];
 }
 
-/** Calls `send` once or twice. If both fail, it rejects with the error of the present address. */
+/**
+ * Calls `send`. If that fails after connecting, and the receiver has both present and former addresses, calls `send`
+ * again with the other kind. If both calls fail, rejects with the error from the present address.
+ */
 export async function tryKnownAddresses<Result>(
   names: HostNames,
   send: (dialer: Dialer) => Promise<Result>,

@@ -24,7 +24,10 @@ export interface AlertmanagerApi extends Pick<Relabelling, "saved" | "restore"> 
   /** Whether `alert_relabel_configs` drops an alert with these labels. `post` rejects such an alert. */
   readonly drops: (labels: Labels) => boolean;
   readonly post: (notification: Notification) => Promise<void>;
-  /** Whether an alert with these labels is firing. @param ignored a label that may have any value */
+  /**
+   * Whether an alert with these labels is firing. If `ignored` names a label, that label may have any value. For
+   * example, with "node_name" the same alert of any node matches.
+   */
   readonly hasAlert: (labels: Labels, ignored?: string) => Promise<boolean>;
   /**
    * The random name of this Alertmanager process, which changes with each restart. Resolves with undefined if

@@ -77,7 +77,9 @@ export function updateAlertmanagerRecord(
       key,
       version,
       hasRelapsed: hasRelapsed && !isHeld,
-      // A request with "resolved" may have arrived without an answer, so ask Alertmanager before the first renewal.
+      // The alert is now held open, but an earlier "resolved" may have arrived although its request got no answer.
+      // Renewing the alert would then page again. So forget what was accepted; Alertmanager is asked before the
+      // renewal.
       accepted: isHeld && isNew ? { kind: "nothing" } : carryOverAcceptedState(known, version),
       upToDateAtMs: isNew ? undefined : known.upToDateAtMs,
       answeredAtMs: known?.answeredAtMs,
@@ -88,8 +90,9 @@ export function updateAlertmanagerRecord(
 }
 
 /**
- * While an undelivered "resolved" is held back, the alert has to be renewed. Otherwise it would expire, and Alertmanager
- * would report it as resolved although the node does not work.
+ * Returns a version of a resolved alert that keeps it open in Alertmanager. It is used if "resolved" may not have been
+ * delivered, and the node is no longer known to work. Without renewals the alert would expire, and Alertmanager would
+ * report it as resolved.
  */
 function heldOpen({ name, beganAt }: Alert, labels: Labels): AlertVersion {
   const times = { startsAtMs: beganAt.realtimeMs, endsAtMs: undefined };
@@ -97,8 +100,9 @@ function heldOpen({ name, beganAt }: Alert, labels: Labels): AlertVersion {
 }
 
 /**
- * Forgets that "resolved" was accepted if a clock correction has moved `endsAt` back, so that it is sent again. The old
- * `endsAt` may be in Alertmanager's future, which keeps the alert firing.
+ * Returns what Alertmanager counts as having accepted, which normally does not change with the alert. The exception is
+ * a "resolved" whose `endsAt` has moved back in a clock correction. That has to be sent again, because the old `endsAt`
+ * may be in Alertmanager's future, which keeps the alert firing.
  */
 function carryOverAcceptedState(
   known: RecordedAlert | undefined,
@@ -112,7 +116,8 @@ function carryOverAcceptedState(
 
 export function dueAlerts(recorded: AlertmanagerRecord, realtimeMs: number): readonly DueAlert[] {
   const alerts = sendableAlerts(recorded);
-  // Skip queries while a page is undelivered. DNS lookups share a few threads, so a query could delay its next attempt.
+  // While a page is undelivered, skip the alerts that need a query to Alertmanager first. DNS lookups share a few
+  // threads, so the lookup for such a query could delay the next attempt at the page.
   const hasPage = alerts.some(isUndeliveredPage);
   return alerts
     .filter((alert) => !hasPage || !needsQueryBeforeSend(alert))
@@ -148,8 +153,8 @@ export function recordAttempt(
 }
 
 /**
- * Whether Alertmanager has to be asked if it has this alert before the alert is sent. If it has lost an open alert in a
- * restart, it would take the renewal for a new alert, and page although the alert no longer fires.
+ * Whether to check that Alertmanager still has the alert before sending it. Alertmanager loses its alerts in a restart.
+ * It would then take a renewal for a new alert, and page although the alert no longer fires.
  */
 export function needsQueryBeforeSend({ version, accepted }: RecordedAlert): boolean {
   return !version.isFiring && (accepted.kind !== "open" || version.endsAtMs === undefined);

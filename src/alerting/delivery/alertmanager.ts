@@ -24,8 +24,9 @@ import type { ConfiguredReceiver, ReceiverDeps, Recorder } from "./receiver.ts";
 /** Alertmanager has no rate limit, and a repeated alert notifies nobody, so every failure is retried soon. */
 const MAX_RETRY_DELAY_MS = 5_000;
 /**
- * With the default `group_interval`, Alertmanager has notified its receivers this long after an alert resolved. Until
- * it has answered a request after that time, "resolved" is sent again whenever it has restarted.
+ * With the default `group_interval`, Alertmanager passes "resolved" on to its receivers within this time. If it
+ * restarts earlier, that notification is lost. So "resolved" is sent again after each restart, until Alertmanager has
+ * answered a request at least this long after the end of the alert.
  */
 const RESOLVED_IS_PASSED_ON_MS = 300_000;
 /** A test alert lasts longer than the usual `group_wait` of tickets and of pages, so that a notification is sent. */

@@ -44,7 +44,7 @@ export function assertAccepted(response: HttpResponse, explainRefusal: RefusalEx
  */
 export function doubtAboutSuccess(response: HttpResponse): string | undefined {
   const { status, text } = response;
-  // The content type does not tell a web page, because Slack's "ok" is text/html.
+  // Recognize a web page by its body. The content type is not enough, because Slack sends its plain "ok" as text/html.
   if (/^\s*</.test(text) && /<(?:!doctype|html)/i.test(text)) return webPageText(response);
   if (v.is(jsonRefusalSchema, text))
     return `answered ${status} with "ok": false: check the URL, which for a chat has to be that of an incoming webhook`;
@@ -128,7 +128,10 @@ export const adviceByNetworkError: Readonly<Record<RequestErrorCode, string | un
 /** These errors occur if the network lets requests out only through a proxy, and none is configured. */
 const codesWithoutProxy: readonly RequestErrorCode[] = ["unknown-host", "unreachable", "timeout"];
 
-/** The error for an HTTP request that got no response. @param wasSent whether the request has left this host */
+/**
+ * Returns the error for an HTTP request that got no response. `wasSent` says whether the request has left this host. If
+ * so, it may have arrived, and the result is an `UnconfirmedError`.
+ */
 export function noResponseError(error: unknown, wasSent: boolean, path: RequestPath): Error {
   const { code, message } = toRequestError(error);
   if (!wasSent) return new Error(appendAdvice(message, adviceBeforeSending(code, path)));
@@ -145,7 +148,10 @@ function adviceBeforeSending(code: RequestErrorCode, { proxy }: RequestPath): st
   return `${advice}; if it needs a proxy, set proxy_url, because https_proxy is ignored`;
 }
 
-/** Without TLS there is no tunnel, and an error of the proxy looks like one of the receiver. */
+/**
+ * Returns a note that the error may come from the proxy, or "" if it cannot. A request without TLS uses no tunnel
+ * through the proxy, so an error of the proxy looks like an error of the receiver.
+ */
 function proxyCaveat({ proxy, isTls }: RequestPath): string {
   return proxy === undefined || isTls ? "" : `; this can also come from the proxy ${proxy.origin}`;
 }

@@ -1,5 +1,5 @@
-// Decides from the status of another node whether it can page. A node leaves a page to a peer only if that status
-// proves it, because a duplicate does less harm than a lost page.
+// Decides from the status of another node whether that node can page. A node relies on a peer to send a page only if
+// the peer's status proves that it can, because a duplicate does less harm than a lost page.
 import type { ReceiverStatus, StatusDocument } from "../../api/status.ts";
 import { hasCode } from "../../state/health/table.ts";
 
@@ -14,9 +14,10 @@ export type PeerStatusFetcher = (nodeId: number) => Promise<PeerStatus>;
 
 /**
  * Returns the peer's status of the same receiver, provided that the peer can read corosync and has no internal error in
- * alerting. Receivers are matched by ID, because their names leave out the path of the URL. Older versions report no
- * IDs, and so never match.
- * @param status undefined if the exporter has not answered
+ * alerting. `status` is undefined if the peer's exporter has not answered.
+ *
+ * Receivers are matched by ID, because their names leave out the path of the URL. Older versions report no IDs, and so
+ * never match.
  */
 export function sameReceiverOfPeer(
   status: PeerStatus | undefined,

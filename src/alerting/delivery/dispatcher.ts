@@ -52,8 +52,8 @@ interface ReceiverCallbacks<Item extends DueRequest, Result extends DeliveryOutc
   readonly record: (item: Item, result: Result) => void;
   readonly longestRetryMs?: number;
   /**
-   * Whether the cluster works on this node. Once it works again, a delivery error from the outage is cleared. Receivers
-   * that get no requests between incidents would otherwise show that error until the next one.
+   * Whether the cluster works on this node. When an outage ends, a temporary delivery error from that outage is
+   * cleared. A receiver that gets no requests between incidents would otherwise show the error until the next incident.
    */
   readonly isWorking?: () => boolean;
 }
@@ -116,8 +116,8 @@ export function startDispatcher<Item extends DueRequest, Result extends Delivery
   }
 
   /**
-   * Returns what has to change for a request to be retried at once. That includes the URL and the client settings, so
-   * that correcting a URL or token ends the delay after a rejection.
+   * Returns the content of the request together with the receiver's URL and client settings. When any of them changes,
+   * the retry delay is dropped. Correcting a URL or token therefore ends the long wait after a rejection.
    */
   function versionOf({ version }: Item): unknown {
     const { url, client } = endpoint.target();
@@ -160,7 +160,8 @@ export function startDispatcher<Item extends DueRequest, Result extends Delivery
       })
       .catch((error: unknown) => {
         endpoint.onError(error);
-        // The receiver may have got the request, so a bug must not cause the quick retries.
+        // An exception here is a bug in the exporter, and the receiver may have got the request. Treat the attempt as
+        // rejected, which has the longest retry delay, because quick retries could send many duplicates.
         return "rejected" as const;
       })
       .then((kind) => {

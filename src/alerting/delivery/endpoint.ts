@@ -27,8 +27,9 @@ const LONGEST_RETRY_AFTER_MS: Readonly<Record<ReceiverKind, number>> = {
   heartbeat: 120_000,
 };
 /**
- * A webhook or a heartbeat can be somebody's own script, which may answer anything and still work. Repeating a request
- * because of a doubtful answer would flood it, so that answer is only a warning. All other receivers have a known API.
+ * For these kinds of receivers, a successful status with a doubtful body, such as a web page, causes only a warning.
+ * They can be somebody's own script, which may answer anything and still work, and retries would flood it. All other
+ * receivers have a known API, so such an answer counts as a rejection.
  */
 const MAY_ANSWER_ANYTHING: readonly ReceiverKind[] = ["webhook", "heartbeat"];
 /** How long a request waits for the receiver's secret files to be read again. A stuck disk must not hold up a page. */
@@ -104,7 +105,10 @@ export function createReceiverEndpoint<To extends ReceiverTarget>(
     urlId = receiverIdOfUrl(next.url);
   }
 
-  /** Receivers that share a URL are told apart by their headers, because their order can change with any reload. */
+  /**
+   * Receivers that share a URL are told apart by a digest of their headers. Their position in the configuration would
+   * not be a stable ID, because it can change with any reload.
+   */
   function id(): string {
     return config.copy === undefined ? urlId : `${urlId} ${shortDigest(JSON.stringify(target.client.headers))}`;
   }

@@ -40,9 +40,9 @@ export function extendFailureStreak(
 }
 
 /**
- * Records whether enough nodes have failed to blame the receiver. The nodes take turns at repeating a message that gets
- * no answer (turns.ts), so the number of attempts equals the number of nodes that have tried.
- * @param unconfirmed only the attempts at messages that other nodes could send too
+ * Records whether so many nodes have got no answer that the receiver is assumed to be at fault. The nodes take turns at
+ * repeating a message that gets no answer (turns.ts), so the number of attempts equals the number of nodes that have
+ * tried. That holds only for messages that other nodes could send too, so `unconfirmed` must contain no others.
  */
 export function noteAttemptsInTurn(
   streak: FailureStreak,
@@ -56,10 +56,12 @@ export function noteAttemptsInTurn(
 }
 
 /**
- * Whether this node's error is outdated, because the receiver was at fault and has since accepted a message from a
- * peer. If the peers delivered only long after this node's first error, they must have been failing too. That reasoning
- * does not work after a request without an answer, because the peers then wait on purpose, so the number of nodes that
- * got no answer decides.
+ * Whether this node's error is outdated. That requires that a peer has delivered a message since this node's last
+ * attempt, and that the fault lay with the receiver rather than with this node.
+ *
+ * After an ordinary error, a peer that can reach the receiver takes over within `PEER_TAKEOVER_MS`. If the peers took
+ * longer, they must have been failing too. After a request without an answer, the peers wait on purpose, so their delay
+ * proves nothing. The receiver is then assumed to be at fault only if enough nodes got no answer.
  */
 export function hasReceiverRecovered(
   { firstMs, lastMs, isUnanswered, haveOthersFailed }: FailureStreak,

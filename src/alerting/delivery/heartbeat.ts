@@ -1,4 +1,5 @@
-// A dead man's switch: requests a URL once a minute, as long as the cluster works on this node and the node can page.
+// Requests a URL once a minute, as long as the cluster works on this node and the node can page. The service behind the
+// URL raises an alarm when the requests stop.
 import type { EndpointConfig } from "../../config/receivers/endpoint-config.ts";
 import { outageFindings } from "../../state/health/outages.ts";
 import { findingDefinitionOf } from "../../state/health/table.ts";
@@ -78,7 +79,7 @@ export function startHeartbeat(config: EndpointConfig, deps: HeartbeatDeps): Hea
     reload: endpoint.reload,
     status: () => ({ ...endpoint.status(), pending: hasFailed ? 1 : 0 }),
     async test() {
-      // Even a test must not claim that the cluster works.
+      // The service takes any request as a sign that all is well, so a test is skipped whenever a heartbeat would be.
       const reason = reasonToSkipHeartbeat(deps);
       if (reason !== undefined) throw new Error(`not sent, because ${reason}`);
       assertAcceptedWithoutWarning(await ping());

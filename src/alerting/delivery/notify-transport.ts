@@ -64,7 +64,8 @@ const TEST_MAIL_TIMEOUT_MS = 25_000;
 
 export function createNotifyTransport(config: NotifierConfig, deps: ReceiverDeps): NotifyTransport {
   const endpoint = createReceiverEndpoint<NotifyTarget>("notify", config, deps);
-  // The name servers can fail in an incident, so ask them now.
+  // Sending mail needs this host's fully qualified name. Look it up now, because the name servers can fail in an
+  // incident.
   if (config.service === "mail") fullyQualifiedHostname().catch(deps.onError);
 
   async function send(message: NotifyMessage, options: MailOptions = {}): Promise<SendOutcome> {

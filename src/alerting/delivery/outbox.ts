@@ -115,7 +115,8 @@ export function markMessageDone({ announced, attempted, resolved }: Outbox, mess
   const { key, startsAtMs, endsAtMs, labels } = message;
   if (endsAtMs !== undefined) {
     return {
-      // A new page does not wait for the previous resolved message, which may therefore have arrived after it.
+      // If the same alert has fired again, its "firing" did not wait for this "resolved", and may have arrived first.
+      // The receiver would then show the alert as resolved, so mark "firing" to be sent again.
       announced: announced.map((each) => (each.key === key ? { ...each, isInDoubt: true } : each)),
       attempted,
       resolved: resolved.filter((each) => each !== message),
@@ -150,7 +151,10 @@ export function resolvedMessage(outbox: Outbox, alert: Alert, routes: AlertRoute
   };
 }
 
-/** Replaces an earlier message about the same alert, so that a long outage does not end in a flood. */
+/**
+ * Queues a "resolved" message in place of any queued one about the same alert. A webhook that was unreachable for long
+ * thus gets one message per alert, rather than one per incident.
+ */
 export function enqueueResolvedMessage(outbox: Outbox, message: ResolvedMessage): Outbox {
   const resolved = [...withoutKey(message.key, outbox.resolved), message];
   return { ...outbox, resolved: resolved.slice(-MAX_RESOLVED_MESSAGES) };

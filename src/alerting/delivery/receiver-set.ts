@@ -51,8 +51,8 @@ export function configureReceivers(
 }
 
 /**
- * Gives each receiver its saved record. Of the remaining records, it returns those whose receiver still has to be told
- * that something has ended.
+ * Gives each receiver its saved record. A record that is left over belongs to a receiver that is not configured now.
+ * Such a record is returned if its receiver still needs a "resolved" or an all-clear, and is dropped otherwise.
  */
 export function handOutRecords(
   receivers: readonly AnyReceiver[],
@@ -101,8 +101,9 @@ function reconcile<Config extends ReceiverTarget, Kind extends ConfiguredReceive
     return found;
   }
 
-  // Several entries can share a URL. Match those with an unchanged login first, so that only the rest count as having a
-  // corrected login.
+  // Several entries can share a URL and differ only in their login. First give each entry the running receiver with the
+  // same headers. Otherwise an entry with a corrected login could take the receiver, and thus the record, of an
+  // unchanged entry.
   const unchanged = configs.map((config) =>
     take(config, ({ client }) => isDeepStrictEqual(client.headers, config.client.headers)),
   );

@@ -70,8 +70,8 @@ export function restoreRecords(saved: unknown): readonly ReceiverRecord[] {
 }
 
 /**
- * Filters the records of receivers that are no longer configured. It keeps the newest of those whose receiver still has
- * to be told that something has ended.
+ * Filters the records of receivers that are no longer configured. A record is kept only if its receiver still needs a
+ * "resolved" or an all-clear. If too many records remain, the oldest are dropped.
  */
 export function keepOpenRecords(records: readonly ReceiverRecord[]): readonly ReceiverRecord[] {
   const isOpen = <Key extends RecordKey>({ key, value }: ReceiverRecord<Key>) => formats[key].isOpen(value);

@@ -11,8 +11,9 @@ export interface Relabelling {
   /** Like `labelsOf`, but without one label and those that the rules derive from it. */
   readonly labelsExcept: (own: Labels, name: string) => Labels | undefined;
   /**
-   * Call when Alertmanager has accepted an open alert. It keeps these labels even if the rules change, because under
-   * others it would page again, and the first page would never resolve.
+   * Call when Alertmanager has accepted an open alert. Until `unpin`, the alert is sent with the labels `sent`, even if
+   * the rules change. Alertmanager would take other labels for a new alert and page again, and the first alert would
+   * never get its "resolved".
    */
   readonly pin: (own: Labels, sent: Labels) => void;
   /** Call when the alert is no longer open in Alertmanager. */
@@ -32,7 +33,8 @@ export function createRelabelling(rules: () => readonly RelabelRule[]): Relabell
   function labelsExcept(own: Labels, name: string): Labels | undefined {
     const labels = labelsOf(own);
     if (labels === undefined) return undefined;
-    // Find the labels that the rules derive from this one by changing it, and seeing which others change.
+    // To find the labels that the rules derive from the label `name`, give it another value and see which labels
+    // change.
     const before = relabel(own, rules()) ?? {};
     const after = relabel({ ...own, [name]: "?" }, rules()) ?? before;
     return Object.fromEntries(Object.entries(labels).filter(([each]) => each !== name && before[each] === after[each]));

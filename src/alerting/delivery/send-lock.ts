@@ -27,9 +27,9 @@ interface SendLockTiming {
 
 /**
  * A node without quorum may be fenced within seconds, and the exporters on the other side of a partition may never
- * answer. With these times, it sends after at most 1.4 s even if no other exporter answers, which leaves time to reach
- * the receiver within 2 s. It also sends within 2 s if it waits for a node that then goes down. The first 100 ms let it
- * read the new votes.
+ * answer. With these times, the node sends after at most 1.4 s even if no other exporter answers, which leaves time to
+ * reach the receiver within 2 s. The node also sends within 2 s if it waits for a peer that then goes down.
+ * `groupWaitMs` gives the exporter time to read the new votes, which the message states.
  */
 const urgentMessageWaitTimes: SendLockTiming = {
   groupWaitMs: 100,
@@ -112,7 +112,10 @@ export function handoverMs(topic: MessageTopic, view: ClusterView): number {
 }
 
 export function createSendLock({ ask, isDue, nowMs }: SendLockDeps): SendLock {
-  /** The topics that this node intends to send, each with the time until which peers are shown that. */
+  /**
+   * The topics that this node intends to send, each with the time at which its claim expires. Peers see only the claims
+   * that have not expired.
+   */
   const claims = new Map<MessageTopic, number>();
 
   async function waitForTurn(topic: MessageTopic, view: ClusterView): Promise<void> {

@@ -16,7 +16,10 @@ import { type MailReceipt, mailReceipt, toDeliveryError, type SmtpStage } from "
 
 /** Servers delay their greeting when they are busy, or to put off spammers. RFC 5321 allows this long. */
 const GREETING_TIMEOUT_MS = 5 * 60_000;
-/** RFC 5321 allows 10 minutes more for the reply to the mail, because a client that gives up then sends it twice. */
+/**
+ * RFC 5321 gives the server another 10 minutes to confirm the content of a mail. The server may have stored the mail by
+ * then, so a client that gives up earlier and retries can deliver it twice.
+ */
 const SESSION_TIMEOUT_MS = GREETING_TIMEOUT_MS + 10 * 60_000;
 const QUIT_TIMEOUT_MS = 250;
 const IMPLICIT_TLS_PORT = 465;

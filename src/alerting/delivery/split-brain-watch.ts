@@ -9,7 +9,10 @@ import type { PeerWatchDeps } from "./peer-watch.ts";
 /** A node can be off for months, so it is asked rarely until it turns out to have quorum. */
 const QUERY_INTERVAL_MS = 15_000;
 const CONFIRM_INTERVAL_MS = 5_000;
-/** With two_node both sides have quorum until one is fenced, which needs no person. Prometheus' rule waits as long. */
+/**
+ * A split brain is reported only once it has lasted this long. With two_node, both sides of a split normally have
+ * quorum until one is fenced, and nobody has to intervene. Prometheus' rule has the same delay.
+ */
 const LASTING_AFTER_MS = 60_000;
 /**
  * A split brain is recorded in the journal after this time, which is two query intervals before it is reported. The
@@ -18,8 +21,9 @@ const LASTING_AFTER_MS = 60_000;
  */
 const CONFIRMED_AFTER_MS = LASTING_AFTER_MS - 2 * QUERY_INTERVAL_MS;
 /**
- * A split brain that shows again within this time is the same one. Otherwise a lost answer, a restart of an exporter or
- * a flapping node would keep it from ever lasting.
+ * If a split brain is seen again within this time, its duration keeps counting from the original start. Otherwise each
+ * lost answer, restart of an exporter or flapping node would restart the count, and the split brain might never reach
+ * `LASTING_AFTER_MS` and be reported.
  */
 const LONGEST_GAP_MS = 30_000;
 

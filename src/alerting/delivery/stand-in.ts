@@ -1,16 +1,23 @@
-// Only the two members with the lowest IDs report to webhooks (rules/reporters.ts). While a page is left to them, the others
-// check that some member with a lower ID can page the webhook, and otherwise send the page themselves.
+// Only the two members with the lowest IDs report to webhooks (rules/reporters.ts). While a critical alert is open,
+// each other member checks that some member with a lower ID can page the webhook. If none can, it sends the page
+// itself.
 //
-// If those members have the webhook but fail to reach it, it may be down for all. Every node that kept retrying would then
-// page when it is back. So this node makes one attempt just after each failure of the member before it.
+// If the members with lower IDs have the webhook configured but fail to reach it, the webhook may be down for all
+// nodes. If all nodes kept retrying, each would deliver a page when the webhook is back. So a node makes only one
+// attempt after each failure of the member before it: node3 tries just after node2 has failed, and node4 just after
+// node3.
 import type { ReceiverStatus } from "../../api/status.ts";
 import { type PeerStatusFetcher, sameReceiverOfPeer } from "./can-page.ts";
 
-/** The first check waits this long too, so that an exporter that is being restarted answers again. */
+/**
+ * How often this node checks that a member with a lower ID can page. The first check is delayed by the same time, so
+ * that an exporter that is only being restarted is not taken for dead.
+ */
 const CHECK_INTERVAL_MS = 30_000;
 /**
- * While all members with lower IDs fail, this node queries the one before it this often, which in practice means at
- * each poll. If the webhook comes back before every node has made its attempt, it gets one additional page.
+ * While all members with lower IDs fail to reach the webhook, this node queries the last of them this often, to notice
+ * its next attempt. In practice that means at each poll. If the webhook comes back between that member's attempt and
+ * this node's, it gets one additional page.
  */
 const FOLLOW_INTERVAL_MS = 500;
 /**
@@ -25,7 +32,7 @@ interface WebhookStandIn {
    * node has not sent it to the webhook.
    */
   readonly update: (isLeftToOthers: boolean) => void;
-  /** Whether this node has to make an attempt at such a page. */
+  /** Whether this node has to try to send a page that it would normally leave to the reporters. */
   readonly isNeeded: () => boolean;
 }
 
@@ -70,7 +77,7 @@ export function createWebhookStandIn(
   { askStatus, lowerMemberIds, onError }: WebhookStandInDeps,
   nowMs: () => number,
 ): WebhookStandIn {
-  /** Exists while a page fires that this node expects members with lower IDs to send, and is dropped with that page. */
+  /** The state of the checks. It exists only while a page is open that this node leaves to members with lower IDs. */
   let current: Watch | undefined;
 
   async function findSenders(nodeIds: readonly number[]): Promise<readonly Sender[]> {

@@ -34,15 +34,16 @@ interface Turn {
 }
 
 /**
- * Returns how long a new message waits before this node tries to send it, which depends on how its last attempts
- * failed.
+ * Returns how long a new message waits before this node tries to send it. The node with the shortest wait normally
+ * becomes the sender. The wait depends on how this node's last attempts failed.
  *
- * After an error, the node goes last with an urgent message, and keeps its usual place with any other. An error comes
- * quickly, so the other nodes lose little time, and only another attempt shows whether the error lasts.
+ * After an error, such as a refused connection, the node goes last with an urgent message, and keeps its usual place
+ * with any other. An error comes quickly, so the other nodes lose little time, and only another attempt shows whether
+ * the error lasts.
  *
- * After a request without an answer, it goes last with a message about an outage or a fault. It goes first with an
- * all-clear or a warning, where a timeout does no harm, because otherwise it would never learn that it can deliver
- * again.
+ * After a request without an answer, the node goes last with a message about an outage or a fault. It goes first with
+ * an all-clear or a warning, for which another timeout does no harm. If it always went last, the other nodes would send
+ * everything, and it would never learn that it can deliver again.
  */
 export function firstAttemptDelayMs(topic: MessageTopic, view: ClusterView, failed: readonly FailedAttempt[]): number {
   const isUnanswered = ({ unconfirmedCount }: FailedAttempt) => unconfirmedCount > 0;

@@ -35,8 +35,8 @@ import { createWebhookStandIn, type WebhookStandInDeps } from "./stand-in.ts";
 import { webhookBody } from "./webhook-body.ts";
 
 /**
- * Wait a moment before sending, because votes and links are read just after corosync's callback, and a message cannot be
- * updated.
+ * A message waits this long before it is sent. The exporter reads votes and links just after the callback of corosync
+ * that raises an alert, and they cannot be added to a message that a webhook has already got.
  */
 const WAIT_FOR_DETAILS_MS = 100;
 /** A test alert fires for long enough for a phone to ring. */
@@ -44,7 +44,7 @@ const TEST_ALERT_DURATION_MS = 30_000;
 
 export interface Webhook extends ConfiguredReceiver<WebhookConfig>, Recorder<"webhooks"> {
   readonly kind: "webhook";
-  /** Call after each evaluation of the rules. @param resolved the alerts that it has resolved */
+  /** Call after each evaluation of the rules. `resolved` holds the alerts that have resolved in that evaluation. */
   readonly update: (
     alerts: readonly Alert[],
     routes: AlertRoutes,

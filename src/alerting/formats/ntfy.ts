@@ -46,8 +46,8 @@ export function ntfyErrorAdvice(refusal: ErrorResponse): string | undefined {
 }
 
 /**
- * Encodes non-ASCII text for a header by RFC 2047. ntfy decodes every header, so text that only looks encoded is encoded
- * too.
+ * Encodes non-ASCII text for a header by RFC 2047. ASCII text that contains "=?" is encoded too, because ntfy could
+ * otherwise mistake it for encoded text and decode it.
  */
 function encodeHeaderValue(text: string): string {
   if (!/[^ -~]|=\?/.test(text)) return text;

@@ -28,7 +28,10 @@ export function joinLines(...parts: readonly (string | undefined)[]): string {
   return parts.filter(Boolean).join("\n");
 }
 
-/** Some chats notify whoever follows an @, even in plain text. A zero-width space after it prevents that. */
+/**
+ * Some chats treat "@name" as a mention and notify that user, even in plain text. A zero-width space after the @
+ * prevents that.
+ */
 export function withoutMentions(text: string): string {
   return text.replaceAll("@", "@\u200b");
 }

@@ -17,8 +17,8 @@ import { findLogEntry } from "./log.ts";
 import { type ClusterView, isAbsent, PARTITIONS_SUBJECT, subjectOfNode } from "./view.ts";
 
 /**
- * A node that tracks no problem will send no all-clear itself. It still keeps a period this long, because another node
- * may need it for its all-clear.
+ * How long a node that tracks no problem keeps a period after its end. Such a node will send no all-clear itself, but
+ * the node that does send one may need the period to detect a past split brain.
  */
 const KEEP_PERIOD_MS = 600_000;
 
@@ -65,7 +65,10 @@ export function shiftPeriods(periods: readonly PeriodApart[], byMs: number): rea
   return periods.map((period) => ({ ...period, fromMs: period.fromMs + byMs, untilMs: period.untilMs + byMs }));
 }
 
-/** Adds the periods that a previous process has saved, with their times on this one's clock. */
+/**
+ * Adds the periods that a previous process has saved. Their times must already be converted to the monotonic clock of
+ * the present process.
+ */
 export function addRestoredPeriods(present: PeriodsApart, saved: readonly PeriodApart[]): PeriodsApart {
   const restored = saved.map((period) => ({ ...period, isRestored: true }));
   return { ...present, periods: [...restored, ...present.periods].slice(-MAX_PERIODS_APART) };
@@ -73,7 +76,7 @@ export function addRestoredPeriods(present: PeriodsApart, saved: readonly Period
 
 /**
  * Returns a past split brain that no all-clear has mentioned yet, once the nodes of both sides are members again.
- * @param periods those of this node and of its peers
+ * `periods` holds the periods apart of both this node and its peers.
  */
 export function findPastSplitBrain(
   periods: readonly PeriodApart[],

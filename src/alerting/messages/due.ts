@@ -30,7 +30,10 @@ interface MessageInput {
   readonly log: MessageLog;
   /** The problems that other exporters have reported in their recent answers. */
   readonly peerProblems: readonly TrackedProblem[];
-  /** When the cluster worked on this node, or on one of those exporters' nodes, while others were missing. */
+  /**
+   * The periods in which the cluster worked on a node while other nodes were missing. They come from this node, and
+   * from the exporters that have answered recently.
+   */
   readonly periodsApart?: readonly PeriodApart[];
   /** The topics for which this node or another exporter is sending a message now. */
   readonly sending: readonly string[];
@@ -73,7 +76,8 @@ const topicByProblemKind: Readonly<Record<ProblemKind, MessageTopic>> = {
 };
 
 export function dueMessage(topic: MessageTopic, input: MessageInput): DueMessage | undefined {
-  // Any other message would read as if the cluster were in order, or invite its reader to reconnect the partitions.
+  // During a split brain, send only outage messages. A message of another topic would read as if the cluster were in
+  // order, or could lead its reader to reconnect the partitions.
   if (topic !== "outage" && isSplitBrainReported(input)) return undefined;
   switch (topic) {
     case "outage":
@@ -115,8 +119,8 @@ function isSplitBrainReported({ log, nowMs }: MessageInput): boolean {
 
 function outageMessage(input: MessageInput): DueMessage | undefined {
   const { view, log, peerProblems } = input;
-  // A node sends an outage message only if its own outage is unannounced, so that nodes without quorum send nothing when
-  // they find each other again.
+  // A node sends an outage message only if its own outage is unannounced. Otherwise two nodes that had each announced
+  // their quorum loss could announce each other's when they form a partition that still lacks quorum.
   const own = unannouncedProblems("outage", log).find(
     ({ kind, subject }) => kind === "stuck" || kind === "split-brain" || subject === view.self.subject,
   );
@@ -149,8 +153,9 @@ function soonest(messages: readonly (DueMessage | undefined)[]): DueMessage | un
 /** One message for each kind of fault. */
 function faultMessages(input: MessageInput): readonly DueMessage[] {
   const { log, nowMs } = input;
-  // A node that has reported its own outage may be fenced next, which needs no second message at once. Only if it stays
-  // away do the others report that it is down and that they have quorum.
+  // A node that has announced its own outage is often fenced next, and an immediate "is down" would add nothing. So the
+  // other nodes wait for `FLAP_WINDOW_MS`. If the node is still away then, they report that it is down and that they
+  // have quorum.
   const news = unannouncedProblems("fault", log).filter(
     ({ subject, phaseSinceMs }) =>
       findLogEntry(log.sent, subject, "outage") === undefined || nowMs - phaseSinceMs >= FLAP_WINDOW_MS,
@@ -198,7 +203,9 @@ function allClearMessage(input: MessageInput): DueMessage | undefined {
     .filter((problem) => !wasAllClearSent(problem, log))
     .map((problem) => withoutClearedFailures(problem, log));
   const known = [...log.problems, ...ofPeers];
-  // Delay the all-clear while a node is recovering, or that node would suppress its next failure as a duplicate.
+  // Delay the all-clear while any node still has a problem in the phase "recovering". That node's log still lists the
+  // problem as announced. If the failure came back after the all-clear, the node would take the new announcement for a
+  // duplicate, and not send it.
   if (known.some(({ phase }) => phase === "recovering")) return undefined;
   if (known.some((problem) => isAboutUnsafeQuorum(problem) && problem.phase === "firing")) return undefined;
   // An announcement that is still on its way to a slow receiver must not arrive after its all-clear.

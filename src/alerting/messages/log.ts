@@ -28,15 +28,16 @@ export function updateMessageLog(
   onsets: FailureStartTimes,
   nowMs: number,
 ): MessageLog {
-  // Prune old entries first. Otherwise the entry for an earlier failure, whose all-clear may have been sent, would stay
-  // and suppress the message about a new one.
+  // Prune expired entries before the problems are updated, because an entry is kept while its subject has a firing
+  // problem. Otherwise a new failure would preserve the entry of an earlier one, and count as announced, although the
+  // receiver may have got an all-clear in between.
   const log = view.isClone === true ? emptyMessageLog : pruneExpiredEntries(before, nowMs);
   return { ...log, problems: updateProblems(log.problems, view, onsets, nowMs) };
 }
 
 /**
- * Merges the sent and unconfirmed entries of a peer's log into this one. The peer's problems are not copied. They are
- * used only to drop the attempts at an all-clear whose subject has failed again since.
+ * Merges the sent and unconfirmed entries of a peer's log into this node's log. The peer's problems are not copied. But
+ * if they show that a subject has failed again after an unconfirmed all-clear, that all-clear's entry is dropped.
  */
 export function mergeMessageLog(log: MessageLog, theirs: Partial<MessageLog>, nowMs: number): MessageLog {
   const sent = latestPerSubjectAndTopic([...log.sent, ...(theirs.sent ?? [])]);
@@ -59,8 +60,10 @@ export function recordDelivered(log: MessageLog, entries: readonly SentMessage[]
 /**
  * Records an attempt that got no answer, but may have arrived. All nodes share the count of attempts, so that the
  * retries do not multiply with the number of nodes.
- * @param ofPeers the attempts in the logs of the peers. A message can also cover problems that only a peer tracks. This
- * node's own entries about those expire before the next repetition, so their count has to come from the peer.
+ *
+ * `ofPeers` holds the unconfirmed attempts from the logs of the peers. It is needed because a message can also cover a
+ * problem that only a peer tracks. This node's entry for such a problem expires after `FLAP_WINDOW_MS`, which can be
+ * before the next repetition. Without the peer's entry, the count would then start again at 1.
  */
 export function recordUnconfirmed(
   log: MessageLog,
@@ -111,8 +114,11 @@ export function wasAllClearSent(problem: TrackedProblem, { sent }: MessageLog): 
 }
 
 /**
- * Subtracts from a problem's count and duration the failures that an all-clear has already reported. A node learns of
- * another node's all-clear only when it is about to send itself, and by then the subject can have failed again.
+ * Subtracts from a problem's count and duration the failures that an all-clear has already reported. A node reads the
+ * logs of its peers only when it is about to send, so it can learn of their all-clear late.
+ *
+ * For example, node3 fails, node1 sends the all-clear, and node3 fails again before node2 has read node1's log. node2
+ * has then counted two failures, but its all-clear must report only the second.
  */
 export function withoutClearedFailures(problem: TrackedProblem, { sent }: MessageLog): TrackedProblem {
   if (problem.earlier === undefined) return problem;
@@ -138,7 +144,10 @@ export function exportMessageLog(log: MessageLog, nowMs: number): ExportedMessag
   };
 }
 
-/** Reads a log that a peer or a previous process has exported at this time. */
+/**
+ * Reads a log that a peer or a previous process has exported. The times in that log are relative to the export, and
+ * `exportedAtMs` is the time of the export on this process's monotonic clock.
+ */
 export function importMessageLog(exported: ExportedMessageLog, exportedAtMs: number): MessageLog {
   const { problems, unsafeQuorumProblems = [] } = exported;
   return shiftLogTimes({ ...exported, problems: [...problems, ...unsafeQuorumProblems] }, exportedAtMs);
@@ -149,8 +158,8 @@ export function isAboutUnsafeQuorum({ kind }: TrackedProblem): boolean {
 }
 
 /**
- * Restores the log that a previous process has saved.
- * @param gapMs how long ago it was saved, by the wall clock. It is negative if the clock has been set back.
+ * Restores the log that a previous process has saved. `gapMs` says how long ago the log was saved, by the wall clock.
+ * It is negative if the clock has been set back.
  */
 export function resumeMessageLog(saved: ExportedMessageLog, gapMs: number, nowMs: number): MessageLog {
   const log = importMessageLog(saved, nowMs - Math.max(0, gapMs));
@@ -222,8 +231,9 @@ function pruneExpiredEntries(log: MessageLog, nowMs: number): MessageLog {
 }
 
 /**
- * Whether to keep a log entry. The entry of a failure message suppresses duplicates, and has to expire because another
- * node may send the all-clear unnoticed. Keeping it for `FLAP_WINDOW_MS` is safe, because no all-clear comes sooner.
+ * Whether to keep a log entry. While the entry of an announcement exists, the same announcement is not sent again. The
+ * entry has to expire, because another node may send the all-clear without this node noticing, and the next failure
+ * must then be announced. Keeping the entry for `FLAP_WINDOW_MS` is safe, because no all-clear comes sooner.
  */
 function isEntryUnexpired(entry: LogEntry, log: MessageLog, nowMs: number): boolean {
   const { subject, topic, atMs } = entry;

@@ -1,5 +1,6 @@
-// Tracks when each subject (a node or the quorum device) failed. An alert can begin minutes later, and stays open through
-// several failures, so its start does not say how long one of them lasted.
+// Tracks when each subject (a node or the quorum device) failed, so that messages can say how long a failure lasted.
+// The start of the alert is of no use for that: an alert can begin minutes after the failure, and can stay open through
+// several failures.
 import { isAbsent, type ClusterView } from "./view.ts";
 
 /**
@@ -18,7 +19,8 @@ export function updateFailureStartTimes(
   const onsets = new Map<string, number | "none">();
   const nodes = view.nodes.map(({ subject }) => subject);
   const isCurrent = view.isWorking && view.hasJustResumed !== true;
-  // Stuck membership gets no duration, because it counts as over only when the members have settled, which can be much later.
+  // The subject "membership" is left out, so messages give no duration for a stuck membership. It counts as over only
+  // when the members have settled, which can be much later than its actual end.
   for (const subject of [...nodes, "qdevice"]) {
     const onset = before.get(subject);
     const sight = observedHealthOf(subject, view);

@@ -24,7 +24,8 @@ export function updateProblems(
 
 /**
  * Starts tracking the absences that an all-clear has named as still missing, so that another all-clear follows when
- * they end. A node that was stopped cleanly has no problem yet, so it gets one that is not firing.
+ * they end. For example, no problem is tracked yet for a node that was just stopped cleanly. The problem that is added
+ * for it has the phase "unclear", which causes no announcement.
  */
 export function trackAbsences(
   problems: readonly TrackedProblem[],

@@ -35,7 +35,7 @@ export function restoreMessageLog(log: SavedMessageLog, now: Instant): MessageLo
   return resumeMessageLog(log, now.realtimeMs - log.savedAtMs, now.monotonicMs);
 }
 
-/** Returns none if the clock was set back, because their age is not known then. */
+/** Restores the saved periods apart. Returns none if the wall clock was set back, because their age is then unknown. */
 export function restorePeriodsApart(
   { periodsApart = [], savedAtMs }: SavedMessageLog,
   now: Instant,

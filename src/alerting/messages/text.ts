@@ -1,6 +1,7 @@
-// The words of the messages. A lock screen may show only the title, so it names cluster, node and what happened.
-// A message may be read when the cluster has long fenced or healed. So it says what was seen, what not to do and how to
-// look, and never orders a step that can stop a service.
+// Writes the texts of the messages. A lock screen may show only the title, so the title names the cluster, the node and
+// what happened. A message may be read long after a node was fenced or the cluster has recovered. So it says what was
+// seen, what not to do and how to check the present state. It never tells the reader to do something that can stop a
+// service.
 import { type TrackedProblem, type ProblemKind, problemKinds } from "../../api/messages.ts";
 import { type Group, groupBy } from "../../groups.ts";
 import { findingText } from "../../state/health/finding.ts";
@@ -78,7 +79,7 @@ const phrasesByProblemKind: Readonly<Record<ProblemKind, ProblemPhrases>> = {
   forced: { now: { one: "is forced" }, past: { one: "was forced" }, again: { one: "is regular again" } },
 };
 
-/** Writes one message for `alike`, which are all problems of the same kind as `first` that any node has seen. */
+/** Writes one message about all problems in `alike`. They have the same kind as `first`, and can come from any node. */
 export function problemText(first: TrackedProblem, alike: readonly TrackedProblem[], view: ClusterView): MessageText {
   const { kind } = first;
   const problems = mergeProblemsBySubject(alike);
@@ -166,7 +167,10 @@ function withoutDoubtfulAbsences(problems: readonly TrackedProblem[], view: Clus
   return problems.filter(({ subject }) => certain.some((each) => each.subject === subject));
 }
 
-/** For example " for node2", if the quorum device votes for the other members. */
+/**
+ * Names the members that lack the vote of the quorum device, as in " for node2". Returns "" if the device votes for all
+ * members or for none.
+ */
 function qdeviceSuffix({ quorum, nodes }: ClusterView): string {
   if (quorum?.nodes.some(({ hasQdeviceVote }) => hasQdeviceVote) !== true) return "";
   const without = nodes.filter(({ nodeId }) => memberIdsWithoutQdeviceVote(quorum).includes(nodeId));
@@ -190,7 +194,8 @@ function affectedNodesLine(problems: readonly TrackedProblem[], view: ClusterVie
 function cleanStopLine(problems: readonly TrackedProblem[], view: ClusterView): readonly string[] {
   const nodes = view.nodes.filter(({ subject }) => problems.some(({ stopped }) => stopped?.includes(subject)));
   if (nodes.length === 0) return [];
-  // One node has to have seen all stops, because two nodes that are rebooted in turn each see one.
+  // Say that all nodes were down only if a single problem lists the stops of all nodes. Adding up the lists would be
+  // wrong: two nodes that are rebooted in turn each see the other stop, but are never down together.
   const wereAllDown = problems.some(({ stopped }) =>
     isEveryNode(
       nodes.filter(({ subject }) => stopped?.includes(subject)),
@@ -258,7 +263,8 @@ function problemDetailSentences(
     case "no-quorum":
       return quorumLossSentences(isAlone ? "It" : self.name, votes, view);
     case "stuck":
-      // A corosync that is stuck in its first sync has never declared quorum.
+      // The text says "even if", because corosync may not report quorum: it has declared none if its first sync is
+      // stuck.
       return [`Cluster services on ${self.name} are blocked even if corosync reports quorum, and nodes may be reset.`];
     case "vanished":
     case "reset":
@@ -368,7 +374,7 @@ function withOverallKind(problem: TrackedProblem): TrackedProblem {
  * of it. The result is sorted by node ID.
  */
 function mergeProblemsBySubject(problems: readonly TrackedProblem[]): readonly TrackedProblem[] {
-  // A node whose ID has changed is two subjects, and still one name to the reader.
+  // Also merge by name. A node whose ID has changed has two subjects, and would otherwise be named twice.
   const merged = mergeProblemsBy("name", mergeProblemsBy("subject", problems));
   return merged.sort((a, b) => a.subject.length - b.subject.length || (a.subject < b.subject ? -1 : 1));
 }

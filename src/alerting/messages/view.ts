@@ -60,9 +60,12 @@ export interface ClusterView {
   readonly hasJustResumed?: boolean;
   /** When the present outage of this node began, on the monotonic clock. */
   readonly downSinceMs: number | undefined;
-  /** Whether corosync has declared in that outage that this node has no quorum. */
+  /** Whether corosync has declared during the present outage that this node has no quorum. */
   readonly isLossDeclared: boolean;
-  /** The nodes that are not members, as "node/ID", and "qdevice" if that does not vote, whether or not an alert fires. */
+  /**
+   * The subjects that are absent, whether or not an alert fires. The list has "node/ID" for each node that is not a
+   * member, and "qdevice" if a member lacks the vote of the quorum device.
+   */
   readonly absent: readonly string[];
   /**
    * The nodes that are away after a clean stop, as "node/ID". Includes this node in the update that detects its own clean
@@ -77,7 +80,10 @@ export interface ClusterView {
   readonly ring?: Ring | undefined;
   /** How often corosync has crashed or hung in a row. */
   readonly corosyncFailures?: number;
-  /** Whether it has just turned out that the journal, and so the log of messages, is that of another node. */
+  /**
+   * Whether this update has revealed that the journal was written by another node, as on a cloned host. The message log
+   * that was restored from the journal then belongs to that node too.
+   */
   readonly isClone?: boolean;
   /** Whether corosync has not been started since a reset of this host. */
   readonly isDownSinceReset?: boolean;
@@ -104,7 +110,10 @@ export type Absence = Pick<Symptom, "subject" | "name" | "kind">;
 
 type ViewWithoutSymptoms = Omit<ClusterView, "symptoms">;
 
-/** corosync is reported as not answering only after this time, because network trouble can make it late for a poll. */
+/**
+ * corosync is reported as not answering only after it has been silent this long, because network trouble can delay its
+ * answer to a poll.
+ */
 const NOT_ANSWERING_AFTER_MS = 30_000;
 
 const VOTES_SUBJECT = { subject: "votes", name: "quorum" };
@@ -204,8 +213,8 @@ function stoppedIdsWithOwn(ownId: number, { departures, changes }: ClusterViewSo
 }
 
 /**
- * Returns the nodes that both corosync's callback and the last poll list as members. They learn of a change at different
- * times.
+ * Returns the nodes that both corosync's callback and the last poll list as members. The two lists can differ for a
+ * moment, because a membership change shows in one before the other.
  */
 function confirmedMemberIds({ state, quorum }: ClusterViewSources): readonly number[] {
   return quorum ? memberIds(quorum).filter((nodeId) => state.known.members?.includes(nodeId)) : [];
@@ -225,8 +234,9 @@ function isJoining({ state, quorum }: ClusterViewSources): boolean {
 }
 
 /**
- * Whether no missing node has been a member since corosync started. That shows in their votes, which corosync learns
- * only when a node joins. A node that was just added to the configuration has none either.
+ * Whether nodes are missing, and none of them has been a member since corosync started. corosync learns the votes of a
+ * node only when the node joins, so unknown votes mean that it never has. The votes of a node that was just added to
+ * the configuration are unknown too.
  */
 function haveMissingNodesNeverJoined(quorum: CurrentQuorum | undefined): boolean {
   const missing = quorum?.nodes.filter(({ isMember }) => !isMember) ?? [];
@@ -249,8 +259,9 @@ function unsafeQuorumSymptoms(view: ViewWithoutSymptoms, sources: ClusterViewSou
   const { state, splitBrainSides, now } = sources;
   const symptoms: Symptom[] = [];
   const firingSinceMs = now.monotonicMs;
-  // A node that joins takes over the partition's expected votes. In a rolling restart with a longer node list, those are
-  // too low although nobody has forced them. So only a node on which the votes were set by hand reports forced quorum.
+  // Only a node on which the votes were set by hand reports forced quorum. Other nodes can get too few expected votes
+  // without anybody forcing them, because a node that joins adopts the value of its partition. That happens in a
+  // rolling restart after nodes were added to the node list.
   if (view.forcedVotes !== undefined && currentForcedVotes(state)?.isOnlyAdopted === false)
     symptoms.push({ ...VOTES_SUBJECT, kind: "forced", firingSinceMs });
   if (splitBrainSides !== undefined) {
@@ -292,8 +303,8 @@ function symptomsOf(alert: Alert, view: ViewWithoutSymptoms, sources: ClusterVie
 }
 
 /**
- * Returns the symptoms of the outage as it is now, for the message to name. The alert does not tell, because it stays
- * open when the outage changes, for example from no quorum to a crash.
+ * Returns the symptoms of the outage as it is now. They are derived from the present state rather than from the name of
+ * the alert, because the same alert stays open when the outage changes, for example from no quorum to a crash.
  */
 function outageSymptoms(
   alert: Alert,
@@ -305,7 +316,8 @@ function outageSymptoms(
     const answeredAt = state.polledAt ?? availability.downSince ?? now;
     const isSilent =
       now.monotonicMs - answeredAt.monotonicMs >= NOT_ANSWERING_AFTER_MS || isCorosyncFlapping(availability.failures);
-    // Hosts boot at different speeds, so the first message names all that are known to be down.
+    // After several hosts were reset, they boot at different speeds, and each would send a message of its own. So the
+    // first message also names the peers that have answered that their corosync has not been started.
     const down = [self, ...nodes.filter(({ nodeId }) => peersAfterReset.notStartedIds.includes(nodeId))];
     return isSilent ? firingSymptoms(since(answeredAt), "not-answering", down) : [];
   }

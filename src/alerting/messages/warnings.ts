@@ -21,7 +21,7 @@ export interface Warning {
    */
   readonly subject: string;
   readonly finding: Finding;
-  /** The node that has this finding, unless it is this one. */
+  /** The name of the peer that has the finding. It is missing for a finding of the local node. */
   readonly peerName?: string;
   readonly sinceMs: number;
 }
@@ -62,7 +62,10 @@ export function updateWarnings(
   return { present, checkedAtMs: nowMs };
 }
 
-/** Other risks, such as a missing node or forced quorum, belong to an incident that has messages of its own. */
+/**
+ * Whether the finding is about vote settings that deserve a warning. Other risks, such as a missing node or forced
+ * quorum, are left out, because they belong to an incident that has messages of its own.
+ */
 function isAboutUnsafeVotes(finding: Finding): boolean {
   return (
     needsAttention(finding) &&

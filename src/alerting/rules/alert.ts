@@ -7,8 +7,9 @@ import type { Instant } from "../../instant.ts";
 import { FLAP_WINDOW_MS, isFlapping } from "./flapping.ts";
 
 /**
- * How long the condition must be gone before an alert resolves. If it returns earlier, it is the same incident. After
- * this time plus two `group_interval`, Alertmanager is certain to page again.
+ * How long the condition must be gone before an alert resolves. If the condition returns earlier, the same incident
+ * continues. If it returns after this delay plus twice Alertmanager's `group_interval`, Alertmanager is certain to page
+ * again.
  */
 export const RESOLVE_AFTER_MS = 30_000;
 
@@ -75,7 +76,7 @@ export interface Alert extends AlertSubject {
   readonly phase: AlertPhase;
   /** The condition as last observed. An unsent "resolved" notification is held back unless this is `gone`. */
   readonly condition?: AlertCondition;
-  /** How often the alert has opened in quick succession, including this time. Used to detect flapping. */
+  /** How often the alert has opened in quick succession, including the latest incident. The count detects flapping. */
   readonly incidentsInARow?: number | undefined;
   /**
    * Labels and annotations, or undefined while there is nothing to send, or the names of cluster and node are unknown.
@@ -86,7 +87,10 @@ export interface Alert extends AlertSubject {
    * used as its end.
    */
   readonly openedAtMs: number;
-  /** When the condition last began. Alertmanager gets this time, because it skips `group_wait` for an older alert. */
+  /**
+   * When the condition last began. Alertmanager gets this time as `startsAt`. If `startsAt` is more than `group_wait`
+   * ago, Alertmanager notifies without waiting.
+   */
   readonly beganAt: Instant;
   /** Identifies the corosync process that was running when the condition began. */
   readonly life?: string | undefined;
@@ -97,7 +101,8 @@ export interface Alert extends AlertSubject {
   /** Those of `peers` that have come back, and were then stopped cleanly. */
   readonly stoppedIds?: readonly number[] | undefined;
   /**
-   * The labels with which an Alertmanager accepted the alert. It resolves with them even if cluster or node are renamed.
+   * The labels with which an Alertmanager accepted the alert. Alertmanager identifies an alert by its labels, so
+   * "resolved" is sent with the same ones, even if the cluster or the node has been renamed since.
    */
   readonly acceptedLabels?: Labels | undefined;
 }
@@ -121,8 +126,9 @@ export function peersStillAway({ peers, returnedIds = [] }: Alert): readonly Pee
 }
 
 export function idleAlert({ name, peers }: AlertSubject, now: Instant): Alert {
-  // Backdate the alert, because this time becomes its `endsAt` when it resolves. That has to be in the past even if
-  // Alertmanager's clock is a bit behind.
+  // An alert that resolves without having fired uses its start as its end (see `nextPhase`). Alertmanager treats an
+  // alert as firing until its end, so the start is set 30 s back. It is then in the past even if Alertmanager's clock
+  // is a bit behind.
   const beganAt = { realtimeMs: now.realtimeMs - RESOLVE_AFTER_MS, monotonicMs: now.monotonicMs - RESOLVE_AFTER_MS };
   return { name, peers, phase: { kind: "idle" }, openedAtMs: beganAt.realtimeMs, beganAt };
 }

@@ -32,9 +32,10 @@ export interface ClusterAvailability {
   /** Whether the outage has lasted longer than a normal cluster start, or corosync keeps crashing or hanging. */
   readonly isLasting: boolean;
   /**
-   * Whether corosync has declared during this outage that the node has no quorum. When this becomes true, a page that
-   * could not be delivered earlier, as during a stuck sync, is retried at once. It then stays true, so that each
-   * further sync does not cause another retry, which with a wrong login could get the node banned.
+   * Whether corosync has declared during this outage that the node has no quorum. Each change of this flag causes an
+   * immediate retry of an undelivered page, such as one that failed during a stuck sync. The flag therefore stays true
+   * until the outage ends. Otherwise every further sync would cause a retry, and many retries with a wrong login could
+   * get the node banned by the receiver.
    */
   readonly isLossDeclared: boolean;
   /**
@@ -45,7 +46,10 @@ export interface ClusterAvailability {
   readonly failures: CorosyncFailures;
 }
 
-/** What the other exporters have answered last. They are asked only while corosync is down here since a reset. */
+/**
+ * The latest answers of the other exporters. This node asks them only if its host was reset and corosync has not been
+ * started since.
+ */
 export interface PeersAfterReset {
   readonly hasWorkingPeer: boolean;
   /** The nodes on which corosync has not been started since their boot. */
@@ -93,8 +97,8 @@ export function updateAvailability(
 }
 
 /**
- * Whether the exporter has been connected for less than a token timeout. The token may have been lost before it
- * connected, and it takes that long to notice.
+ * Whether the exporter has been connected to corosync for less than a token timeout. A lost token is noticed only after
+ * that timeout, so the cluster can still look healthy although it failed just before the exporter connected.
  */
 function hasJustConnected({ observedSeconds }: CurrentQuorum, { config }: State): boolean {
   return observedSeconds < totemTimeoutsOrDefaults(config).tokenMs / 1e3;

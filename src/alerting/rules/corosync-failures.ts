@@ -5,8 +5,8 @@ import type { State } from "../../state/quorum/state.ts";
 import { FLAP_WINDOW_MS, isFlapping } from "./flapping.ts";
 
 /**
- * A corosync that is starting or exiting cleanly has a PID file but no socket, as after a crash. So a failure counts only
- * after this time.
+ * A crash is recognized by a PID file without a socket. corosync briefly looks the same while it starts or exits
+ * cleanly, so a failure is counted only once it has lasted this long.
  */
 const LONGEST_CLEAN_EXIT_MS = 10_000;
 

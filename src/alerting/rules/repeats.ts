@@ -1,5 +1,5 @@
-// Schedules the resending of a message whose request got no answer, so that it may or may not have arrived. Resending
-// risks a duplicate on somebody's phone, and not resending risks a lost page.
+// Schedules the resending of a message whose request got no answer. Such a message may or may not have arrived.
+// Resending risks a duplicate on somebody's phone, and not resending risks a lost page.
 
 /** The first repetition comes after a second, in case a connection broke once. The manual states all of these delays. */
 const RESEND_DELAYS_MS = [1_000, 30_000, 120_000, 900_000, 7_200_000];
@@ -7,8 +7,8 @@ const RESEND_DELAYS_MS = [1_000, 30_000, 120_000, 900_000, 7_200_000];
 const LONGEST_URGENT_DELAY_MS = 591_000;
 
 /**
- * Only an urgent message is resent without limit. That cannot go on for ever, because the message is dropped once its
- * problem is over.
+ * Only an urgent message has no limit on its number of attempts. The attempts still end when the problem is over,
+ * because the message is then dropped.
  */
 export interface MessageUrgency {
   readonly isUrgent: boolean;
@@ -27,7 +27,10 @@ export function nextResendTimeMs(unconfirmed: UnconfirmedAttempts | undefined, {
   return unconfirmed.atMs + (isUrgent ? Math.min(delayMs, LONGEST_URGENT_DELAY_MS) : delayMs);
 }
 
-/** Adds an unconfirmed attempt. Returns undefined after the last one: then the message counts as delivered. */
+/**
+ * Counts one more attempt that got no answer. Returns undefined if the message is not urgent and has used up its
+ * repetitions. The caller then treats the message as delivered.
+ */
 export function addUnconfirmedAttempt(
   unconfirmed: UnconfirmedAttempts | undefined,
   { isUrgent }: MessageUrgency,

@@ -1,6 +1,6 @@
-// Which nodes report an incident to webhooks. A webhook does not merge notifications as Alertmanager does, and a node
-// cannot know whether another one has reached it. So the two members with the lowest IDs report: the number of messages
-// does not grow with the cluster, and one dead exporter does not silence it.
+// Decides which nodes report an incident to webhooks. A webhook does not merge notifications as Alertmanager does, and
+// a node cannot know whether another node has reached the webhook. So the two members with the lowest IDs report. The
+// number of messages then does not grow with the cluster, and an incident is still reported if one exporter is dead.
 import type { State } from "../../state/quorum/state.ts";
 import type { PeerNode } from "./alert.ts";
 import { hasCorosyncFailed } from "./corosync-failures.ts";

@@ -55,8 +55,9 @@ function isForAlertmanagers(alert: Alert, isInIncident: boolean, input: RuleInpu
   const { changes, quorum } = input;
   switch (alert.name) {
     case "CorosyncQuorumLost":
-      // A node that has had no quorum since its start is left to Prometheus' rule. An alert that is not open always goes
-      // to Alertmanager, to resolve one that an earlier exporter process may have left firing.
+      // If the node has had no quorum since its start, Prometheus' rule reports that, and the node does not. An alert
+      // that is not open always goes to Alertmanager, because an earlier exporter process may have left it firing
+      // there, and it then has to be resolved.
       return (
         !isInIncident ||
         changes.some(({ kind }) => kind === "quorum-lost") ||
@@ -67,7 +68,8 @@ function isForAlertmanagers(alert: Alert, isInIncident: boolean, input: RuleInpu
     case "CorosyncNodeReset":
       return true;
     case "CorosyncPeerVanished":
-      // With two_node both sides of a split keep quorum, so nothing else would reach Alertmanager for a minute.
+      // With two_node, both sides of a split keep quorum, so neither sends CorosyncQuorumLost. Without this alert,
+      // Alertmanager would hear nothing until Prometheus' rule fires a minute later.
       return quorum !== undefined && hasFlag(quorum.flags, "two_node");
     case "CorosyncNodeLost":
     case "CorosyncQdeviceNotVoting":
@@ -84,8 +86,8 @@ function isStuckOrFailed({ quorum, availability }: RuleInput): boolean {
 function reportsToWebhooks({ name, phase }: Alert, hasBegun: boolean, { state }: RuleInput): boolean {
   // Each node reports its own reset, because no other node knows of it.
   if (name === "CorosyncNodeReset") return hasBegun;
-  // Check again for as long as a page fires: a reporter that recovers resolves its own page, so the nodes that are still
-  // down have to take over.
+  // While a critical alert fires, check at every update whether this node has become a reporter. A reporter that
+  // recovers sends "resolved" for its own alert, so the nodes that are still down have to report theirs.
   if (isCriticalAlert(name) && phase.kind === "firing") return isWebhookReporter(state);
   return hasBegun && isWebhookReporter(state);
 }
@@ -93,8 +95,9 @@ function reportsToWebhooks({ name, phase }: Alert, hasBegun: boolean, { state }:
 function alsoReportedBy({ name }: Alert, { changes, state, quorum, vanished }: RuleInput): AlertRoute["coveredBy"] {
   if (name !== "CorosyncQuorumLost") return undefined;
   if (changes.some(isHostReset)) return "reset";
-  // If both previous reporters are on the other side of the split, they report the incident to webhooks. Without this
-  // exception, every node would send its own belated message after a dead switch.
+  // If both reporters of the previous membership are on the other side of the split, they report the incident to
+  // webhooks. This matters when a switch fails: every node is then alone and becomes a reporter, and each would send
+  // its own belated message once the network is back.
   const isCutOff = quorum?.quorate === false && haveReportersVanished(state, vanished);
   return isCutOff ? "peers" : undefined;
 }

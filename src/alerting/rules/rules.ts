@@ -31,7 +31,10 @@ const RESET_FIRES_FOR_MS = 3_600_000;
  * for corosync to report the node ID.
  */
 const NODE_IDENTITY_WAIT_MS = 60_000;
-/** A shutdown stops corosync within this time after corosync-qdevice. Without quorum, polls are at most 1 s apart. */
+/**
+ * When a host shuts down, corosync is stopped at most this long after corosync-qdevice. A poll that corosync answers
+ * later therefore rules out a shutdown. Without quorum, polls are at most 1 s apart.
+ */
 const QDEVICE_SHUTDOWN_GRACE_MS = 900;
 
 const QUORUM_LOST: AlertSubject = { name: "CorosyncQuorumLost", peers: [] };
@@ -77,7 +80,10 @@ const rules: Readonly<Record<AlertName, AlertRule>> = {
   CorosyncQdeviceNotVoting: observeQdeviceNotVoting,
 };
 
-/** Runs all rules, and returns one observation per alert, the most urgent first. An alert without one is forgotten. */
+/**
+ * Runs all rules, and returns one observation per alert, the most urgent first. An alert for which no rule returns an
+ * observation is dropped from the evaluation.
+ */
 export function observeAllRules(input: RuleInput): readonly RuleObservation[] {
   return Object.values(rules).flatMap((rule) => rule(input));
 }
@@ -107,8 +113,9 @@ function observeQuorumLost(input: RuleInput): RuleObservation {
 }
 
 /**
- * A shutdown stops corosync-qdevice first, so a node that needs its vote loses quorum just before it leaves. While other
- * members have that vote, such a loss stays pending until corosync has answered another poll.
+ * Whether a quorum loss may be only a step in the shutdown of this host. A shutdown stops corosync-qdevice before
+ * corosync, so a node that needs the device's vote loses quorum just before it leaves. If other members still have that
+ * vote, the alert stays pending until corosync answers a poll after `QDEVICE_SHUTDOWN_GRACE_MS`.
  */
 function mayBeShutdown(input: RuleInput): boolean {
   const { changes, state } = input;
@@ -176,8 +183,8 @@ function observePeerVanished(input: RuleInput): readonly RuleObservation[] {
     beganAt,
     condition: peerAbsenceCondition(peers, quorum),
   });
-  // With two_node this alert goes to Alertmanager, where a previous exporter process may have left it firing. To resolve
-  // it there, observe it even while the other node is a member.
+  // With two_node, this alert goes to Alertmanager, where a previous exporter process may have left it firing. Only an
+  // alert with an observation can be resolved, so return an observation even while the other node is a member.
   const partners = isTwoNode ? quorum.nodes.filter(({ nodeId }) => nodeId !== state.infos[0]?.nodeId) : [];
   const known = alerts.filter(
     (alert) =>

@@ -7,8 +7,8 @@ import { emptyEvaluation, type AlertEvaluation } from "./evaluation.ts";
 import { type AlertRoute, routeOfAlert } from "./routes.ts";
 
 /**
- * A resolved alert is remembered for as long as Alertmanager keeps one that is not renewed, because the "resolved" may
- * not have been delivered.
+ * A resolved alert is remembered this long, because its "resolved" may not have been delivered. After four hours
+ * without a renewal, the alert has expired in Alertmanager anyway.
  */
 const KEEP_RESOLVED_MS = 4 * 3_600_000;
 
@@ -146,12 +146,15 @@ function restoreAlert(subject: AlertSubject, saved: SavedAlert, now: Instant): A
   const idle = idleAlert(subject, now);
   const accepted = { ...idle, acceptedLabels };
   // Restore a resolved alert as idle, so that "resolved" is sent once more. The previous process may have fired the
-  // alert again, and been killed before it could save that. The saved end time is reused: if the clock is ahead after a
-  // boot, a new one would lie in Alertmanager's future, and the alert would fire until then.
+  // alert again, and been killed before it could save that.
+  //
+  // An idle alert resolves with `openedAtMs` as its end, so the saved end goes there. An end taken from the present
+  // clock could lie in Alertmanager's future if this clock is ahead after a boot, and the alert would fire until then.
   if (endsAtMs !== undefined) {
     return now.realtimeMs - endsAtMs < KEEP_RESOLVED_MS ? { ...accepted, openedAtMs: endsAtMs } : idle;
   }
-  // Do not reopen an alert that never began. Version 0.1.0 saved those too, and they look open if `endsAtMs` is damaged.
+  // Do not reopen an alert whose condition never began. Version 0.1.0 saved such alerts too, and they look open if
+  // their `endsAtMs` is damaged.
   const hasBegun =
     subject.name === "CorosyncNodeReset" ? details !== undefined : life !== undefined || saved.isForWebhooks === true;
   if (!hasBegun) return accepted;

@@ -1,4 +1,5 @@
-// Labels and annotations of the alerts. Like messages, they never order a step that can stop a service.
+// Writes the labels and annotations of the alerts. An alert may be read long after the situation has changed, so its
+// text never tells the reader to do something that can stop a service.
 import type { Change } from "../../state/quorum/change.ts";
 import type { Instant } from "../../instant.ts";
 import { type CurrentQuorum, lastExit } from "../../state/quorum/current.ts";
@@ -24,7 +25,7 @@ export interface AlertFacts {
   readonly quorum: CurrentQuorum | undefined;
   readonly now: Instant;
   readonly explainer: CauseExplainer;
-  /** These labels are added to each alert, unless it has such a label. */
+  /** These labels are added to each alert. If the alert has its own label of the same name, its own value is kept. */
   readonly externalLabels: Labels;
   /** The URL of the status page, with a slash at its end. "" if it has none. */
   readonly exporterUrl?: string;
@@ -35,8 +36,9 @@ export interface AlertFacts {
 interface AlertTemplate {
   readonly severity: Severity;
   /**
-   * Many templates show only the annotations that all alerts of a group have in common. So the summary names the cluster
-   * but no node, and has the words of Prometheus' rule of the same name.
+   * Writes the summary, which has to be the same on all nodes: many notification templates for Alertmanager show only
+   * the annotations that all alerts of a group have in common. So the summary names the cluster but no node, and is
+   * worded like that of the Prometheus rule with the same name.
    */
   readonly summarize: (cluster: string) => string;
   readonly describe: (alert: Alert, names: DescriptionNames, facts: AlertFacts) => string;
@@ -191,7 +193,7 @@ function describeQuorumLoss(
 ): string {
   if (isDownSinceReset(state)) return `${self} ${DOWN_SINCE_RESET_TEXT}`;
   if (hasCorosyncFailed(state)) {
-    // A corosync that is starting has its PID file before its socket.
+    // A PID file without a socket normally means a crash, but a corosync that is starting briefly looks the same.
     const mayBeStarting = lastExit(state) === undefined && corosyncFailures === 0;
     const failure = state.connection.kind === "timeout" || mayBeStarting ? "does not answer" : "has crashed";
     return [
@@ -231,8 +233,8 @@ function describeStuckMembership(_alert: Alert, { self }: DescriptionNames, { qu
 }
 
 /**
- * What a node knows about its own reset, as the rest of a sentence that starts with its name.
- * @param lostAtMs when it lost quorum before that, if it did
+ * Describes what a node knows about its own reset. The text continues a sentence that starts with the node's name.
+ * `lostAtMs` is when the node lost quorum before the reset, and is undefined if no such loss is known.
  */
 export function describeReset(boot: Change, lostAtMs: number | undefined, { state, explainer }: AlertFacts): string {
   const lastSeen = dateText((boot.since ?? boot.at).realtimeMs);
