@@ -29,10 +29,12 @@ function isNodeAddedEvent(event: KnownEvent): event is NodeAddition {
 }
 
 /**
- * If a new node has reused the ID of a removed one, gives the events of the removed node a separate ID. `node-added` is not
- * the boundary between the two, because the new node can join before the exporter reads the node list again and records
- * that event. The boundary is the last time before it at which that ID left.
- * @param additions the `node-added` events of all journals
+ * If a new node has reused the ID of a removed one, gives the events of the removed node a separate ID. `additions`
+ * holds the `node-added` events of all journals.
+ *
+ * The new node can join before the exporter reads the node list again and records `node-added`, so that event is not
+ * the boundary between the two nodes. The boundary is the last `node-left` or `link-down` for the ID before
+ * `node-added`.
  */
 function renumberInJournal(journal: NodeJournal, additions: readonly NodeAddition[]): NodeJournal {
   let result = journal;

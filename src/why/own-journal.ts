@@ -65,10 +65,14 @@ export function faultsOfMissingNodes(
     .map((fault) => ({ cause: fault.cause, nodeIds: fault.nodes, message: explainFault(fault, nameOf).message }));
 }
 
-/** Nodes that have left together are one fault, which lasts until the last of them is back. */
+/**
+ * Removes the nodes that have returned from a fault's `nodes`. Nodes that left together share one fault, which stays
+ * ongoing until the last of them is back.
+ */
 function withoutReturnedNodes(fault: Fault, missing: readonly NodeId[]): Fault {
   const { cause, nodes, separations } = fault;
-  // The nodes of these faults are not the ones that have left.
+  // With these two causes, `nodes` does not list the nodes that left. It lists the node that remained alone, or the
+  // nodes that lost a link.
   if (cause === "alone" || cause === "link") return fault;
   // A node that has returned can be missing again, for another reason.
   const hasReturned = (node: NodeId) => {
@@ -93,8 +97,8 @@ export function incidentsInLocalJournal(state: State, events: NodeJournal): read
 }
 
 /**
- * Whether the link states have been read since a node last left. That takes a moment, and an alert that fires sooner is
- * sent without a cause rather than delayed.
+ * Whether the exporter has read the link states since a node last left. The cause of a departure depends on the link
+ * states, which are read a moment later. An alert that fires in between is sent without a cause rather than delayed.
  */
 function wereLinksReadSinceNodeLeft({ statsAt }: State, events: NodeJournal): boolean {
   const left = events.findLast(({ kind }) => kind === "node-left");

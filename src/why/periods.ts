@@ -49,8 +49,8 @@ interface LinkedPeriod<Item> {
   readonly period: Item;
   readonly previous: LinkedPeriod<Item> | undefined;
   /**
-   * The nearest earlier period that ends later than this one. If this one ends before the searched range, so do all in
-   * between, and the search jumps here.
+   * The nearest earlier period that ends later than `period`. If `period` ends before the searched range, all periods
+   * between the two end before the range as well, and the search skips them.
    */
   readonly outlasting: LinkedPeriod<Item> | undefined;
 }
@@ -94,8 +94,9 @@ export function sortByStart<Item extends WithStartTime>(periods: readonly Item[]
 }
 
 /**
- * Groups items that each start less than a gap after the previous one. A group spans at most three gaps, because a link
- * can flap for days.
+ * Groups items by their start. An item joins a group if it starts less than `gapAt()` milliseconds after the previous
+ * item. A group spans at most three times that interval, because a link that flaps for days would otherwise form a
+ * single group.
  */
 export function groupByTime<Item extends WithStartTime>(
   periods: readonly Item[],
@@ -138,8 +139,8 @@ export function nodesOf(periods: readonly Period[]): readonly NodeId[] {
 }
 
 /**
- * The nodes that all periods have in common, such as one whose links to all others failed. If there is none, all their
- * nodes.
+ * Returns the nodes that occur in every period. For failed links from node3 to node1 and to node2, that is node3. If no
+ * node occurs in every period, returns the nodes of all periods.
  */
 export function commonNodes(periods: readonly Period[]): readonly NodeId[] {
   const nodes = nodesOf(periods);

@@ -30,7 +30,7 @@ export interface NodeRecord {
   readonly isTruncated: boolean;
   /** How far the node's clock is ahead of the cluster's. */
   readonly clockOffsetMs: number;
-  /** When its CLOCK_MONOTONIC was 0, by its own clock as it is set now. */
+  /** When the node's CLOCK_MONOTONIC was 0, according to the node's wall clock as it is set now. */
   readonly monotonicZeroMs?: number;
   /**
    * Whether corosync has not been started since the boot. This comes from the node's status, because its journal shows
@@ -58,9 +58,8 @@ interface CurrentLink {
 export type NodeNameLookup = (nodeId: NodeId) => string;
 
 /**
- * Whether two_node is in effect. This reads the runtime key, because corosync ignores the option with a third node or a
- * quorum device.
- * @param quorum votequorum's keys in cmap
+ * Whether two_node is in effect, according to `quorum`, which holds votequorum's keys in cmap. This reads the runtime
+ * key, because corosync ignores the configured option if there is a third node or a quorum device.
  */
 export function isTwoNode(quorum: CmapValues): boolean {
   return quorum["runtime.votequorum.two_node"] === 1;

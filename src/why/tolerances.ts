@@ -15,7 +15,8 @@ const PAST_CLOCK_ERROR_MS = 5_000;
 export const CROSS_NODE_SKEW_MS = RECORDING_LAG_MS + PAST_CLOCK_ERROR_MS;
 
 /**
- * How long after a node's last journal write its reset can appear in other journals: one save interval plus clock skew.
+ * How long after a node's last journal write its reset can appear in other journals. The node may have run for one more
+ * save interval without writing, and the times of different nodes can be skewed.
  */
 export const RESET_TIME_TOLERANCE_MS = CROSS_NODE_SKEW_MS + SAVE_INTERVAL_MS;
 

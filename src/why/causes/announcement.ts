@@ -22,8 +22,9 @@ export function leaveMessageIfDropped({ startMs: exitMs }: Downtime, departure: 
   const wereLinksUp = drops.every(({ links }) => links.kind === "up" || links.kind === "down-later");
   const wereLinksDownBefore = (atMs: number) => drops.some(({ links }) => links.kind === "down" && links.downMs < atMs);
 
-  // If the others dropped the node just as corosync exited, that suggests a clean stop. It does not if the links had
-  // failed earlier, because the timeouts of that failure may have run out at the same moment by chance.
+  // If the others dropped the node just as corosync exited, that suggests a clean stop. But if the links had failed
+  // before the exit, the timeouts of the link failure may have run out at the same moment by chance. The timing then
+  // counts only if the token is known to have been kept.
   const wasDroppedForIt = delay === "none" && (token === "kept" || !wereLinksDownBefore(exitMs));
   if (token !== "lost" && (wereLinksUp || wasDroppedForIt)) return "received";
 

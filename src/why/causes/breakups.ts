@@ -37,8 +37,8 @@ function groupSeparations({ separations }: Timeline): readonly (readonly NodePai
 }
 
 /**
- * If some links failed, ignores brief losses of contact between nodes whose links stayed up. Those are a side effect of a
- * fault that ends just as corosync forms the new membership.
+ * If some links failed, leaves out brief separations between nodes whose own links stayed up. Such nodes can be
+ * separated for a moment when the failure of the other links ends just as corosync forms the new membership.
  */
 function withoutTransientSeparations(separations: readonly NodePairSeparation[]): readonly NodePairSeparation[] {
   const haveLinksFailed = separations.some(({ links }) => links.kind === "down");

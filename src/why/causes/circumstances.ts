@@ -36,8 +36,9 @@ function degradationsBefore(
 }
 
 /**
- * Whether lowering expected votes, as an administrator may do, gave a node its quorum back. A node that has just joined
- * such a partition does not count: it sees the votes fall too, but got quorum by joining.
+ * Whether a node got its quorum back because expected votes were lowered, as an administrator may do. A node that has
+ * just joined a partition with lower expected votes also records a decrease. That node does not count, because it got
+ * quorum by joining.
  */
 function hasRestoredQuorum(
   { nodes, startMs, isDecrease }: ExpectedVotesChange,

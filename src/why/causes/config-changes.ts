@@ -14,8 +14,8 @@ import { groupSimultaneous } from "./repeats.ts";
 
 export function configChangeFaults({ faults, timeline }: KnownFaults): readonly Fault[] {
   const told = new Set(faults.all.flatMap(({ configChanges }) => configChanges));
-  // A change is only known to lie between two reads of the configuration. Skip it if those are far apart, as after a
-  // long hang.
+  // The period of a change runs from the last read of the old configuration to the first read of the new one. If the
+  // two reads are far apart, as after a long hang, the change cannot be dated and is skipped.
   const changes = timeline.configChanges.all.filter(
     (change) => !told.has(change) && periodLengthMs(change) < ADMIN_STEP_GAP_MS,
   );

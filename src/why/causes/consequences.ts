@@ -77,7 +77,8 @@ export function faultBehindQdeviceLoss(loss: Period, known: KnownFaults): Fault 
 }
 
 /**
- * Finds the fault that explains a change of expected votes, which are lowered while nodes are away and rise on return.
+ * Finds the fault that explains a change of expected votes. Expected votes may be lowered while nodes are away, and
+ * they rise when the nodes return. A fault therefore explains an increase only if it ended at about the same time.
  */
 export function faultBehindExpectedVotes(
   { startMs, isDecrease }: ExpectedVotesChange,
@@ -104,8 +105,9 @@ export function faultBehindQuorumChange(change: Period, known: KnownFaults): Fau
 }
 
 /**
- * The faults that are going on at a time or have just ended, except for failed links that separate no nodes and so change
- * no votes. A removed node never comes back, but its votes are settled with the reload.
+ * Returns the faults that can explain a change of votes at `atMs`, because they are going on or have just ended. A
+ * `link` fault is left out, because it separates no nodes. A `removed` fault never ends, since the node does not come
+ * back. It counts only for `ADMIN_STEP_GAP_MS`, within which the reload of corosync.conf has adjusted the votes.
  */
 function faultsAffectingVotes(atMs: number, { faults }: KnownFaults, lookBackMs = 0): readonly Fault[] {
   return faults
@@ -114,7 +116,10 @@ function faultsAffectingVotes(atMs: number, { faults }: KnownFaults, lookBackMs 
     .filter(({ cause, lastNoticedMs }) => cause !== "removed" || atMs < lastNoticedMs + ADMIN_STEP_GAP_MS);
 }
 
-/** The time from a fault until the last node has its new votes: that node's own timeouts, and then the quorum device's. */
+/**
+ * Returns how long after a fault a node's votes can still change. The node first waits for its token and consensus
+ * timeouts, and then for the quorum device.
+ */
 function longestVoteDelayMs(atMs: number, { timersAt, qdeviceWaitMs }: Timeline): number {
   return timersAt(atMs).detectionMs + qdeviceWaitMs;
 }

@@ -11,7 +11,7 @@ import { type DowntimeMatch, type MembershipDrop, findDowntimeBehindDrop } from 
 import { estimateDowntimeStartMs, type FaultExtent, extentOfImmediateDrop, extentOfDropByTimeout } from "./extent.ts";
 
 export interface NodeDeparture extends MembershipDrop, DowntimeMatch {
-  /** All separations that began at about that time, also between other nodes. */
+  /** All separations of the membership change in which the node was dropped, including those between other nodes. */
   readonly breakup: readonly NodePairSeparation[];
   /**
    * Whether the node and its clock were paused at an unknown time around the drop, so its own timestamps are unreliable.
@@ -20,8 +20,9 @@ export interface NodeDeparture extends MembershipDrop, DowntimeMatch {
 }
 
 /**
- * Collects the evidence about a node that others dropped from the membership. Returns undefined if nobody dropped it, or
- * if it also dropped most of those nodes, which proves that it was running.
+ * Collects the evidence about a node that others dropped from the membership. Returns undefined if nobody dropped the
+ * node. Also returns undefined if the node recorded dropping most of the peers that dropped it, because such records
+ * prove that it was running.
  */
 export function findNodeDeparture(
   node: NodeId,
@@ -49,8 +50,9 @@ export function findNodeDeparture(
 }
 
 /**
- * Returns the nodes and times of a departure.
- * @param isTimeoutLikely whether the others waited for their timeouts; used if their journals do not show the token
+ * Returns the nodes and times of a departure. The start depends on whether the other nodes waited for their timeouts
+ * before they dropped the node. If their journals do not show whether the token was lost, the caller's guess
+ * `isTimeoutLikely` decides.
  */
 export function departureExtent(
   { node, drops, downtime, timers, token }: NodeDeparture,

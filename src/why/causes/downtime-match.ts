@@ -24,8 +24,8 @@ export interface MembershipDrop {
   /** The separations from this node that its peers recorded, and the node itself did not. */
   readonly drops: Group<NodePairSeparation>;
   /**
-   * Whether these are all the separations of the breakup, so that no other nodes lost contact with each other at that
-   * time.
+   * Whether `drops` contains every separation of the membership change. If so, no other nodes lost contact with each
+   * other in that change.
    */
   readonly isOnlyOne: boolean;
   readonly token: TokenStateBeforeDrop;
@@ -109,9 +109,10 @@ export function isPartOfShutdown(downtime: Downtime, timeline: Timeline): boolea
   if (kind !== "ended") return kind === "shut-down";
   const shutdown = shutdownAfter(timeline, downtime);
   if (shutdown === undefined) return false;
-  // The exporter tells a clean stop from a crash by whether corosync's PID file disappears. In a shutdown of the host, the
-  // exporter can be stopped before it has seen that, which leaves `hasCrashed` unknown. Such an exit therefore belongs
-  // to the shutdown only if the shutdown followed at once. An earlier one may have been a crash.
+  // The exporter tells a clean stop from a crash by whether corosync's PID file disappears. In a shutdown of the host,
+  // the exporter can be stopped before it has seen the file disappear, which leaves `hasCrashed` unknown. Such an exit
+  // counts as part of the shutdown only if the shutdown followed at once. After a longer delay, the exit may have been
+  // a crash.
   return hasCrashed === undefined ? shutdown.startMs < startMs + EXPORTER_STOP_DELAY_MS : !hasCrashed;
 }
 

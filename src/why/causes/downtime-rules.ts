@@ -34,7 +34,10 @@ interface DowntimeEvidence {
   readonly announcement?: LeaveMessageStatus;
   /** For an exit, whether a clean shutdown of the host followed at once. */
   readonly isBeforeShutdown?: boolean;
-  /** For a reboot that the exporter did not see, whether other nodes stalled or were reset at that time. */
+  /**
+   * For a reboot whose shutdown the exporter did not see, whether other nodes stalled or were reset during the
+   * downtime.
+   */
   readonly hadOthersTrouble?: boolean;
   /** The downtimes that were ruled out, which are kept only for `--debug`. */
   readonly ruledOut?: readonly string[];
@@ -51,8 +54,9 @@ const downtimeRules: RuleTable<DowntimeEvidence> = {
     { name: "host-reset", when: ({ record }) => record === "reset", cause: "reset" },
     { name: "host-shut-down", when: ({ record }) => record === "shut-down", cause: "shut-down" },
     {
-      // The exporter was stopped before the reboot, as in a shutdown. But other nodes had trouble, so the host may have
-      // failed later, and the cause stays open.
+      // The exporter was stopped before the reboot, as in a clean shutdown. But other nodes stalled or were reset,
+      // which a clean shutdown does not cause. The host may have failed after its exporter was stopped, so the cause is
+      // unknown.
       name: "unseen-reboot-with-trouble",
       when: ({ hadOthersTrouble }) => hadOthersTrouble === true,
       cause: "vanished",
@@ -150,7 +154,10 @@ function exitEvidence(exit: Downtime, announcement: LeaveMessageStatus, timeline
   };
 }
 
-/** Returns the first stall that another node recorded during the downtime, unless it had begun well before it. */
+/**
+ * Returns the first stall that another node recorded during the downtime. Stalls that began well before the downtime
+ * are ignored, because the downtime cannot have caused them.
+ */
 function firstStallOnOtherNode(
   { node, startMs, endMs }: Downtime,
   { stalls, timersAt }: Timeline,

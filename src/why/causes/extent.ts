@@ -68,7 +68,10 @@ export function extentOfImmediateDrop(separations: readonly NodePairSeparation[]
   return { ...extentWithFlapCount(separations), separations };
 }
 
-/** A node that was dropped by timeout failed earlier, so date the fault from the last token. */
+/**
+ * Returns the extent of a fault whose nodes were dropped only when corosync's timeouts ran out. The failure happened
+ * before the drop, so the fault normally starts when the token was last seen.
+ */
 export function extentOfDropByTimeout(separations: readonly NodePairSeparation[], timeline: Timeline): FaultExtent {
   const extent = extentOfImmediateDrop(separations);
   const { noticedMs } = extent;

@@ -5,13 +5,15 @@ import type { NodeId } from "../records.ts";
 import type { ConfigChange, NetworkDegradation, DowntimeKind, ExpectedVotesChange } from "../timeline/timeline.ts";
 import type { FaultExtent } from "./extent.ts";
 
-/** A failure of some nodes with its cause. Only `createFaultByRules()` creates a fault, and nothing changes the cause afterwards. */
+/**
+ * A failure of some nodes with its cause. The functions in decide.ts set the cause, and nothing changes it afterwards.
+ */
 export interface Fault extends FaultExtent {
   readonly cause: Cause;
   readonly uncertainty: Uncertainty | undefined;
   /** The rule that matched, for each of the faults that were joined into this one. */
   readonly decisions: readonly RuleMatch[];
-  /** What the network was like in the minute before. */
+  /** The signs of a bad network, such as packet loss, that nodes saw in the minute before the fault. */
   readonly degradations: readonly NetworkDegradation[];
   /** The decreases of expected votes that restored quorum while the fault lasted. */
   readonly forcedQuorum: readonly ExpectedVotesChange[];
@@ -38,8 +40,8 @@ export type Uncertainty =
   /** A node was paused for an unknown part of its absence. */
   | "stood-still"
   /**
-   * The token stalled, but the text must not say that no node left: one failed meanwhile for another reason, or one whose
-   * journal is missing may have left.
+   * The token stalled. The usual text for a stall says that no node left, which may be false here. Either a node left
+   * meanwhile for another reason, or a node whose journal is missing may have left unnoticed.
    */
   | "may-have-left"
   /** The clock of the node was wrong by an unknown amount. */

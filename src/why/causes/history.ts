@@ -67,7 +67,10 @@ export function withLaterDowntimes(fault: Fault, downtimes: readonly Downtime[])
   };
 }
 
-/** The sides of a split can drop a node at different times for the same downtime. Only the first drop is used. */
+/**
+ * Collects the evidence for each downtime that explains a drop. If the cluster is split, each side can drop the node at
+ * a different time for the same downtime. Only the first drop is used.
+ */
 function downtimesOfDroppedNodes(
   departures: readonly NodeDeparture[],
   timeline: Timeline,
@@ -107,9 +110,9 @@ function isShortPauseWhileAbsent(
 }
 
 /**
- * Finds the earlier fault that a boot follows from, as when a node is cut off and then fenced. That is the fault for
- * which the node was dropped, provided that it had not rejoined since. The text will say "Then node3 was reset", so no
- * other fault of the node may lie in between.
+ * Finds the fault that led to the boot in `later`. For example, node3 is cut off and then fenced, and the cut is
+ * returned. The node must have been dropped for that fault, and must not have rejoined before the boot. No other fault
+ * of the node may lie in between, because the fault's text will continue with "Then node3 was reset".
  */
 function faultBeforeBoot(later: DowntimeWithEvidence, faults: PeriodIndex<FaultExtent>): FaultExtent | undefined {
   const boot = findBootDowntime(later);
@@ -124,8 +127,8 @@ function faultBeforeBoot(later: DowntimeWithEvidence, faults: PeriodIndex<FaultE
 }
 
 /**
- * Returns the first boot of each node. Only that one is attached to the fault before it, so that a node that is fenced
- * again and again gets a separate fault, with its own time, for each further reset.
+ * Returns the first boot of each node, which is the only one that is attached to the preceding fault. If a node is
+ * fenced repeatedly, each further reset becomes a separate fault with its own time.
  */
 function firstBootOfEachNode(boots: readonly DowntimeWithEvidence[]): readonly DowntimeWithEvidence[] {
   const byNode = groupBy(sortByStart(boots), ({ downtimes }) => downtimes[0].node);

@@ -47,8 +47,9 @@ interface RingEvidence {
   /** Whether two nodes may have lost all their links. If one link is left, the token is only delayed by the failover. */
   readonly isCutOff: boolean;
   /**
-   * Whether two nodes lost contact during these stalls or link failures, or just after them. It is also true if the token
-   * was lost while a member's journal is unavailable, because that member may have been alone for a moment unnoticed.
+   * Whether two nodes lost contact during the fault's stalls or link failures, or just after them. This is also true if
+   * the token was lost and the journal of a member is unavailable. That member may have been alone for a moment without
+   * the others noticing.
    */
   readonly mayNodeHaveLeft: boolean;
 }
@@ -194,9 +195,11 @@ function groupUnexplainedPeriods<Item extends Period>(
 }
 
 /**
- * A link or vote that failed together with a node becomes a fault of its own if it is still missing `recoveryMs` after
- * the node is back.
- * @param removals the times in which it was not configured
+ * Finds a loss of a link or of the quorum device's vote that outlasts the fault that explained it. For example, node3
+ * reboots and rejoins, but its link 1 stays down. If `loss` goes on unexplained for more than `recoveryMs`, it is
+ * returned with its start moved to the beginning of the unexplained part. Otherwise the result is empty.
+ *
+ * `removals` holds the periods in which the quorum device was not configured, which also explain a missing vote.
  */
 function lossRemainingAfterFault<Item extends Period>(
   loss: Item,
@@ -237,7 +240,8 @@ function mayNodeHaveLeft(periods: Group<Period>, { answering, contactLosses, nod
 }
 
 /**
- * Whether expected votes rose only because a node or the quorum device joined. That never causes a lasting quorum loss.
+ * Whether expected votes rose only because a node or the quorum device joined. A join never causes a lasting quorum
+ * loss, so an increase that did cause one must have another reason.
  */
 function isRaisedByNewVoter({ nodes, startMs, isDecrease }: ExpectedVotesChange, timeline: Timeline): boolean {
   const [fromMs, untilMs] = [startMs - QUORUM_LAG_MS, startMs + QUORUM_LAG_MS];
@@ -254,11 +258,12 @@ function countStalls(stalls: Group<TokenStall>): number {
   return maxOf(nodesOf(stalls), (node) => stalls.filter(involvesNode(node)).reduce((sum, { times }) => sum + times, 0));
 }
 
-/** The link failures that no fault explains, and that began while the token was away or were read just afterwards. */
+/** Returns the unexplained link failures that began during the stalls, or within `CROSS_NODE_SKEW_MS` of them. */
 function linkFailuresDuring(stalls: Group<TokenStall>, known: KnownFaults): readonly LinkFailure[] {
   const fromMs = stalls[0].startMs - CROSS_NODE_SKEW_MS;
   const untilMs = latestEndMs(stalls) + CROSS_NODE_SKEW_MS;
-  // A link that flaps is one failure, but each episode that leaves no link interrupts the ring anew.
+  // A flapping link is a single `LinkFailure`, which may have begun long before these stalls. One of its later episodes
+  // can still explain the stalls, if that episode left the two nodes without any link.
   const laterInterruptions = ({ link, episodes }: LinkFailure) =>
     episodes
       .filter((each) => each.startMs >= fromMs && each.startMs <= untilMs && leavesNoLink(each, stalls, known.timeline))
@@ -281,8 +286,9 @@ function linkExtent(failures: readonly LinkFailure[]): FaultExtent {
 }
 
 /**
- * Picks the nodes to blame for link failures: those that lost the link to most of the others. If that does not cover
- * every failure, returns all nodes involved.
+ * Picks the nodes to blame for link failures. A node is blamed if it lost links to more than half of the nodes
+ * involved. For failed links from node3 to node1 and to node2, that is node3. If some failed link has no blamed node at
+ * either end, returns all nodes involved.
  */
 function nodesToBlameForLinks(failures: readonly LinkFailure[]): readonly NodeId[] {
   const all = nodesOf(failures);

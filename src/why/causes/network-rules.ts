@@ -140,8 +140,9 @@ function findSuspectPartitions(
 }
 
 /**
- * Returns which of two separated nodes was cut off: the one that also lost the quorum device, before the device can have
- * chosen a side.
+ * If exactly two nodes were separated, uses the quorum device to tell which one was cut off. A node whose network fails
+ * loses the device's vote as well. But the device also withdraws its vote from one side when it learns of a split, so
+ * the loss counts only if it came too early for that decision. Returns undefined if the votes do not tell.
  */
 function nodesCutOffFromQdevice(
   separations: readonly NodePairSeparation[],

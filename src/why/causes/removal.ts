@@ -15,8 +15,9 @@ export function seemRemoved(extent: FaultExtent, timeline: Timeline): boolean {
 }
 
 /**
- * Returns the recorded edits that removed the nodes of the fault at the time at which they left. The result is empty
- * unless every node has one, and so also for a node that failed first and was removed later.
+ * Returns the recorded edits that removed the fault's nodes from corosync.conf at about the time when they left. The
+ * result is empty unless there is such an edit for every node. The later removal of a node that had already failed does
+ * not count.
  */
 export function recordedRemovals(extent: FaultExtent, { configChanges }: Timeline): readonly ConfigChange[] {
   const { startMs, noticedMs, separations } = extent;
@@ -29,8 +30,9 @@ export function recordedRemovals(extent: FaultExtent, { configChanges }: Timelin
 }
 
 /**
- * Whether a node's expected votes fell just as it dropped these nodes, which suggests their removal from corosync.conf. A
- * node without quorum does not count, because administrators lower expected votes by hand to restore it.
+ * Whether a peer's expected votes fell just as it dropped the fault's nodes, which suggests that they were removed from
+ * corosync.conf. A peer without quorum does not count, because administrators lower expected votes by hand to restore
+ * quorum.
  */
 function haveExpectedVotesFallen(
   { nodes, startMs, noticedMs, separations }: FaultExtent,

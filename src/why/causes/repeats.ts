@@ -76,7 +76,9 @@ function isRepetition(group: Group<Fault>, next: Fault): boolean {
   const last = group.at(-1) ?? group[0];
   const endMs = minOf([last, ...last.downtimes], (each) => each.endMs);
   if (next.noticedMs > endMs + FAULT_REPEAT_WINDOW_MS || last.downtimes.some(isHostReboot)) return false;
-  // An unstable ring keeps forming memberships that look like other faults, so count those as repetitions of any cause.
+  // An unstable ring keeps forming new memberships, each of which can look like a fault with a different cause. So
+  // `next` is a repetition whatever its cause, provided that it has no downtime and separated nodes with a working
+  // link.
   if (keepsRingUnstable(group[0])) return next.downtimes.length === 0 && next.separations.some(hadLinkUp);
   return haveSameCauseAndNodes(last, next);
 }

@@ -42,8 +42,9 @@ export function resetFaults(resets: readonly DowntimeWithEvidence[], timeline: T
 }
 
 /**
- * Whether two hosts were reset at the same moment, so that their last journal writes are at most one save interval apart.
- * If one host recorded dropping the other, it failed later.
+ * Whether two hosts were reset at the same moment. A running exporter writes its journal once per save interval, so the
+ * last writes of such hosts are at most about one interval apart. If only one host recorded dropping the other between
+ * those writes, it was still running after the other had failed, and the result is false.
  */
 function wentDownTogether(a: Downtime, b: Downtime, { separations }: Timeline): boolean {
   const fromMs = earliestStartMs([a, b]);

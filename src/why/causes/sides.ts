@@ -36,9 +36,9 @@ export function partitionsFromMemberships(pairs: readonly Period[]): NodePartiti
 }
 
 /**
- * Derives the partitions from link states. Memberships can mislead if the network changes again while corosync forms one:
- * they then separate nodes that reach each other, or do not include them yet. Returns undefined if the links agree with
- * the memberships, or show no clear partitions.
+ * Derives the partitions from link states. If the network changes again while corosync forms a membership, that
+ * membership can be misleading: it may separate nodes that reach each other, or lack a reachable node that has yet to
+ * join. Returns undefined if the links agree with the memberships, or show no clear partitions.
  */
 export function partitionsFromLinkStates(
   separations: readonly NodePairSeparation[],
@@ -70,8 +70,8 @@ export function hadLinkUp({ links }: NodePairSeparation): boolean {
 }
 
 /**
- * Groups the nodes that reach each other. Returns undefined if all do, or if one reaches two that do not reach each
- * other.
+ * Groups the nodes that reach each other. Returns undefined if all nodes reach each other, or if the groups overlap, as
+ * when node1 reaches node2 and node3, but node2 does not reach node3.
  */
 function cleanPartitions(
   nodes: readonly NodeId[],

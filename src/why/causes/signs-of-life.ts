@@ -40,8 +40,8 @@ function sawLinksFail(departure: NodeDeparture, timeline: Timeline): boolean {
     const { reports, startMs, endMs } = links.lastFailure;
     const hasSeenIt = reports.some(({ by, atMs }) => by === node && atMs <= untilMs);
     const hadHealed = downtime !== undefined && endMs <= downtime.startMs;
-    // If either end of the link had another downtime at that time, that can explain the link failure, which then does
-    // not show that the network failed.
+    // A link also goes down when the node at either end does. If one of the two nodes had an unrelated downtime when
+    // the link failed or afterwards, the link failure does not prove that the network failed.
     const hadEndFailed = otherDowntimes(departure, startMs, timeline).some((other) =>
       other.nodes.some((each) => nodes.includes(each)),
     );
@@ -50,8 +50,9 @@ function sawLinksFail(departure: NodeDeparture, timeline: Timeline): boolean {
 }
 
 /**
- * Whether the node had recorded a token loss before it went down or was dropped, which shows that it outlived the network
- * failure. Any failing member stops the token, so this counts only if no other failure explains the loss.
+ * Whether the node recorded a token loss before it went down or was dropped. Such a record shows that the node was
+ * still running after the network had failed. The failure of any other member also stops the token, so the record
+ * counts only if no other failure explains it.
  */
 function sawTokenLoss(departure: NodeDeparture, timeline: Timeline): boolean {
   const { node, downtime, isOnlyOne, droppedMs } = departure;

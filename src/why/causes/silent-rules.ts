@@ -139,8 +139,9 @@ function classifyOwnJournal(
 function classifyAsSeenByPeers(departure: NodeDeparture, timeline: Timeline): DepartureSeenByPeers {
   const states = departure.drops.map(({ links }) => links.kind);
   // A node that leaves without a token loss has usually been stopped cleanly. But a corosync that fails to receive
-  // messages leaves in the same way, and its links stay up, so require that they went down. That does not apply to a
-  // removed node, because a reload can delete its links before they are read as down.
+  // messages also leaves without a token loss, and its links stay up. Links that stayed up therefore rule out a clean
+  // stop. The exception is a node that is no longer configured, because a reload can delete its links before they are
+  // read as down.
   const haveLinksStayedUp = states.includes("up") && timeline.nodeIds.includes(departure.node);
   if (departure.token === "kept" && !haveLinksStayedUp) return "clean-stop";
   // If the token was not recorded, a clean stop is recognized by the order: the node is dropped before its links go down.
@@ -153,7 +154,10 @@ function classifyAsSeenByPeers(departure: NodeDeparture, timeline: Timeline): De
   return stayedUp && !mayBeUnread ? "links-up" : "unreachable";
 }
 
-/** Whether a link to the node failed while the token was lost. In a long stall it can be up again before the drop. */
+/**
+ * Whether a link to the node failed between the last token and the drop. The link state at the drop may not show such a
+ * failure, because the link can come up again during a long stall.
+ */
 function hasLinkFailedInStall({ node, drops, droppedMs }: NodeDeparture, timeline: Timeline): boolean {
   const fromMs = lastTokenTimeMs(drops, timeline);
   return (

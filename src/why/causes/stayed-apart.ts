@@ -134,8 +134,9 @@ function explainsContactLoss(fault: Fault, loss: LossPeriod, timeline: Timeline)
 }
 
 /**
- * Finds the times in `part` from which the links between two running nodes stayed down for longer than knet needs to
- * bring them up. There can be several, because links can come up and fail again before the nodes have joined.
+ * Finds each moment in `part` after which all links between its two running nodes stayed down for longer than knet
+ * needs to bring a link up. Returns one period for each, from the estimated failure to the end of `part`. There can be
+ * several, because links can come up and fail again before the nodes have joined.
  */
 function periodsWithLinksDown(part: Period, timeline: Timeline): readonly Period[] {
   const { nodes, startMs, endMs } = part;
@@ -160,8 +161,9 @@ function exceedsLinkStartupTime({ startMs, endMs }: Period, { nowMs, timersAt }:
 }
 
 /**
- * Returns the other losses of contact among the same nodes that lasted throughout `pairs`, which are needed to work out
- * the partitions. Pairs that may have a working link are left out, because they are only slow to join.
+ * Each period in `pairs` is a loss of contact between two nodes. Returns the losses of contact among any of these nodes
+ * that lasted through the time that all `pairs` have in common. The caller needs them to work out the partitions. Two
+ * nodes that may have a working link are left out, because they are only slow to join.
  */
 function concurrentContactLosses(
   pairs: readonly Period[],

@@ -1,5 +1,6 @@
-// Estimates the times of boots in which a node never shared a ring with another node, so that its clock cannot be
-// compared with any other. A segment is the part of a journal from one boot; see segments.ts.
+// Estimates the times of boots in which a node never shared a ring with another node. Clocks are compared by when they
+// recorded the same ring, so the clock of such a boot cannot be checked. A segment is the part of a journal from one
+// boot; see segments.ts.
 import { countStartedBy, minOf, sortByStart } from "../periods.ts";
 import { CROSS_NODE_SKEW_MS } from "../tolerances.ts";
 import {
@@ -19,8 +20,8 @@ import {
 } from "./segments.ts";
 
 /**
- * Shifts a node's boots whose clock could not be checked so that they stay in order, and marks guessed times as unknown.
- * @param all the journal segments of all nodes
+ * Puts a node's boots in order by shifting the ones whose clock could not be checked, and marks guessed times as
+ * undated. `segments` is the journal of that node, and `all` holds the journal segments of all nodes.
  */
 export function dateBootsWithoutSharedRing(
   segments: readonly JournalSegment[],
@@ -64,7 +65,8 @@ interface FailureMoment {
 
 function failureMomentsIn({ entries, endMs }: JournalSegment): readonly FailureMoment[] {
   const troubles = entries.filter(isFailureEvent).map(({ atMs, sinceMs }) => ({ startMs: sinceMs ?? atMs }));
-  // With the token already lost, peers record nothing when this node goes down, so do not align on that time.
+  // The end of the segment normally counts as a failure too, because peers lose the token when this node goes down. If
+  // the token was already lost, they record nothing new to which the end could be matched.
   return endsWithoutToken(entries) ? troubles : [...troubles, { startMs: endMs }];
 }
 
@@ -141,8 +143,9 @@ function keepAfterEarlierBoots(
 }
 
 /**
- * A boot that shares no ring with another node stays undated if it fits at two different times, or if it was placed
- * relative to a later boot that is undated.
+ * Marks the events of a boot as undated if their times are only a guess. This concerns boots that shared no ring with
+ * another node. The times are a guess if the boot fits between its neighbours at two different times, or if they were
+ * derived from a following boot whose times are a guess.
  */
 function markAmbiguousBootsUndated(segments: readonly JournalSegment[]): void {
   let isGuess = false;
@@ -160,8 +163,8 @@ function markAmbiguousBootsUndated(segments: readonly JournalSegment[]): void {
 }
 
 /**
- * Whether the time of a boot is ambiguous: it would also fit between its neighbours at a different time, assuming that
- * its clock was right, or as wrong as in the next boot.
+ * Whether a boot would also fit between the previous and the next boot at a clearly different time. Two alternatives
+ * are tried: that its wall clock was right, and that its wall clock had the same error as in the next boot.
  */
 function isBootTimeAmbiguous(
   { first, endMs, wallEndMs }: JournalSegment,
@@ -177,9 +180,9 @@ function isBootTimeAmbiguous(
 }
 
 /**
- * Returns how far a boot has to be moved forward, so that the node's first record of other members coincides with the
- * next time that another node recorded it joining. Both records describe the same membership change. Returns Infinity
- * if either is missing.
+ * When a node joins, both the node and its peers record the same membership change. Returns the time from the node's
+ * first record of other members in this boot until a peer next recorded it joining. Moving the boot forward by that
+ * time makes the two records coincide. Returns Infinity if either record is missing.
  */
 function delayUntilSeenJoiningMs({ by, entries }: JournalSegment, all: readonly JournalSegment[]): number {
   const own = entries.find(showsOtherMembers);

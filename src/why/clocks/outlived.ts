@@ -17,8 +17,9 @@ export function markMisdatedShutdowns(journals: readonly (readonly JournalSegmen
   const links = indexPeriods(journals.flat().flatMap(periodsWithLinkUp));
   for (const { segment, boot } of shutdowns) {
     const fromMs = segment.endMs + RECORDING_LAG_MS;
-    // Count only a link that came up and went down again. One that stayed up can belong to the next boot, in which
-    // corosync may start before the exporter records the boot.
+    // A link that a peer saw come up after the shutdown shows that the node still ran, but only if the link went down
+    // again before the next boot. A link that stayed up can belong to the next boot, in which corosync may start before
+    // the exporter records the boot.
     const isOutlived = links
       .of(segment.by, fromMs, boot.atMs)
       .some(({ startMs, endMs }) => startMs > fromMs && endMs < boot.atMs);

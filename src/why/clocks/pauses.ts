@@ -1,5 +1,6 @@
-// Finds pauses of virtual machines whose clocks stopped with them. Such a node records nothing about the pause. The only
-// evidence is that its clock fell behind, and that the other nodes did not see it for as long.
+// Finds pauses of virtual machines whose clocks stopped with them. Such a node records nothing about the pause. After a
+// pause of 40 seconds, the only evidence is that its clock is 40 seconds behind, and that no other node saw it for 40
+// seconds.
 import { RING_TIMESTAMP_TOLERANCE_MS } from "../../state/quorum/change.ts";
 import {
   earliestStartMs,
@@ -77,7 +78,10 @@ function periodBetweenComparisons({ entries, lostMs, untilMs, segment }: ClockOf
   return { nodes: [segment.by], startMs, endMs: untilMs };
 }
 
-/** Whether the clock provably fell behind by more than drift and measurement error allow, so that the node was paused. */
+/**
+ * Whether the node was certainly paused. That is the case if, between two comparisons with other nodes' clocks, its
+ * clock fell behind by more than drift and measurement error can explain.
+ */
 function isCertainlyPause(offsetChange: ClockOffsetChange): boolean {
   // Each of the two clock comparisons has its own margin of error.
   const noiseMs =
@@ -94,8 +98,8 @@ function findClockPause(
   const { startMs: fromMs, endMs: untilMs } = periodBetweenComparisons(offsetChange);
   const isProven = isCertainlyPause(offsetChange) || isPauseProvenByPeers(offsetChange, unseen);
   if (wasClockWrongSinceBoot(offsetChange, unseen, isProven)) return undefined;
-  // A pause requires that no other node saw this one for as long as its clock fell behind. At the end of a boot,
-  // require a longer absence, because a node that goes down disappears for the others too.
+  // The clock fell behind by `lostMs`. A pause explains that only if no other node saw this one for about `lostMs` or
+  // more. At the end of a boot, require a longer absence, because the others also stop seeing a node that goes down.
   const shortestMs = assumes === "end" ? lostMs + tokenHoldMs(timers) : lostMs - RECORDING_LAG_MS;
   const longEnough = unseen
     .during(fromMs, untilMs)
@@ -122,9 +126,12 @@ function findClockPause(
 }
 
 /**
- * Whether the other journals prove a pause, as opposed to a clock that was behind since the boot. The node's first
- * entry that shows other members was written at `atMs` if the clock was behind all along, or `lostMs` earlier if a
- * pause followed. The pause is proven if the other nodes can have seen this node only at the earlier time.
+ * A node's clock is `lostMs` behind at its first shared ring. Either the clock was wrong since the boot, or the node
+ * was paused. Returns whether the other journals prove the pause.
+ *
+ * The test uses the node's first entry that shows other members, because those members must have seen the node then.
+ * The entry was written at its `atMs` if the clock was wrong all along, or `lostMs` earlier if a pause followed. The
+ * pause is proven if the other nodes can have seen this node only at the earlier time.
  */
 function isPauseProvenByPeers({ assumes, entries, lostMs }: ClockOffsetChange, unseen: PeriodIndex<Period>): boolean {
   const together = entries.find(showsOtherMembers);
@@ -136,9 +143,9 @@ function isPauseProvenByPeers({ assumes, entries, lostMs }: ClockOffsetChange, u
 }
 
 /**
- * Whether a clock that is behind at the node's first ring was wrong since the boot, rather than stopped by a pause. It
- * was wrong if it dates the boot to a time at which the previous boot still ran, or at which the others saw the node
- * without interruption.
+ * A node's clock is behind at its first shared ring. Returns whether the clock was wrong since the boot, rather than
+ * stopped by a pause. The clock must have been wrong if the boot time that it recorded is impossible: either the
+ * previous boot was still running then, or the other nodes saw the node throughout the supposed reboot.
  */
 function wasClockWrongSinceBoot(
   { assumes, segment: { first }, previous, lostMs }: ClockOffsetChange,
@@ -173,7 +180,10 @@ function recordedNothingWhileUnseen(
   );
 }
 
-/** Whether a pause as long as the clock fell behind accounts for the whole period in which no other node saw this one. */
+/**
+ * The node's clock fell behind by `lostMs`. Returns whether a pause of that length, plus the time needed to rejoin,
+ * explains all of `time`, the period in which no other node saw this one.
+ */
 function doesPauseCoverAbsence(offsetChange: ClockOffsetChange, time: Period, timers: TotemTimers): boolean {
   const restMs = periodLengthMs(time) - offsetChange.lostMs;
   // After a pause, the node stays unseen until it has rejoined. If it recorded failures meanwhile, it was running but cut
@@ -189,9 +199,11 @@ function hasNoSignOfLifeBetween({ entries }: ClockOffsetChange, fromMs: number, 
 }
 
 /**
- * Returns the entries that were recorded before the clock fell behind, and so have to be moved back. If the clock was
- * only assumed to be right at one end of the segment, and no pause fits, that assumption was wrong. All entries then
- * get the offset of the one real clock comparison, so this returns either all of them or none.
+ * Returns the entries that were recorded before the clock fell behind, and that therefore have to be moved back.
+ *
+ * If `assumes` is "beginning" or "end", the wall clock was only assumed to be right at that end of the segment. Without
+ * a pause that fits, the assumption was wrong, and all entries need the offset that was measured at the shared ring.
+ * With "beginning" they already have that offset, and none is returned. With "end" all are returned.
  */
 function entriesBeforeClockPause(
   { entries, untilMs, lostMs, assumes }: ClockOffsetChange,
@@ -200,8 +212,9 @@ function entriesBeforeClockPause(
   if (!clockPause && assumes !== "nothing") return assumes === "end" ? entries : [];
   const surely = entries.filter(({ atMs }) => clockPause && atMs - lostMs < clockPause.startMs);
   if (clockPause?.isDated === true) return surely;
-  // Related events follow each other closely, and should not be torn apart. So assume that a pause of unknown time fell
-  // into the longest interval between two events.
+  // The entries on either side of a pause are moved apart by its length, which would separate related events. Related
+  // events follow each other closely, so assume that a pause of unknown time fell into the longest interval between two
+  // events.
   const silences = entries.map(({ atMs }, index) =>
     index < surely.length - 1 ? 0 : (entries[index + 1]?.atMs ?? untilMs) - atMs,
   );

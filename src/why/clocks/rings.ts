@@ -32,7 +32,7 @@ interface AlignmentCursor {
   readonly next: AdjustableEntry | undefined;
   /** The entries from this index on are already corrected. */
   index: number;
-  /** What has to be added to the times of the entries before that index. */
+  /** What has to be added to the times of the entries before `index`, which are not corrected yet. */
   moveMs: number;
   /** The time of the ring on which this segment was last aligned; initially the present. */
   atMs: number;
@@ -97,9 +97,9 @@ function alignMemberToRingTime(member: RingEntry, formedMs: number): ClockOffset
   const { segment, next } = cursor;
   const wasPlaced = segment.isPlaced;
   if (!wasPlaced) {
-    // If a clock was right at this ring and was stepped forward later, it probably fell behind in a pause, and the step
-    // corrected that. This is reported as a `ClockOffsetChange`. But if the clock is ahead by the same amount in the
-    // next boot, the step was a mistake and not a correction.
+    // Suppose that the wall clock was right at this ring, and was stepped forward later in the same boot. The clock
+    // then probably fell behind in a pause, and the step corrected it, so a `ClockOffsetChange` is returned below. But
+    // if the clock is ahead by the size of the step in the next boot, the step was a mistake and shows no pause.
     const stepMs = segment.wallEndMs - segment.endMs + entry.atMs - entry.wallMs;
     const isLeftAhead = next !== undefined && areTimesClose(next.wallMs - next.atMs, stepMs);
     const isSetForward = stepMs > RING_TIMESTAMP_TOLERANCE_MS && areTimesClose(entry.wallMs, formedMs) && !isLeftAhead;
@@ -151,8 +151,8 @@ function sharedRings(cursors: readonly AlignmentCursor[]): readonly (readonly Ri
 }
 
 /**
- * Returns the journal segments whose clock can be trusted, because for at least one ring it showed the same time as the
- * clock of a neighbour in the list of that ring's members.
+ * Returns the journal segments whose clock can be trusted, because it agreed with another node's clock on the time of
+ * at least one ring. Only members that are next to each other in a ring's list are compared.
  */
 function segmentsWithAgreeingClocks(rings: readonly (readonly RingEntry[])[]): ReadonlySet<JournalSegment> {
   const segments = new Set<JournalSegment>();
@@ -175,7 +175,8 @@ function majorityRingTimeMs(members: readonly RingEntry[], onceRight: ReadonlySe
   const placed = members.filter(({ cursor }) => cursor.segment.isPlaced);
   const counted = placed.length > 0 ? ringTimesEarliestFirst(placed) : ringTimesFromEarlierBoots(members, onceRight);
   const readings = [...counted, ...members.map(({ entry }) => entry.wallMs)];
-  // If the times derived from two monotonic clocks agree, ignore the recorded wall times: those clocks were stepped since.
+  // If the times derived from two monotonic clocks agree, the recorded wall times are not candidates. A wall time that
+  // differs from them comes from a wall clock that has been stepped since.
   const isConfirmed = counted.some((ms, index) => areTimesClose(ms, counted[index + 1] ?? Infinity));
   const read = isConfirmed ? [] : placed.map(({ entry }) => entry.wallMs);
   let best = { atMs: 0, support: 0 };
@@ -188,16 +189,17 @@ function majorityRingTimeMs(members: readonly RingEntry[], onceRight: ReadonlySe
 }
 
 /**
- * Returns the members' times for a ring, earliest first. The earliest is the most likely one, because counting back the
- * clock of a node that was paused gives too late a time for everything before the pause.
+ * Returns the members' times for a ring, earliest first. Each time is found by counting the member's monotonic clock
+ * back. If that clock stood still in a later pause, too little is subtracted, and the result is too late. The earliest
+ * time is therefore the most likely one.
  */
 function ringTimesEarliestFirst(members: readonly RingEntry[]): readonly number[] {
   return members.map(correctedTimeMs).sort((a, b) => a - b);
 }
 
 /**
- * Returns the candidate times, most likely first, of a ring whose members have all rebooted since, so that their
- * monotonic clocks cannot be counted back from now.
+ * Returns the candidate times of a ring whose members have all rebooted since, most likely first. A reboot restarts the
+ * monotonic clock, so the ring's time cannot be found by counting back from now.
  */
 function ringTimesFromEarlierBoots(
   members: readonly RingEntry[],

@@ -88,9 +88,10 @@ function splitIntoSegments(by: NodeId, journal: readonly AnalyzedEvent[]): reado
 function belongsToSegment({ first, entries }: JournalSegment, entry: AdjustableEntry): boolean {
   if (isBootEntry(entry) || hasMonotonicTime(entry) !== hasMonotonicTime(first)) return false;
   if (hasMonotonicTime(entry)) return !isStartWithoutSavedState(entry);
-  // Without monotonic timestamps, start a new segment wherever the wall clock has visibly been stepped. That shows in
-  // two ways: the time runs backwards, or the host booted with its clock before the end of the previous boot, and the
-  // clock now passes that time.
+  // Without monotonic timestamps, start a new segment wherever the wall clock has visibly been stepped. A step back
+  // shows as time running backwards. A step forward is assumed when a clock that was behind at the boot passes the end
+  // of the previous boot. For example, the previous boot ended at 10:00, this one began at 08:00, and the entry says
+  // 10:05.
   const { wallMs } = entry;
   const isSetBack = !isBackdated(entry) && wallMs < (entries.at(-1) ?? first).wallMs - MAX_OUT_OF_ORDER_MS;
   const { sinceMs: lastSignMs = 0 } = first;
@@ -99,8 +100,8 @@ function belongsToSegment({ first, entries }: JournalSegment, entry: AdjustableE
 }
 
 /**
- * Recomputes the times of entries from CLOCK_MONOTONIC wherever the wall clock was stepped afterwards.
- * @param endZeroMs when CLOCK_MONOTONIC was 0, by the node's wall clock at the end of the segment
+ * Recomputes the times of entries from CLOCK_MONOTONIC wherever the wall clock was stepped afterwards. `endZeroMs` is
+ * the time at which CLOCK_MONOTONIC was 0, according to the wall clock as it was set at the end of the segment.
  */
 function undoClockSteps({ first, entries }: JournalSegment, endZeroMs: number | undefined): void {
   if (!hasMonotonicTime(first)) return;

@@ -6,9 +6,10 @@ import type { JournalEntry, JournalSegment } from "./segments.ts";
 import { pingTimeoutMs, type TotemTimersLookup } from "./timers.ts";
 
 /**
- * A period in which the node was seen running, so that any pause ended by `startMs` or began after `endMs`. If the node
- * is only known to have run at some moment within a range, `endMs` is the beginning of that range and `startMs` its
- * end.
+ * A period in which the node was seen running. Any pause must have ended by `startMs` or begun after `endMs`.
+ *
+ * The two times can be reversed. If the node is only known to have run at some moment between 10:00 and 10:01, a pause
+ * must have ended by 10:01 or begun after 10:00. `startMs` is then 10:01, and `endMs` is 10:00.
  */
 type SeenRunningPeriod = Period;
 
@@ -21,10 +22,11 @@ const JOIN_RECORD_LAG_MS = 1000;
 const EXIT_RECORD_LAG_MS = 2500;
 
 /**
- * Returns the periods in which no other node saw this node running, so that it can have been paused. They can overlap,
- * but none lies within another.
- * @param misdated when other nodes were paused too, as on a shared hypervisor. Their records from then have wrong times
- * and are ignored.
+ * Returns the periods in which no other node saw `node` running. It can have been paused only in these periods. They
+ * can overlap, but none lies within another.
+ *
+ * The other nodes may have been paused too, as on a shared hypervisor. `misdated` holds the periods in which a node's
+ * clock fell behind. What a peer recorded in such a period has unreliable times, and is ignored.
  */
 export function periodsUnseenByPeers(
   node: NodeId,
@@ -45,10 +47,7 @@ export function periodsUnseenByPeers(
     .filter(({ endMs }, index, all) => endMs !== all[index - 1]?.endMs);
 }
 
-/**
- * Returns the times at which a peer saw `node` running.
- * @param journal the peer's journal, oldest first
- */
+/** Returns the times at which a peer saw `node` running. `journal` holds the segments of that peer, oldest first. */
 function periodsSeenRunning(
   journal: readonly JournalSegment[],
   node: NodeId,
@@ -105,7 +104,10 @@ function periodsAsRingMember(
     if (startMs !== undefined && endMs > startMs + RECORDING_LAG_MS) sightings.push({ nodes: [node], startMs, endMs });
     startMs = undefined;
   }
-  /** Ends the period token + consensus before `atMs`, because the token can have stopped that much earlier unrecorded. */
+  /**
+   * Ends the current period when the peer's journal stops showing the node as a member at `atMs`. The token may have
+   * stopped up to token + consensus earlier without a record, so the period ends that long before `atMs`.
+   */
   function loseSight(atMs: number): void {
     end(atMs - timersAt(atMs).detectionMs);
     isMember = false;
@@ -141,8 +143,8 @@ function periodsAsRingMember(
 }
 
 /**
- * Returns the periods in which a link to another node may have been up: from the last reading of "down" before a reading
- * of "up" until the next "down".
+ * Returns the periods in which a link to another node may have been up. Links are read only at intervals. If successive
+ * readings are "down", "up", "up" and "down", the period runs from the first "down" to the second.
  */
 export function periodsWithLinkUp({ entries, isPlaced }: JournalSegment): readonly Period[] {
   if (!isPlaced) return [];

@@ -18,7 +18,10 @@ export interface TotemTimers {
   readonly tokenMs: number;
   /** The time from a failure until the others drop the node: token + consensus. */
   readonly detectionMs: number;
-  /** The links whose state can be read. Only knet has that for each peer. */
+  /**
+   * The numbers of the links whose state can be read. Empty unless the transport is knet, because only knet reports
+   * link states for each peer.
+   */
   readonly links: readonly number[];
   readonly isMulticast: boolean;
 }
@@ -70,14 +73,17 @@ export function maxRejoinDelayMs({ detectionMs }: TotemTimers): number {
 }
 
 /**
- * Returns by how much the length of a pause that corosync reports can be too long, which is the interval of the timer
- * that measures it.
+ * Returns by how much corosync can overstate the length of a pause. corosync measures the time between two runs of a
+ * periodic timer, and that time includes up to one normal interval of the timer.
  */
 export function pauseOverestimateMs({ tokenMs }: TotemTimers): number {
   return Math.round(tokenMs / 3);
 }
 
-/** How long an idle ring holds the token, which can therefore have been last seen this long before a failure. */
+/**
+ * Returns how long an idle ring holds the token before passing it on. A node may therefore have last seen the token
+ * this long before a failure.
+ */
 export function tokenHoldMs({ tokenMs }: TotemTimers): number {
   return tokenMs / 5;
 }

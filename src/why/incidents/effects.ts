@@ -97,9 +97,9 @@ function findSplitBrains(timeline: Timeline): readonly SplitBrain[] {
 function haveBothSidesWorked({ nodes, startMs, endMs, reset }: SplitBrain, timeline: Timeline): boolean {
   const { isTwoNode, expectedVotes, qdeviceWaitMs, nowMs } = timeline;
   const lengthMs = Math.min(endMs, nowMs) - startMs;
-  // During a sync, a side still reports its old quorum although its services are blocked, and the journals do not
-  // record syncs. So if both sides had quorum for less time than a sync can last, that counts as a split brain only if
-  // two_node or forced votes explain it.
+  // During the sync that follows a membership change, a side still reports its old quorum although its services are
+  // blocked. The journals do not record syncs. If both sides reported quorum for less time than a sync can last, one
+  // side may just have been blocked. Such a period counts as a split brain only if two_node or forced votes explain it.
   const isForced = () =>
     nodes.some(
       (node) =>
@@ -107,8 +107,9 @@ function haveBothSidesWorked({ nodes, startMs, endMs, reset }: SplitBrain, timel
         timeline.quorumLosses.of(node, startMs, startMs).length > 0,
     );
   if (!isTwoNode && lengthMs < qdeviceWaitMs && !isForced()) return false;
-  // Require the minimum length only if the length is known. It is not if the split brain is still going on, or if it
-  // ended with a reset, which happened some time after the node's last record.
+  // `wasSplitBrain()` requires a minimum length, so it is applied only if the length is known. The length is unknown
+  // while the split brain goes on. It is also unknown after a reset, which happens some time after the node's last
+  // record.
   return endMs === Infinity || reset.length > 0 || wasSplitBrain(lengthMs);
 }
 
@@ -148,9 +149,9 @@ function hasRecordedQuorum(node: NodeId, atMs: number, { gaps, quorumSightings }
 }
 
 /**
- * Finds the split brains that an exporter recorded as `split-brain-seen`, if the journal of one side cannot be read.
- * That is usual, because the runbook has one side powered off. The event shows that there was a split brain, but not
- * for how long.
+ * Finds the split brains that an exporter recorded as `split-brain-seen`, if the journal of one side cannot be read. A
+ * journal is often missing, because the runbook tells the operator to power one side off. The event shows that there
+ * was a split brain, but not for how long.
  */
 function findSightedSplitBrains({ splitBrainSightings, answering }: Timeline): readonly SplitBrain[] {
   return splitBrainSightings
@@ -233,8 +234,8 @@ function findAllNodesDownPeriods(timeline: Timeline): readonly Downtime[] {
 }
 
 /**
- * Returns an ongoing period if corosync has not been started on any node that answers since its boot. The downtimes do
- * not show that, because each ends with the boot of its host.
+ * Returns an ongoing period if every answering node has booted without starting corosync. The downtimes alone do not
+ * show that the cluster is still down, because the downtime of a reboot ends when the host has booted.
  */
 function findUnstartedCluster({ downtimes, answering, notStarted }: Timeline): readonly Downtime[] {
   const lastBoot = downtimes.all.findLast(isHostReboot);

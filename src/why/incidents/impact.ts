@@ -102,8 +102,8 @@ function findWaitForQuorum(faults: Group<Fault>, timeline: Timeline): WaitForQuo
 }
 
 /**
- * Derives the sides of a split brain. Nodes are on the same side if they were separated from the same nodes.
- * @param splitBrains one for each pair of nodes on different sides
+ * Derives the sides of a split brain. `splitBrains` has one period for each pair of nodes on different sides. Nodes are
+ * on the same side if they were separated from the same nodes.
  */
 function sidesOf(splitBrains: readonly Period[]): readonly (readonly NodeId[])[] {
   const opponentsOf = (node: NodeId) =>
@@ -127,8 +127,8 @@ export function wasQuorumKept(
     timeline.answering.some((node) =>
       hasProvablyKeptQuorum(node, startMs, startMs + SAME_QUORUM_LOSS_WINDOW_MS, timeline),
     );
-  // While these losses last, the nodes that kept quorum can go down or lose it too. That may belong to another
-  // incident, but it still means that quorum was not kept throughout.
+  // While some nodes lack quorum, the remaining nodes can go down or lose quorum too. Such a later failure may belong
+  // to another incident. But if it leaves no node with quorum, quorum was not kept throughout this incident either.
   const fromMs = earliestStartMs(quorumLosses);
   const laterFailures = [timeline.downtimes, timeline.quorumLosses]
     .flatMap<Period>((index) => index.during(fromMs, latestEndMs(quorumLosses)))

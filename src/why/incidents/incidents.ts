@@ -51,7 +51,8 @@ export function findIncidents(cluster: ClusterRecords): readonly Incident[] {
   const timeline = buildTimeline(cluster);
   const faults = indexPeriods(findFaults(timeline));
   const effectsOf = indexEffectsByFault({ faults, timeline });
-  // Widen the gap for long timeouts, with which faults that are further apart can end in the same membership change.
+  // Two faults that are up to token + consensus apart can end in the same membership change. If those timeouts are
+  // long, widen the gap to keep such faults in one incident.
   const gapAt = (atMs: number) => Math.max(INCIDENT_GAP_MS, timeline.timersAt(atMs).detectionMs + CROSS_NODE_SKEW_MS);
   const groups = [
     ...groupByTime(
@@ -66,8 +67,9 @@ export function findIncidents(cluster: ClusterRecords): readonly Incident[] {
 }
 
 /**
- * Whether the fault is about a node that was found missing, and that nobody saw leave. It may have been off for days,
- * and the fault only has the time at which another node started. So it is grouped only with other faults of this kind.
+ * Whether the fault is about a node that was found missing, and that nobody saw leave. Such a fault starts when another
+ * node started and noticed the absence, although the missing node may have been off for days. Because its real start is
+ * unknown, the fault shares an incident only with other faults of this kind.
  */
 function isUnobservedDeparture({ cause, uncertainty }: Fault): boolean {
   return cause === "vanished" && uncertainty === "found-late";
@@ -121,7 +123,8 @@ function expiredDeviceWaitMs(
 }
 
 /**
- * Returns the shortest and longest possible duration of a quorum loss, which may or may not include pauses of the clock.
+ * Returns the shortest and longest possible duration of a quorum loss. The two differ if the node's clock was paused at
+ * an unknown time, because that pause may have been inside or outside the loss.
  */
 function possibleDurationRange(
   loss: Period,

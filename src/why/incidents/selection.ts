@@ -9,8 +9,9 @@ export interface IncidentQuery {
 }
 
 /**
- * The incidents of the requested time, including those that began earlier and lasted into it.
- * @param configured the current nodes. A former node counts as the current one with its label, as after a reinstallation.
+ * Returns the incidents that match the query, including those that began before `sinceMs` and lasted beyond it.
+ * `configured` lists the current nodes. A node that is no longer configured is matched by its label. For example, a
+ * query for node3 also finds the incidents from before node3 was reinstalled with another ID.
  */
 export function selectIncidents(
   incidents: readonly Incident[],

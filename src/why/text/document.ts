@@ -9,8 +9,8 @@ import { explainFault, linkName } from "./text.ts";
 import { undatedDowntimesOfFault } from "../causes/undated.ts";
 
 /**
- * @param labelOf the name of a node in metrics and alerts
- * @param nameOf its name in sentences
+ * Converts an incident to its JSON form. `labelOf` returns a node's name as in metrics and alerts, which is used in
+ * lists of nodes. `nameOf` returns the name to use in sentences.
  */
 export function incidentDocument(incident: Incident, labelOf: NodeNameLookup, nameOf = labelOf): IncidentDocument {
   return {

@@ -61,7 +61,7 @@ interface LocalHostEvidence {
   readonly manager: ClusterManager;
 }
 
-/** Something that happened after a fault, and belongs to its story. */
+/** A later event that is described together with a fault, such as the reset of a node that was cut off. */
 interface FaultSequel {
   readonly atMs: number;
   readonly sentence: string;
@@ -126,7 +126,9 @@ function faultMatchingLogFact(fact: SystemLogFact, incident: Incident): Fault | 
             kind === "fenced" ? fault.noticedMs + MAX_FENCING_DELAY_MS : 0,
           ),
     );
-  // A fencing is logged only once the cluster works again. A stop of corosync at that moment follows from it.
+  // A fencing is logged only once the cluster works again. If corosync was stopped at that moment, the stop is a result
+  // of the fencing, because Pacemaker stops corosync when it learns that its own node was fenced. So prefer to attach
+  // the fencing to another fault of the node.
   return candidates.findLast((fault) => !isFencing(fact) || !isStopAfter(fact, fault)) ?? candidates.at(-1);
 }
 
@@ -138,7 +140,11 @@ function isStopAfter({ nodeId, timeMs }: SystemLogFact, { cause, nodes, startMs,
   );
 }
 
-/** What to do about a node on which Pacemaker has stopped itself, or probably has. Only its own log can tell. */
+/**
+ * Returns the next steps for a node on which Pacemaker has stopped itself and corosync, or undefined if no log entry
+ * suggests such a stop. Only the system log of the stopped node can prove it. If the local log shows just a fencing,
+ * the first step is therefore to run `why` on the stopped node.
+ */
 function stepsAfterSelfStop(
   fault: Fault,
   facts: readonly SystemLogFact[],
@@ -207,7 +213,10 @@ export function explainFault(
   };
 }
 
-/** Lists of incidents show only the summary. Without this clause, a fenced node would read like a cut that healed. */
+/**
+ * Returns a clause such as ", and node3 was reset" for a fault's summary. Lists of incidents show only the summary, so
+ * without the clause a node that was cut off and fenced would seem to have simply reconnected.
+ */
 function laterResetClause(fault: Fault, subject: (nodes: readonly NodeId[]) => FaultTextParams): string {
   const resets = fault.boots.filter(({ kind }) => kind === "reset");
   if (resets.length === 0) return "";
@@ -216,8 +225,9 @@ function laterResetClause(fault: Fault, subject: (nodes: readonly NodeId[]) => F
 }
 
 /**
- * Without this clause, a list of incidents would not show that somebody has forced quorum. It does not say "forced", because
- * the same step corrects expected votes that were too high.
+ * Returns a clause for a fault's summary if quorum was restored by lowering expected votes. Lists of incidents show
+ * only the summary, and would otherwise omit this. The clause avoids the word "forced", because administrators also
+ * lower expected votes to correct a value that was too high.
  */
 function forcedQuorumClause({ forcedQuorum }: Fault, subject: (nodes: readonly NodeId[]) => FaultTextParams): string {
   const [first] = forcedQuorum;

@@ -28,9 +28,8 @@ export function findLinkFailures(
 }
 
 /**
- * Groups the failures of a link that follow each other closely. A failure that is caused by a node leaving is not
- * grouped with one of the link alone.
- * @param losses of one pair of nodes, oldest first
+ * Groups the failures of a link that follow each other closely. `losses` holds the failures of one link between one
+ * pair of nodes, oldest first. Failures that were caused by a node leaving never share a group with other failures.
  */
 function groupFlaps(losses: readonly LossPeriod[], contacts: ContactLossTimeline): readonly Group<LossPeriod>[] {
   const groups: [LossPeriod, ...LossPeriod[]][] = [];
@@ -47,9 +46,10 @@ function groupFlaps(losses: readonly LossPeriod[], contacts: ContactLossTimeline
 }
 
 /**
- * Whether a link failure follows the previous ones closely enough to count as flapping. The limit is much shorter if
- * only the node at the other end reports the new failure: it then has to be a late record of the same failure. In a
- * rolling restart, each of the two nodes reports the restart of the other, and those must stay separate.
+ * Whether the link failure `next` follows `episodes` closely enough to count as flapping. If the node that reports
+ * `next` has reported none of the episodes, the limit is much shorter, and only allows for a late record of the same
+ * failure. This keeps the steps of a rolling restart separate: node1 reports the link down when node2 restarts, and
+ * soon afterwards node2 reports it down when node1 restarts.
  */
 function continuesFlapping(episodes: Group<LossPeriod>, next: LossPeriod): boolean {
   const [report] = next.reports;

@@ -15,16 +15,16 @@ export interface NodePairLinks {
   /** Returns the state of the links between the two nodes at a given time. */
   readonly at: (atMs: number) => LinkState;
   /**
-   * Returns the state of the links when the nodes were dropped, counting failed links that caused the drop but are up
-   * again.
+   * Returns the state of the links when one of the two nodes dropped the other. A link whose failure led to the drop
+   * counts as down, even if it was up again by `dropMs`.
    */
   readonly beforeDrop: (dropMs: number, token?: TokenStateBeforeDrop) => LinkState;
 }
 
 export type LinkState =
-  /** The transport has no link state, or the links were not read at that time. */
+  /** The transport has no link state, or the links were not read at the requested time. */
   | { readonly kind: "unknown" }
-  /** No failure is recorded, but a full journal has evicted link events of that time. */
+  /** No failure is recorded, but a full journal has evicted link events from around the requested time. */
   | { readonly kind: "evicted" }
   /** At least one link was up, and stayed up. */
   | { readonly kind: "up" }
@@ -32,13 +32,13 @@ export type LinkState =
 
 interface LinksDown {
   /**
-   * `down-later` means that a link was still read as up at that time, but went down within the time that knet needs to
-   * notice that a node is gone.
+   * `down-later` means that a link was still read as up at the requested time, but went down soon afterwards. The peer
+   * may already have been gone, because knet takes a while to notice.
    */
   readonly kind: "down" | "down-later";
   /** When the last link was first read as down. */
   readonly downMs: number;
-  /** When either end last read that link as up. -Infinity if that is not recorded. */
+  /** When either node last read "up" for the link that failed last. -Infinity if no such reading is recorded. */
   readonly lastUpMs: number;
   readonly lastFailure: LossPeriod;
 }
@@ -55,10 +55,9 @@ export const LINK_READ_DELAY_MS = 700;
 type LossesByLink = ReadonlyMap<number, PeriodIndex<LossPeriod>>;
 
 /**
- * Returns a lookup for the state of the links between any two nodes.
- * @param histories the link failures, by link number
- * @param evictedUntil for each node, the time up to which its link events were evicted
- * @param longestSyncMs for how long a sync can keep the exporter from reading the links
+ * Returns a lookup for the state of the links between any two nodes. `histories` holds the link failures by link
+ * number. `evictedUntil` gives, for each node, the time up to which its journal has evicted link events. The exporter
+ * cannot read the links during corosync's sync after a membership change, which lasts at most `longestSyncMs`.
  */
 export function indexLinks(
   histories: ReadonlyMap<number, readonly LossHistory[]>,
@@ -95,10 +94,12 @@ export function indexLinks(
 }
 
 /**
- * Estimates when a link really failed. knet reports it as down only after the ping timeout, so the failure lies before
- * the last reading of "up". A link that never came up after a start failed before knet would have used it. Returns
- * undefined if neither time is recorded.
- * @param runningSinceMs since when corosync has run on both nodes, if the links may not have been up since then
+ * Estimates when a link really failed. knet reports a dead link as up until the ping timeout has passed, so the failure
+ * lies up to one ping timeout before `lastUpMs`, the last reading of "up".
+ *
+ * If the link may never have come up, pass `runningSinceMs`, the time since which corosync has run on both nodes. A
+ * link that was not read as up after that time is taken to have failed while knet was bringing it up. Returns undefined
+ * if both times are -Infinity, which means unknown.
  */
 export function estimateLinkFailureTime(
   lastUpMs: number,

@@ -75,7 +75,10 @@ export function undatedPausesIn({ undatedPauses }: Timeline, { nodes, startMs, e
   return nodes.flatMap((node) => undatedPauses.of(node, startMs, endMs));
 }
 
-/** Whether a period begins within a pause of unknown time, so that the order of the two is not known. */
+/**
+ * Whether a period begins within the range in which one of its nodes was paused at an unknown time. If so, it is not
+ * known whether the period began before or after the pause.
+ */
 export function beginsInUndatedPause(
   { undatedPauses }: Pick<Timeline, "undatedPauses">,
   { nodes, startMs }: Pick<Period, "nodes" | "startMs">,

@@ -26,7 +26,7 @@ export interface LossPeriod extends Period {
   /** The nodes that recorded that the loss exists, but did not see it begin, for example because they started later. */
   readonly foundBy?: readonly NodeId[] | undefined;
   /**
-   * Whether no end was recorded for this loss, so that it was closed at the beginning of the next one. The nodes may
+   * Whether this loss was closed at the beginning of the next one, because no end was recorded for it. The nodes may
    * not have recovered in between.
    */
   readonly isContinued?: boolean;
@@ -50,7 +50,10 @@ export interface LossTracker {
   readonly lostSince: (node: NodeId, peer?: NodeId) => number | undefined;
   /** The end of the latest loss. */
   readonly endedAt: (node: NodeId, peer?: NodeId) => number | undefined;
-  /** Whether the node has seen a loss begin since its start, and so will record its end. */
+  /**
+   * Whether a loss is ongoing, and `node` has not restarted since it recorded the beginning. Such a node will also
+   * record the end.
+   */
   readonly isWatchedBy: (node: NodeId, peer?: NodeId) => boolean;
   /** Opens or closes a loss to match what a node sees now, for a change that its journal has missed. */
   readonly settle: (isLost: boolean, node: NodeId, peer?: NodeId) => void;

@@ -173,7 +173,8 @@ export function periodsFromEvents(
 }
 
 /**
- * Returns a lookup of a node's peers at the time of an entry. Nodes added later are left out, so they are not missing.
+ * Returns a lookup of a node's peers at the time of an entry. Nodes that were added to the cluster later are left out,
+ * because they would otherwise be reported as missing before they existed.
  */
 function createPeerLookup(entries: readonly JournalEntry[], nodeIds: readonly NodeId[]): JournalScanState["peersAt"] {
   const additions = entries.filter(({ event }) => event.kind === "node-added");
@@ -371,9 +372,9 @@ function handleObservationStarted(
 }
 
 /**
- * Whether node `by` lists `peer` as a member although they are apart. After a hang or pause, corosync lists
- * its old members until it notices that they are gone. The entry is also stale if `peer` saw the node leave
- * and has not seen it join.
+ * Node `by` lists `peer` as a member. Returns whether that is out of date, which can happen in two cases. In the first,
+ * `peer` has recorded that `by` left, and has not seen it rejoin. In the second, `by` hung or was paused, after which
+ * corosync lists its old members until it notices that they are gone.
  */
 function isStaleMember(reading: JournalScanState, by: NodeId, peer: NodeId): boolean {
   if (reading.contact.isWatchedBy(peer, by)) return true;
@@ -450,8 +451,11 @@ function addBoot(reading: JournalScanState, entry: JournalEntry, wasStopped: boo
 }
 
 /**
- * Returns when another node last saw this node join before its reset, or 0. That can be later than the node's own last
- * record. The join belongs to the old boot if it precedes the new boot, or if the node has been lost again since.
+ * Returns when a peer last saw this node join before the node's reset, or 0 if no such join is known. The join proves
+ * that the node still ran, possibly after its own last record.
+ *
+ * The latest join may also come from the new boot, in which corosync can start before the exporter. A join therefore
+ * counts only if it precedes the new boot, or if the peer has since lost the node, a link to it, or the token.
  */
 function lastJoinSeenByPeersMs(reading: JournalScanState, { by: node, atMs, event }: JournalEntry): number {
   const { lastJoin } = reading.node(node);
@@ -542,8 +546,8 @@ function handleSettledMembership(node: NodeScanState, { event, atMs, sinceMs = a
 function applyCurrentView(reading: JournalScanState, node: NodeId, view: CurrentNodeView): void {
   if (reading.node(node).silence) return;
   reading.quorum.settle(!view.isQuorate, node);
-  // If the quorum device was removed, the node reports that it lacks no vote. That must not count as the return of a
-  // vote that was lost before.
+  // After the quorum device is removed, `lacksQdeviceVote` is false because there is no device. That must not count as
+  // the return of a vote that was lost before the removal.
   if (!reading.node(node).qdeviceRemoval) reading.qdevice.settle(view.lacksQdeviceVote, node);
   for (const member of view.members) reading.contact.settle(false, node, member);
   for (const { nodeId, link, connected } of view.links) {

@@ -127,7 +127,7 @@ export interface TokenStall extends Period {
 export interface NetworkDegradation extends Period {
   readonly by: NodeId;
   readonly signs: readonly DegradationSign[];
-  /** The retransmits of that minute, or 0 if there were no more than a healthy ring has. */
+  /** The retransmits in the minute before the incident, or 0 if there were no more than a healthy ring has. */
   readonly abnormalRetransmits: number;
   readonly isMulticast: boolean;
   readonly links: readonly DegradedLink[];
