@@ -1,5 +1,6 @@
-// The kinds of events that `why` reads. All others are filtered out first: any event counts as evidence that its node was
-// running, so a new kind could otherwise change the result.
+// The kinds of events that `why` reads. Events of other kinds are filtered out before the analysis. The analysis takes
+// any event as evidence that its node was running, so without the filter, adding a kind of event to the exporter could
+// change the results of `why`.
 import type { ChangeKind, KnownEvent } from "../state/quorum/change.ts";
 
 const analyzedEventKinds = [

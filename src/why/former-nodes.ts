@@ -1,10 +1,11 @@
-// A node that is added can get the ID of one that was removed: Proxmox VE takes the lowest free one. The former node gets
-// an ID of its own here, so that all stages treat it like any other node that is no longer configured.
+// A new node can get the ID of a node that was removed earlier, because Proxmox VE assigns the lowest free ID. This
+// file gives the removed node an artificial ID, so that `why` keeps the two nodes apart, and treats the removed one
+// like any other node that is no longer configured.
 import type { KnownEvent } from "../state/quorum/change.ts";
 import { isAnalyzedEvent } from "./events.ts";
 import type { ClusterRecords, NodeId, NodeJournal } from "./records.ts";
 
-/** corosync's node IDs have 32 bits, so adding this gives one that no node has. */
+/** Added to a removed node's ID to make its artificial ID. Real node IDs have 32 bits, so the two cannot collide. */
 const FORMER_NODE_ID_OFFSET = 2 ** 32;
 
 type NodeAddition = Extract<KnownEvent, { kind: "node-added" }>;
@@ -56,8 +57,9 @@ function renumberInJournal(journal: NodeJournal, additions: readonly NodeAdditio
 }
 
 /**
- * Returns the journal indexes at which a node with this ID was added. Older versions do not record `node-added`, so their
- * journals are searched for the time at which another node recorded it.
+ * Returns the indexes in `journal` at which a node with this ID was added. Older exporters do not record `node-added`.
+ * If `journal` has no such event for the ID, the time of the addition is taken from another node's event in
+ * `additions`, and the result is the position of that time in `journal`.
  */
 function nodeAdditionIndexes(
   nodeId: NodeId,

@@ -10,8 +10,8 @@ interface NodeWithName {
 }
 
 /**
- * The labels of nodes, as in metrics and alerts. A node that is no longer configured keeps the label that it has in the
- * journals.
+ * Returns a lookup of node names in the form that the labels of metrics and alerts use. A node that is no longer
+ * configured keeps the name under which the journals recorded it.
  */
 export function createNodeLabelLookup(configured: readonly NodeWithName[], cluster: ClusterRecords): NodeNameLookup {
   const labels = new Map<NodeId, string>();

@@ -33,12 +33,15 @@ import { lacksOwnQdeviceVote } from "../state/verdict/voters.ts";
 const MAX_EVENTS_FOR_ALERTS = 300;
 export const MAX_EVENTS_FOR_STATUS_PAGE = 500;
 
-/** From its own journal alone, a node can find only these causes for the absence of another. */
+/** The causes that can explain a missing peer when only the local journal is available. */
 const causesVisibleToPeers: readonly Cause[] = ["vanished", "seems-stopped", "seems-hung", "link"];
 
 interface MissingNodeFault {
   readonly cause: Cause;
-  /** The nodes that failed. With the cause `alone` it is this node, and the fault explains all missing nodes. */
+  /**
+   * The nodes that failed. With the cause `alone`, the list holds only the local node, whose failure then explains why
+   * all the other nodes are missing.
+   */
   readonly nodeIds: readonly NodeId[];
   readonly message: string;
 }
@@ -74,7 +77,8 @@ function withoutReturnedNodes(fault: Fault, missing: readonly NodeId[]): Fault {
   // With these two causes, `nodes` does not list the nodes that left. It lists the node that remained alone, or the
   // nodes that lost a link.
   if (cause === "alone" || cause === "link") return fault;
-  // A node that has returned can be missing again, for another reason.
+  // `missing` alone is not enough: a node may have returned from this fault, and be missing now because of a later one.
+  // So also check whether its separations in this fault have ended.
   const hasReturned = (node: NodeId) => {
     const own = separations.filter(involvesNode(node));
     return own.length > 0 && own.every(({ endMs }) => endMs < Infinity);
@@ -82,10 +86,10 @@ function withoutReturnedNodes(fault: Fault, missing: readonly NodeId[]): Fault {
   return { ...fault, nodes: nodes.filter((node) => missing.includes(node) && !hasReturned(node)) };
 }
 
-/** What happened before the latest reset of this host. */
+/** Describes the fault that includes the latest reset of this host. The result is empty if there is no such fault. */
 export function explainReset(state: State, events: NodeJournal): readonly string[] {
   const { cluster, nameOf } = localAnalysisInput(state, events, MAX_EVENTS_FOR_ALERTS);
-  // A journal has only the resets of its own host.
+  // There is no need to check which node was reset, because the local journal records only resets of this host.
   const fault = faultsIn(cluster).findLast(({ downtimes }) => downtimes.some(({ kind }) => kind === "reset"));
   return fault ? [explainFault(fault, nameOf).message] : [];
 }
@@ -97,15 +101,17 @@ export function incidentsInLocalJournal(state: State, events: NodeJournal): read
 }
 
 /**
- * Whether the exporter has read the link states since a node last left. The cause of a departure depends on the link
- * states, which are read a moment later. An alert that fires in between is sent without a cause rather than delayed.
+ * Whether the exporter has read the link states since the latest `node-left` event. They are needed to tell why the
+ * node left, but are read only a moment after the event. An alert that fires before that reading does not wait for it,
+ * and is sent without a cause.
  */
 function wereLinksReadSinceNodeLeft({ statsAt }: State, events: NodeJournal): boolean {
   const left = events.findLast(({ kind }) => kind === "node-left");
   return (
     left !== undefined &&
     statsAt !== undefined &&
-    // Compare by both clocks, because the wall clock can be behind after a step, and the monotonic one after a boot.
+    // It is enough that one of the two clocks puts the reading after the event. Either clock can have gone backwards in
+    // between: the wall clock if it was set, and the monotonic clock if the host rebooted.
     (Date.parse(left.time) <= statsAt.realtimeMs ||
       (left.monotonicSeconds ?? Infinity) * 1000 < statsAt.monotonicMs - 1)
   );

@@ -11,12 +11,12 @@ export interface Period {
 
 type WithStartTime = Pick<Period, "startMs">;
 
-/** All results are sorted by their start. */
+/** Finds periods by time and by node. Every list that it returns is sorted by `startMs`. */
 export interface PeriodIndex<Item extends Period> {
   readonly all: readonly Item[];
-  /** The periods that overlap a time. */
+  /** Returns the periods that overlap the range from `fromMs` to `untilMs`, including both ends. */
   readonly during: OverlapSearch<Item>;
-  /** The periods of one node that overlap a time. */
+  /** Like `during`, but returns only the periods that involve `node`. */
   readonly of: (node: NodeId, fromMs: number, untilMs: number) => readonly Item[];
 }
 
@@ -152,7 +152,10 @@ export function periodLengthMs({ startMs, endMs }: Period): number {
   return endMs - startMs;
 }
 
-/** The smallest value, or Infinity without items. Unlike `Math.min(...values)`, it takes any number of them. */
+/**
+ * Returns the smallest value, or Infinity if `items` is empty. Unlike `Math.min(...values)`, this also works for very
+ * long lists.
+ */
 export function minOf<Item>(items: readonly Item[], valueOf: (item: Item) => number): number {
   return items.reduce((min, item) => Math.min(min, valueOf(item)), Infinity);
 }

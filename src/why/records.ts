@@ -12,7 +12,7 @@ export interface ClusterRecords {
   readonly nodeIds: readonly NodeId[];
   /** Only the nodes whose exporter answers have a record. */
   readonly records: ReadonlyMap<NodeId, NodeRecord>;
-  /** The current settings, used if no journal has any. */
+  /** The current totem settings. They are used only if no journal has a `totem-configured` event. */
   readonly totem: TotemSettings | undefined;
   readonly isTwoNode: boolean;
   readonly hasLastManStanding?: boolean;
@@ -33,8 +33,9 @@ export interface NodeRecord {
   /** When the node's CLOCK_MONOTONIC was 0, according to the node's wall clock as it is set now. */
   readonly monotonicZeroMs?: number;
   /**
-   * Whether corosync has not been started since the boot. This comes from the node's status, because its journal shows
-   * only that the exporter cannot connect, which can also mean that it lacks access.
+   * Whether corosync has not been started since the host booted. This is taken from the node's status rather than its
+   * journal. The journal shows only that the exporter cannot connect, which also happens if corosync runs but the
+   * exporter is not allowed to access it.
    */
   readonly isNotStarted?: boolean;
   readonly view: CurrentNodeView | undefined;
@@ -43,7 +44,7 @@ export interface NodeRecord {
 /** What a node sees now. It fills in for changes that the journal missed while corosync or the exporter restarted. */
 export interface CurrentNodeView {
   readonly isQuorate: boolean;
-  /** False if there is no quorum device. */
+  /** Whether the node is missing the quorum device's vote. False if there is no quorum device. */
   readonly lacksQdeviceVote: boolean;
   readonly members: readonly NodeId[];
   readonly links: readonly CurrentLink[];

@@ -2,12 +2,12 @@
 // that follow from corosync's timeouts are in clocks/timers.ts.
 import { SAVE_INTERVAL_MS } from "../state/quorum/state.ts";
 
-/** Exporters poll, and hosts can be busy, so the records of one change are up to this far apart. */
+/** Two records of the same change can be up to this far apart in time, because exporters poll and hosts can be busy. */
 export const RECORDING_LAG_MS = 3_000;
 
 /**
- * The clocks of two nodes may have differed by this much in the past without `why` knowing. Unless the nodes shared a
- * ring at the time, only the present difference of their clocks can be measured.
+ * The error to allow for when comparing past times from two nodes. `why` knows how far their clocks differed in the
+ * past only if both nodes recorded the same ring then. Otherwise it can measure only the present difference.
  */
 const PAST_CLOCK_ERROR_MS = 5_000;
 
@@ -15,16 +15,19 @@ const PAST_CLOCK_ERROR_MS = 5_000;
 export const CROSS_NODE_SKEW_MS = RECORDING_LAG_MS + PAST_CLOCK_ERROR_MS;
 
 /**
- * How long after a node's last journal write its reset can appear in other journals. The node may have run for one more
- * save interval without writing, and the times of different nodes can be skewed.
+ * A reset is dated by the node's last journal write. The journals of other nodes can show the failure up to this much
+ * later: the node may have run for one more save interval without writing, and the nodes' clocks can differ.
  */
 export const RESET_TIME_TOLERANCE_MS = CROSS_NODE_SKEW_MS + SAVE_INTERVAL_MS;
 
 /** votequorum reports a change of quorum up to this long after the change of members or votes that causes it. */
 export const QUORUM_LAG_MS = 3_000;
 
-/** A fault that returns within this time is flapping, and is reported once. */
+/** A fault that recurs within this time after it ended is flapping. All its occurrences are reported as one fault. */
 export const FAULT_REPEAT_WINDOW_MS = 20_000;
 
-/** pcs, crmsh and pvecm stop a node or corosync-qdevice within this time of the reload that removes it. */
+/**
+ * Removing a node or the quorum device takes two steps: stopping its daemon, and reloading corosync.conf. pcs, crmsh
+ * and pvecm perform the two steps at most this far apart.
+ */
 export const ADMIN_STEP_GAP_MS = 60_000;

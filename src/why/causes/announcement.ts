@@ -1,5 +1,6 @@
-// Distinguishes a clean stop of corosync from a crash when the node's own journal cannot. In a clean stop corosync
-// announces that it leaves, and the other nodes drop it at once. After a crash they wait for their timeouts.
+// Distinguishes a clean stop of corosync from a crash when the node's own journal does not show which it was. In a
+// clean stop corosync sends a leave message (the "announcement"), and the other nodes drop the node at once. After a
+// crash they drop it only when their timeouts have run out.
 import { tokenHoldMs } from "../clocks/timers.ts";
 import type { NodeId } from "../records.ts";
 import { LINK_READ_DELAY_MS } from "../timeline/links.ts";
@@ -11,7 +12,7 @@ import { wasDownAround } from "./downtime-match.ts";
 
 export type LeaveMessageStatus =
   | "received"
-  /** The other nodes would have received an announcement, and did not. */
+  /** No leave message arrived, although it would have reached the other nodes if corosync had sent one. */
   | "missing"
   | "unknown";
 
@@ -23,8 +24,8 @@ export function leaveMessageIfDropped({ startMs: exitMs }: Downtime, departure: 
   const wereLinksDownBefore = (atMs: number) => drops.some(({ links }) => links.kind === "down" && links.downMs < atMs);
 
   // If the others dropped the node just as corosync exited, that suggests a clean stop. But if the links had failed
-  // before the exit, the timeouts of the link failure may have run out at the same moment by chance. The timing then
-  // counts only if the token is known to have been kept.
+  // before the exit, the drop may be due to the link failure, and coincide with the exit by chance. In that case, the
+  // drop is put down to the exit only if the others are known not to have lost the token.
   const wasDroppedForIt = delay === "none" && (token === "kept" || !wereLinksDownBefore(exitMs));
   if (token !== "lost" && (wereLinksUp || wasDroppedForIt)) return "received";
 
@@ -38,8 +39,9 @@ export function leaveMessageIfDropped({ startMs: exitMs }: Downtime, departure: 
 }
 
 /**
- * Decides whether corosync's leave message was missing, for an exit after which nobody dropped the node. It was missing
- * if the ring worked, and another member was running that would have received it.
+ * Decides whether corosync failed to send a leave message, for an exit after which nobody dropped the node. If the ring
+ * worked and another member was running, a leave message would have made that member drop the node, so the result is
+ * "missing". Otherwise it is "unknown".
  */
 export function leaveMessageIfNotDropped(exit: Downtime, timeline: Timeline): LeaveMessageStatus {
   const { startMs } = exit;
@@ -60,8 +62,9 @@ export function partitionPeersOf({ node, startMs }: Downtime, timeline: Timeline
 /** How long after corosync's exit the others dropped the node. */
 function classifyDelayAfterExit({ droppedMs, timers }: NodeDeparture, exitMs: number): "none" | "timeouts" | "unclear" {
   if (!timers.areKnown) return "unclear";
-  // After a crash the drop takes over half of token + consensus: the token timeout may already be running, but the longer
-  // consensus timeout always runs in full.
+  // `share` is the delay from the exit to the drop, as a fraction of token + consensus. After a clean stop it is near
+  // 0. After a crash it is above 1/2: part of the token timeout may have passed before the crash, but the consensus
+  // timeout, which is the longer of the two, always runs in full.
   const share = (droppedMs - exitMs) / timers.detectionMs;
   if (Math.abs(share) < 1 / 3) return "none";
   return share > 1 / 2 ? "timeouts" : "unclear";

@@ -8,7 +8,7 @@ import { findSignOfLife } from "./signs-of-life.ts";
 
 /** One membership change in which nodes lost contact with each other at about the same time. */
 export interface MembershipBreakup {
-  /** The nodes that others dropped, and that are not known to have run. */
+  /** The nodes that others dropped, and for which there is no evidence that they were still running at the time. */
   readonly departures: readonly NodeDeparture[];
   /** The losses of contact between nodes that were both running, which are blamed on the network. */
   readonly betweenRunning: readonly NodePairSeparation[];
@@ -37,8 +37,9 @@ function groupSeparations({ separations }: Timeline): readonly (readonly NodePai
 }
 
 /**
- * If some links failed, leaves out brief separations between nodes whose own links stayed up. Such nodes can be
- * separated for a moment when the failure of the other links ends just as corosync forms the new membership.
+ * If the links between some nodes failed, leaves out the brief separations of other pairs of nodes whose links stayed
+ * up. These are only a side effect: if the failed links come back just as corosync forms the new membership, it can
+ * separate unaffected nodes for a moment.
  */
 function withoutTransientSeparations(separations: readonly NodePairSeparation[]): readonly NodePairSeparation[] {
   const haveLinksFailed = separations.some(({ links }) => links.kind === "down");

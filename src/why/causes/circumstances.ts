@@ -1,4 +1,5 @@
-// What else is worth saying about a fault: how the network was before it, and how quorum came back.
+// Adds two details to faults: the signs of a bad network before the fault, and any lowering of expected votes that
+// restored quorum during the fault.
 import { groupBy } from "../../groups.ts";
 import { indexPeriods } from "../periods.ts";
 import type { NodeId } from "../records.ts";
@@ -21,8 +22,9 @@ export function addDegradationAndForcedQuorum(faults: readonly Fault[], timeline
 }
 
 /**
- * Returns the signs of a bad network that preceded a fault: congestion and a wrong MTU cause them, a cut cable does not.
- * The search extends past the fault's start, because exporters record the signs only when they notice the failure.
+ * Returns the signs of a bad network that preceded a fault. They help to tell congestion or a wrong MTU from a cut
+ * cable, which gives no warning. The search extends past the fault's start, because exporters record the signs only
+ * once they have noticed the fault.
  */
 function degradationsBefore(
   { startMs, noticedMs, nodes }: Fault,

@@ -36,8 +36,9 @@ export function configChangeFaults({ faults, timeline }: KnownFaults): readonly 
 }
 
 /**
- * The moments at which corosync-qdevice was stopped for the removal of its device. pcs and crmsh do that before the
- * reload, and pvecm after it.
+ * If the edit removed the quorum device, returns the moments around the edit at which nodes lost the device's vote.
+ * These are taken as the planned stops of corosync-qdevice. Both sides of the edit are searched, because pcs and crmsh
+ * stop the daemon before they reload corosync.conf, and pvecm stops it afterwards.
  */
 function qdeviceStopsFor({ nodes, edit, startMs, endMs }: ConfigChange, timeline: Timeline): readonly Period[] {
   if (edit.subject !== "qdevice" || edit.action !== "removed") return [];

@@ -45,7 +45,7 @@ export function faultBehindStall(
     );
 }
 
-/** Whether nodes reach each other again, but have not agreed on a membership yet. */
+/** Whether two nodes that the fault separated have a working link again around `atMs`, but have not yet rejoined. */
 function isRejoining({ separations }: Fault, atMs: number, { linksOf }: Timeline): boolean {
   return separations.some(
     ({ nodes, endMs, links }) =>
@@ -54,8 +54,9 @@ function isRejoining({ separations }: Fault, atMs: number, { linksOf }: Timeline
 }
 
 /**
- * Finds the fault that explains a link failure, since a node that fails also loses its links. A fault that is itself a
- * link failure explains only failures of the same link number at about the same time.
+ * Finds the fault that explains a link failure. A node that fails also loses its links, so a fault of the node at
+ * either end will do. But a fault with the cause `link` explains only failures that have one of its link numbers and
+ * began at about the same time.
  */
 export function faultBehindLinkFailure(failure: LinkFailure, { faults, timeline }: KnownFaults): Fault | undefined {
   const { startMs, link } = failure;
@@ -90,13 +91,15 @@ export function faultBehindExpectedVotes(
 }
 
 /**
- * Finds the fault that explains a change of quorum: the latest recent fault, or else an older one that affects the same
- * nodes. Old faults of other nodes do not count, because a node that left hours ago does not cost others quorum now.
+ * Finds the fault that explains a change of quorum. The first choice is the latest fault, of any node, that was noticed
+ * at most `longestVoteDelayMs()` before the change. An older fault counts only if it involves a node whose quorum
+ * changed: that node3 left hours ago does not explain why node1 loses quorum now.
  */
 export function faultBehindQuorumChange(change: Period, known: KnownFaults): Fault | undefined {
   const { startMs } = change;
   const { timeline } = known;
-  // Also consider faults that have just ended: they still cost quorum if corosync's timeouts were already running.
+  // Look back by token + consensus to include faults that have just ended. Once corosync's timeouts are running, a node
+  // can still lose quorum after the fault itself is over.
   const candidates = faultsAffectingVotes(startMs, known, timeline.timersAt(startMs).detectionMs);
   return (
     candidates.findLast(({ lastNoticedMs }) => startMs < lastNoticedMs + longestVoteDelayMs(startMs, timeline)) ??
@@ -105,9 +108,11 @@ export function faultBehindQuorumChange(change: Period, known: KnownFaults): Fau
 }
 
 /**
- * Returns the faults that can explain a change of votes at `atMs`, because they are going on or have just ended. A
- * `link` fault is left out, because it separates no nodes. A `removed` fault never ends, since the node does not come
- * back. It counts only for `ADMIN_STEP_GAP_MS`, within which the reload of corosync.conf has adjusted the votes.
+ * Returns the faults that can explain a change of votes at `atMs`, because they are going on or have just ended.
+ *
+ * A `link` fault is left out, because it separates no nodes. A `removed` fault never ends, since the node does not come
+ * back, and would explain every later change. So it counts only until `ADMIN_STEP_GAP_MS` after the node left, by when
+ * the reload of corosync.conf has adjusted the votes.
  */
 function faultsAffectingVotes(atMs: number, { faults }: KnownFaults, lookBackMs = 0): readonly Fault[] {
   return faults

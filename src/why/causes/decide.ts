@@ -28,7 +28,7 @@ export function createFaultByRules<Facts extends object>(
   return createFaultWithCause(rules.find(({ when }) => when(evidence)) ?? otherwise, extent, evidence);
 }
 
-/** Decides without a table, for an observation that can have only one cause. */
+/** Creates a fault with a given cause. An observation that can have only one cause needs no table of rules. */
 export function createFaultWithCause(
   { name, cause, uncertainty }: CauseConclusion,
   extent: FaultExtent,

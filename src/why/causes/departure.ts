@@ -14,7 +14,8 @@ export interface NodeDeparture extends MembershipDrop, DowntimeMatch {
   /** All separations of the membership change in which the node was dropped, including those between other nodes. */
   readonly breakup: readonly NodePairSeparation[];
   /**
-   * Whether the node and its clock were paused at an unknown time around the drop, so its own timestamps are unreliable.
+   * Whether the drop falls in a range somewhere within which the node and its clock were paused. If so, the timestamps
+   * in the node's own journal are unreliable.
    */
   readonly isInUndatedPause: boolean;
 }
@@ -72,8 +73,8 @@ export function departureExtent(
 }
 
 /**
- * Returns 0 for a blocked time below the token timeout. corosync waits at least that long before it drops a node, so a
- * shorter time only shows that two clocks differ.
+ * Returns `waitedMs`, the time from a failure to the drop, or 0 (unknown) if it is below the token timeout. corosync
+ * waits at least that long before it drops a failed node, so a shorter time only shows that the nodes' clocks differ.
  */
 function plausibleBlockedMs(waitedMs: number, { tokenMs }: TotemTimers): number {
   return waitedMs < tokenMs ? 0 : waitedMs;

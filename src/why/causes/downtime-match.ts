@@ -49,8 +49,8 @@ interface DowntimeExclusionRule {
 }
 
 /**
- * How long after being dropped a node can still record its own failure: a hang is noticed only after the exporter's
- * timeout, and the node's clock can be off.
+ * A node's own record of its failure can be dated up to this long after the others dropped the node. The exporter
+ * records a hang only when its request has timed out, and the node's clock can be off.
  */
 export const OWN_FAILURE_RECORD_LAG_MS = 2 * CROSS_NODE_SKEW_MS;
 /** In a host shutdown, systemd stops the exporter within this time after corosync. */
@@ -74,8 +74,9 @@ const downtimeExclusionRules: readonly DowntimeExclusionRule[] = [
 export function findDowntimeBehindDrop(drop: MembershipDrop, timeline: Timeline): DowntimeMatch {
   const { node, drops, droppedMs, timers, token } = drop;
   const lastTokenMs = token === "kept" ? droppedMs : lastTokenTimeMs(drops, timeline);
-  // If the timeouts are unknown, the node may have failed earlier than the default timeouts suggest. Its links went
-  // down before any timeout ran out, so search back to their failure.
+  // If the cluster's timeouts are unknown, `timers` holds the defaults. The real timeouts may be longer, and a search
+  // that counts back from the drop could then miss the downtime. So count back from when the node's links went down, if
+  // that was earlier.
   const [{ links }] = drops;
   const linksDownMs = links.kind === "down" && !timers.areKnown ? links.downMs : Infinity;
   const firstSignMs = Math.min(droppedMs, linksDownMs, lastTokenMs ?? Infinity);
@@ -118,14 +119,17 @@ export function isPartOfShutdown(downtime: Downtime, timeline: Timeline): boolea
 
 /**
  * Rules out a downtime that ended before the token last circulated, because the node was taking part in the ring again
- * by then. After an exit or a boot, corosync first has to rejoin, so such a downtime must have ended
- * `CROSS_NODE_SKEW_MS` earlier to be ruled out.
+ * by then. After an exit or a boot, corosync needs time to rejoin the ring. Such a downtime is therefore ruled out only
+ * if it ended at least `CROSS_NODE_SKEW_MS` before `lastTokenMs`.
  */
 function wasOverBeforeLastToken(downtime: Downtime, { lastTokenMs = 0 }: DropContext): boolean {
   return downtime.endMs <= lastTokenMs - (isHangOrPause(downtime) ? 0 : CROSS_NODE_SKEW_MS);
 }
 
-/** Rules out a downtime after which the node rejoined while the token still circulated: the drop has another reason. */
+/**
+ * Rules out a downtime if the node rejoined between the end of the downtime and `lastTokenMs`. The node had then
+ * recovered and was part of a working ring, so it must have been dropped for a later failure.
+ */
 function hasRejoinedSince({ endMs }: Downtime, { drops, lastTokenMs, timeline }: DropContext): boolean {
   return (
     lastTokenMs !== undefined &&
@@ -154,7 +158,11 @@ function isUnannouncedShutdown(downtime: Downtime, { token, isOnlyOne, timeline 
   return token === "lost" && isOnlyOne && isPartOfShutdown(downtime, timeline);
 }
 
-/** Whether the downtime belongs to a different absence of the node: after it rejoined, or before its previous join. */
+/**
+ * Rules out a downtime that belongs to a later or an earlier absence of the node. It is later if it began after the
+ * node had returned from this drop. It is earlier if it began before the node had returned from its previous drop, and
+ * was over before this one.
+ */
 function belongsToOtherAbsence({ startMs, endMs }: Downtime, { drops: [drop] }: DropContext): boolean {
   return startMs >= drop.endMs || (endMs < drop.startMs && startMs < drop.togetherSinceMs);
 }
@@ -169,8 +177,9 @@ function isFreezeTooShort(downtime: Downtime, { droppedMs, timers }: DropContext
 }
 
 /**
- * Rules out a short pause that began less than half a token timeout before the drop, because the timeouts cannot have
- * run out by then. A long pause is not ruled out, because the node's clock may be wrong.
+ * Rules out a pause that began too late to have caused the drop: later than half a token timeout before it, which
+ * leaves no time for the timeouts to run out. A pause that lasted longer than token + consensus is never ruled out
+ * here, because the node's clock, and thus the start of the pause, may be wrong.
  */
 function isPauseTooLate(downtime: Downtime, { droppedMs, timers }: DropContext): boolean {
   return (

@@ -26,9 +26,14 @@ import type { Fault } from "./fault.ts";
 interface DowntimeEvidence {
   readonly record: DowntimeKind;
   readonly isDropped: boolean;
-  /** Whether another node kept this one as a member for much longer than corosync takes to drop a node that is down. */
+  /**
+   * Whether another node's journal contradicts the downtime. It does if that node kept the supposedly down node as a
+   * member, without a stall, for much longer than corosync needs to drop a node.
+   */
   readonly isContradicted: boolean;
-  /** For an exit, whether the PID file was left behind. Undefined if the exporter could not tell. */
+  /**
+   * For an exit, whether corosync left its PID file behind, as in a crash. Undefined if the exporter could not tell.
+   */
   readonly hasCrashed?: boolean | undefined;
   /** For an exit, whether corosync announced it to the other nodes. */
   readonly announcement?: LeaveMessageStatus;
@@ -118,8 +123,8 @@ export function evidenceForDroppedNode(
 }
 
 /**
- * Collects the evidence of a downtime for which nobody dropped the node, because it was no longer a member or was back
- * before the timeouts ran out.
+ * Collects the evidence for a downtime that led to no drop. That happens if the node had already left the membership,
+ * or if it was back before the other nodes' timeouts ran out.
  */
 export function evidenceForUndroppedNode(downtime: Downtime, timeline: Timeline): DowntimeWithEvidence {
   const { kind, startMs } = downtime;
@@ -185,8 +190,9 @@ function isContradictedByPeers({ node, startMs, endMs }: Downtime, timeline: Tim
 }
 
 /**
- * Estimates how long a pause blocked the cluster. A paused member holds up the token until it resumes or is dropped,
- * whether or not another node recorded that.
+ * Estimates how long a pause blocked the cluster. The token cannot circulate until the paused member resumes or is
+ * dropped. So the estimate is based on the length of the pause, and does not require that another node recorded a
+ * stall.
  */
 function timeBlockedByPauseMs(pause: Downtime, timeline: Timeline): number {
   const timers = timeline.timersAt(pause.startMs);

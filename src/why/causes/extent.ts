@@ -1,5 +1,5 @@
-// The extent of a fault: its nodes, its times and the observations that it explains. All of that is known before its
-// cause.
+// The extent of a fault: its nodes, its times and the observations that it explains. The extent is worked out first,
+// and the cause is decided afterwards.
 import type { Group } from "../../groups.ts";
 import { SAVE_INTERVAL_MS } from "../../state/quorum/state.ts";
 import { pauseOverestimateMs, type TotemTimers } from "../clocks/timers.ts";
@@ -10,22 +10,24 @@ import type { Downtime, NodePairSeparation, Timeline } from "../timeline/timelin
 import { RECORDING_LAG_MS } from "../tolerances.ts";
 
 /**
- * The nodes, times and observations of a fault. `startMs` is when it happened, which can be a minute before it
- * was noticed.
+ * The nodes, times and observations of a fault. `startMs` is when the failure really happened, which can be a minute
+ * before `noticedMs`.
  */
 export interface FaultExtent extends Period {
   /** When the fault was first recorded, which is usually when its nodes were dropped. */
   readonly noticedMs: number;
-  /** When the last node recorded the beginning of the fault, or when it last recurred. */
+  /**
+   * The latest time at which any node recorded the fault beginning. For a recurring fault, that is its last occurrence.
+   */
   readonly lastNoticedMs: number;
   /** The number of known occurrences. It is 1 unless the fault recurred soon after it had ended. */
   readonly times: number;
-  /** For how long the fault must have blocked the cluster, by corosync's timeouts. 0 if that is not known. */
+  /** How long the fault must have blocked the cluster, judging by corosync's timeouts. 0 if that is not known. */
   readonly blockedMs: number;
   /** The numbers of the links that failed, if any. */
   readonly links: readonly number[];
   readonly separations: readonly NodePairSeparation[];
-  /** Each downtime belongs to at most one fault. */
+  /** The downtimes that are part of this fault. No downtime belongs to more than one fault. */
   readonly downtimes: readonly Downtime[];
   /** The reboots and resets that followed the fault before the node had rejoined. */
   readonly boots: readonly Downtime[];
@@ -87,7 +89,10 @@ export function extentOfDropByTimeout(separations: readonly NodePairSeparation[]
   return { ...extent, startMs: Math.min(failedMs, linksDownMs), blockedMs: noticedMs - lastTokenMs };
 }
 
-/** When the token was last seen, if the nodes that dropped others had recorded its loss. */
+/**
+ * Returns when the token was last seen before the separations, according to the nodes that recorded the drops. Returns
+ * undefined if none of these nodes recorded a token loss at that time.
+ */
 export function lastTokenTimeMs(separations: readonly NodePairSeparation[], { stalls }: Timeline): number | undefined {
   const atMs = earliestStartMs(separations);
   const lost = stalls
@@ -100,8 +105,9 @@ export function lastTokenTimeMs(separations: readonly NodePairSeparation[], { st
 }
 
 /**
- * Estimates when a downtime began. For a reset, hang or pause, the node's own journal gives only a range, so take the
- * time in that range that is closest to what the other nodes saw.
+ * Estimates when a downtime began. For a reset, hang or pause, the node's own journal gives only a range of possible
+ * starts. The result is then the time in that range that is closest to `seenByOthersMs`, the time of the failure
+ * according to the other nodes.
  */
 export function estimateDowntimeStartMs(
   { kind, startMs }: Downtime,
@@ -125,7 +131,7 @@ export function estimateDowntimeStartMs(
   }
 }
 
-/** The extents in `group` must be sorted by their start. */
+/** Combines several extents into one. `group` must be sorted by `startMs`. */
 export function mergeFaultExtents(group: Group<FaultExtent>): FaultExtent {
   const [{ startMs, times, links }] = group;
   return {

@@ -17,9 +17,9 @@ export interface Fault extends FaultExtent {
   readonly degradations: readonly NetworkDegradation[];
   /** The decreases of expected votes that restored quorum while the fault lasted. */
   readonly forcedQuorum: readonly ExpectedVotesChange[];
-  /** The changes of expected votes of which the fault consists. */
+  /** For the cause `expected`, the changes of expected votes that the fault reports. Otherwise empty. */
   readonly expectedVotes: readonly ExpectedVotesChange[];
-  /** The edits of corosync.conf of which the fault consists. */
+  /** For the causes `reconfigured` and `removed`, the recorded edits of corosync.conf. Otherwise empty. */
   readonly configChanges: readonly ConfigChange[];
 }
 
@@ -33,11 +33,11 @@ interface RuleMatch {
 
 /** The reasons why a fault is less certain than its cause suggests. */
 export type Uncertainty =
-  /** Others dropped a node whose own journal shows nothing. */
+  /** The other nodes dropped a node, but its own journal shows no trouble at that time. */
   | "not-noticed"
-  /** A node recorded a downtime, and others went on with it as a member. */
+  /** A node recorded a long downtime, but another node kept it as a member throughout and saw no stall. */
   | "not-missed"
-  /** A node was paused for an unknown part of its absence. */
+  /** A node and its clock were paused around the time when it was dropped, but it is unknown when the pause began. */
   | "stood-still"
   /**
    * The token stalled. The usual text for a stall says that no node left, which may be false here. Either a node left
@@ -46,7 +46,7 @@ export type Uncertainty =
   | "may-have-left"
   /** The clock of the node was wrong by an unknown amount. */
   | "undated"
-  /** Running nodes lost each other, and a full journal has evicted the link events that would show how. */
+  /** Running nodes lost contact. The link events that would show why have been evicted from a full journal. */
   | "links-evicted"
   /** No node saw the fault begin. */
   | "found-late";
@@ -85,7 +85,7 @@ export function keepsRingUnstable({ cause }: Fault): boolean {
   return cause === "path" || cause === "packet-loss";
 }
 
-/** The nodes that had a boot of this kind after a fault. */
+/** Returns the nodes that booted between the fault and their return, with a downtime of this `kind`, e.g. `reset`. */
 export function nodesBootedAfterFault({ boots }: Pick<Fault, "boots">, kind: DowntimeKind): readonly NodeId[] {
   return nodesOf(boots.filter((boot) => boot.kind === kind));
 }

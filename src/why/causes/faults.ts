@@ -1,4 +1,5 @@
-// Finds all faults. Each step takes what the steps before it have left unexplained, and none changes a cause.
+// Finds all faults, in several steps. Each step looks at the observations that the earlier steps have left unexplained.
+// No step changes the cause of a fault that was found earlier.
 import { indexPeriods } from "../periods.ts";
 import type { Timeline } from "../timeline/timeline.ts";
 import { findMembershipBreakups } from "./breakups.ts";

@@ -14,12 +14,14 @@ import type { FaultExtent } from "./extent.ts";
 import type { Fault } from "./fault.ts";
 import { isReset, resetFaults } from "./reset-rules.ts";
 
-/** A corosync that starts, or cannot send, often reports a pause of up to this length. */
+/** corosync often reports a pause of up to this length while it is starting or is unable to send. */
 const MAX_HARMLESS_PAUSE_MS = 3_000;
 
 /**
- * Adds the recorded downtimes to the known faults. Resets are handled last, because a reset that follows another fault of
- * its node is fencing, and must not count towards a power failure of several hosts.
+ * Returns the `known` faults together with the faults for the recorded downtimes.
+ *
+ * Resets are handled last. If a node is reset while it is absent because of an earlier fault, the reset is taken to be
+ * fencing, and is attached to that fault. Only the remaining resets can count as a power failure of several hosts.
  */
 export function addDowntimeFaults(
   known: readonly Fault[],
@@ -81,8 +83,8 @@ function downtimesOfDroppedNodes(
 }
 
 /**
- * Collects the evidence for the downtimes that explain no drop. Exits of corosync are handled before boots, because an
- * exit takes the shutdown that follows it into the same fault.
+ * Collects the evidence for the downtimes that explain no drop. Exits of corosync are handled before boots of hosts. If
+ * corosync was stopped for a shutdown, the exit's result includes that shutdown, which must not be listed again.
  */
 function downtimesOfUndroppedNodes(
   dropped: readonly FaultExtent[],

@@ -1,4 +1,4 @@
-// Faults for which no node was dropped: stalls, links and votes that no other fault explains.
+// Creates faults for the token stalls, link failures and changes of votes or quorum that no other fault explains.
 import type { Group } from "../../groups.ts";
 import { linkUpDetectionMs } from "../clocks/timers.ts";
 import {
@@ -30,7 +30,10 @@ import { createFaultWithCause, createFaultByRules, type RuleTable } from "./deci
 import { type FaultExtent, faultExtentOf, extentWithFlapCount } from "./extent.ts";
 import type { Fault } from "./fault.ts";
 
-/** Causes come before their consequences: each search reports only what the earlier ones have not explained. */
+/**
+ * Each of these searches reports only what the earlier ones have not explained. So the order matters: a possible cause,
+ * such as a lost quorum device vote, has to be searched for before its consequence, such as a quorum loss.
+ */
 export const findersOfUnexplainedFaults: readonly ((known: KnownFaults) => readonly Fault[])[] = [
   stallsWithLinkFailures,
   unexplainedStallFaults,
@@ -44,7 +47,10 @@ export const findersOfUnexplainedFaults: readonly ((known: KnownFaults) => reado
 
 interface RingEvidence {
   readonly hasLinkFailed: boolean;
-  /** Whether two nodes may have lost all their links. If one link is left, the token is only delayed by the failover. */
+  /**
+   * Whether two nodes may have lost all links between them. If they still had a link, they were not cut off, and any
+   * stall was just the delay of switching to that link.
+   */
   readonly isCutOff: boolean;
   /**
    * Whether two nodes lost contact during the fault's stalls or link failures, or just after them. This is also true if
@@ -87,7 +93,9 @@ function stallsWithLinkFailures(known: KnownFaults): readonly Fault[] {
       ...linkExtent(failures),
       startMs: earliestStartMs([...stalls, ...failures]),
       lastNoticedMs: (stalls.at(-1) ?? stalls[0]).startMs,
-      // An interruption is over when the token is back, even if the links then fail again for another reason.
+      // If two nodes had no link left, the fault gets the cause `interrupted`, and is over when the token is back. So
+      // take its end and its count from the stalls rather than from `failures`. An entry of `failures` can last longer,
+      // because it also covers later flaps of the link, which may have another reason.
       ...(isCutOff && { endMs: latestEndMs(stalls), times: countStalls(stalls) }),
     };
     return createFaultByRules(
@@ -110,8 +118,8 @@ function unexplainedStallFaults(known: KnownFaults): readonly Fault[] {
 }
 
 /**
- * Turns unexplained link failures into faults. Those around a pause of unknown time are skipped, because a node that
- * resumes loses its links for a moment.
+ * Turns unexplained link failures into faults. A node that resumes from a pause loses its links for a moment. So a
+ * failure is skipped if it began within the time range of an undated pause of either node.
  */
 function linkFailureFaults(known: KnownFaults): readonly Fault[] {
   const { timeline } = known;
@@ -143,8 +151,8 @@ function lastingLinkFailureFaults(known: KnownFaults): readonly Fault[] {
 }
 
 /**
- * Turns unexplained losses of the quorum device's vote into faults. Those around a pause of unknown time are skipped,
- * because a node that resumes loses that vote for a moment.
+ * Turns unexplained losses of the quorum device's vote into faults. A node that resumes from a pause loses that vote
+ * for a moment. So a loss is skipped if it began within the time range of an undated pause of its node.
  */
 function qdeviceVoteLossFaults(known: KnownFaults): readonly Fault[] {
   const { timeline } = known;
@@ -219,8 +227,9 @@ function lossRemainingAfterFault<Item extends Period>(
 }
 
 /**
- * Whether no link was left to a node whose journal could not be read. That node may then have gone down itself, which
- * only its own journal could rule out.
+ * Whether the failure left its two nodes without a link that is known to be up, and the journal of one of them could
+ * not be read. What looks like a link failure may then have been a failure of that node, which only the unread journal
+ * could rule out.
  */
 function isLastLinkToNodeWithoutJournal({ nodes, startMs }: LinkFailure, { linksOf, answering }: Timeline): boolean {
   return linksOf(nodes).at(startMs).kind !== "up" && nodes.some((node) => !answering.includes(node));
@@ -241,7 +250,7 @@ function mayNodeHaveLeft(periods: Group<Period>, { answering, contactLosses, nod
 
 /**
  * Whether expected votes rose only because a node or the quorum device joined. A join never causes a lasting quorum
- * loss, so an increase that did cause one must have another reason.
+ * loss. So if a lasting quorum loss began with the increase, the increase has another reason, and the result is false.
  */
 function isRaisedByNewVoter({ nodes, startMs, isDecrease }: ExpectedVotesChange, timeline: Timeline): boolean {
   const [fromMs, untilMs] = [startMs - QUORUM_LAG_MS, startMs + QUORUM_LAG_MS];
@@ -253,7 +262,7 @@ function isRaisedByNewVoter({ nodes, startMs, isDecrease }: ExpectedVotesChange,
   return !isDecrease && hasVoterReturned && !hasCostQuorum;
 }
 
-/** Counts the stalls as seen by the node that saw most of them. */
+/** Several nodes record the same stall. So this counts the stalls of each node, and returns the highest count. */
 function countStalls(stalls: Group<TokenStall>): number {
   return maxOf(nodesOf(stalls), (node) => stalls.filter(involvesNode(node)).reduce((sum, { times }) => sum + times, 0));
 }

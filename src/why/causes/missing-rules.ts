@@ -11,7 +11,7 @@ import type { Fault } from "./fault.ts";
 
 interface MissingNode {
   readonly node: NodeId;
-  /** The latest loss of contact in which another node found this one missing. */
+  /** Of the ongoing losses of contact that involve `node`, the one that began last. */
   readonly loss: LossPeriod;
 }
 
@@ -19,7 +19,8 @@ export function missingNodeFaults(known: KnownFaults): readonly Fault[] {
   const { timeline } = known;
   const missing = timeline.nodeIds.flatMap((node) => findUnexplainedAbsence(node, known) ?? []);
   const losses = missing.map(({ loss }) => loss);
-  // If only one journal is available and its node reaches no other node, blame that node: it may be the one that failed.
+  // If only the journal of `reporter` is available, and `reporter` reaches no other node, it may itself be the node
+  // that is cut off. Create one `alone` fault for it, instead of a fault for each missing node.
   const [reporter, another] = timeline.answering;
   if (reporter !== undefined && another === undefined && hasStayedAlone(reporter, losses, timeline)) {
     return [
@@ -37,7 +38,11 @@ export function missingNodeFaults(known: KnownFaults): readonly Fault[] {
   );
 }
 
-/** Returns undefined if a running node has this node as a member, or a known fault explains its absence. */
+/**
+ * Returns `node` with its latest loss of contact if it is missing now for no known reason. Returns undefined in any of
+ * these cases: its exporter answers, no journal shows it as missing, a running node has it as a member, or a known
+ * fault explains its absence.
+ */
 function findUnexplainedAbsence(node: NodeId, { faults, timeline }: KnownFaults): MissingNode | undefined {
   const { answering, contactLosses, nowMs } = timeline;
   if (answering.includes(node) || faults.of(node, nowMs, nowMs).length > 0) return undefined;

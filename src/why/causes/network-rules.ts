@@ -48,7 +48,7 @@ const networkRules: RuleTable<NetworkEvidence> = {
     { name: "all-links-up", when: ({ linksUp }) => linksUp === "all", cause: "packet-loss" },
     { name: "no-sides", when: ({ suspect }) => suspect === undefined, cause: "path" },
     {
-      // knet drops the links to a node that is taken out of the node list, which looks like a cut.
+      // When a node is removed from the node list, knet closes the links to it, so the node seems to have been cut off.
       name: "cut-off-as-votes-fell",
       when: ({ suspect, seemsRemoved }) => suspect === "one-node" && seemsRemoved,
       cause: "removed",
@@ -59,8 +59,9 @@ const networkRules: RuleTable<NetworkEvidence> = {
 };
 
 /**
- * When a quorum device chooses between two partitions, the loser loses its vote at most this long before the split is
- * noticed. An earlier loss means that the node could not reach the device.
+ * After a split, the quorum device chooses one partition and withdraws its vote from the other. That loss of the vote
+ * is recorded at most this long before the nodes drop each other. If a node lost the vote earlier than that, the reason
+ * is that it could not reach the device.
  */
 const QDEVICE_DECISION_LEAD_MS = 2_000;
 
@@ -97,8 +98,8 @@ export function networkFaults(
 }
 
 /**
- * Picks the nodes to name when link events were evicted and only memberships are left. Returns the suspects if other
- * nodes recorded dropping them, and otherwise the nodes that were recorded as dropped.
+ * Picks the nodes to blame when the link events were evicted, so that the recorded drops are the only evidence. Returns
+ * `suspects` if each of them was dropped by some other node. Otherwise returns the nodes that were dropped, if any.
  */
 function nodesToBlameByMembership(
   suspects: readonly NodeId[],
@@ -124,7 +125,8 @@ interface SuspectPartitions {
 
 /**
  * Finds the partitions that were cut off, trying the most reliable evidence first: link states, the quorum device, then
- * memberships. Memberships are not used if they separate nodes that had a working link.
+ * memberships. Returns undefined if the link states show no clear partitions and two separated nodes still had a
+ * working link, because the memberships then do not reflect which nodes could reach each other.
  */
 function findSuspectPartitions(
   separations: readonly NodePairSeparation[],
@@ -140,9 +142,10 @@ function findSuspectPartitions(
 }
 
 /**
- * If exactly two nodes were separated, uses the quorum device to tell which one was cut off. A node whose network fails
- * loses the device's vote as well. But the device also withdraws its vote from one side when it learns of a split, so
- * the loss counts only if it came too early for that decision. Returns undefined if the votes do not tell.
+ * If exactly two nodes were separated, uses the quorum device to tell which one was cut off: a node whose network fails
+ * loses the device's vote as well. But after any split, the device also withdraws its vote from one side on purpose. So
+ * a lost vote counts only if it was lost before the device can have chosen a side. Returns undefined if the votes do
+ * not single out one node.
  */
 function nodesCutOffFromQdevice(
   separations: readonly NodePairSeparation[],

@@ -30,16 +30,17 @@ export function recordedRemovals(extent: FaultExtent, { configChanges }: Timelin
 }
 
 /**
- * Whether a peer's expected votes fell just as it dropped the fault's nodes, which suggests that they were removed from
- * corosync.conf. A peer without quorum does not count, because administrators lower expected votes by hand to restore
- * quorum.
+ * Whether a peer's expected votes fell just as it dropped the fault's nodes, which suggests that these nodes were
+ * removed from corosync.conf. A decrease on a peer without quorum does not count, because an administrator may have
+ * made it by hand to restore quorum.
  */
 function haveExpectedVotesFallen(
   { nodes, startMs, noticedMs, separations }: FaultExtent,
   { expectedVotes, quorumLosses, nodeIds, hasLastManStanding }: Timeline,
 ): boolean {
   const isStillListed = nodes.some((node) => nodeIds.includes(node));
-  // last_man_standing lowers the expected votes whenever a node has left.
+  // last_man_standing also lowers the expected votes after a node has failed. With that option, a decrease is therefore
+  // no evidence of a removal if the node is still in the node list.
   if (hasLastManStanding && isStillListed) return false;
   const hasDropped = (node: NodeId) => separations.some((each) => wasStartRecordedBy(each, node));
   const wasQuorate = (node: NodeId, atMs: number) => quorumLosses.of(node, atMs - QUORUM_LAG_MS, atMs).length === 0;

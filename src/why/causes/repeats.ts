@@ -10,8 +10,8 @@ import { type Fault, keepsRingUnstable } from "./fault.ts";
 import { hadLinkUp } from "./sides.ts";
 
 /**
- * Simultaneous faults with these causes are not merged, because their rules have already grouped the nodes: by partition,
- * or as hosts that failed together.
+ * Simultaneous faults with these causes are not merged, because their nodes have already been grouped: by partition in
+ * network-rules.ts, and by which hosts went down together in reset-rules.ts.
  */
 const causesNotMergedAcrossNodes: readonly Cause[] = ["isolated", "split", "reset", "power-failure"];
 
@@ -55,7 +55,8 @@ export function beganTogether(first: Period, next: Period): boolean {
 }
 
 /**
- * Merges a fault with its repetitions: the same cause on the same nodes soon after it ended, with no other fault between.
+ * Merges each fault with its repetitions. A repetition has the same cause and nodes, and begins soon after the previous
+ * occurrence ended. The nodes must have had no other fault in between.
  */
 export function mergeRepeatedFaults(faults: readonly Fault[]): readonly Fault[] {
   const groups: [Fault, ...Fault[]][] = [];
@@ -77,13 +78,16 @@ function isRepetition(group: Group<Fault>, next: Fault): boolean {
   const endMs = minOf([last, ...last.downtimes], (each) => each.endMs);
   if (next.noticedMs > endMs + FAULT_REPEAT_WINDOW_MS || last.downtimes.some(isHostReboot)) return false;
   // An unstable ring keeps forming new memberships, each of which can look like a fault with a different cause. So
-  // `next` is a repetition whatever its cause, provided that it has no downtime and separated nodes with a working
-  // link.
+  // `next` is a repetition whatever its cause, on two conditions: it includes no downtime, and at least one pair of
+  // nodes that it separated still had a working link.
   if (keepsRingUnstable(group[0])) return next.downtimes.length === 0 && next.separations.some(hadLinkUp);
   return haveSameCauseAndNodes(last, next);
 }
 
-/** Counts how often nodes left. If a partition that is already cut off splits further, that does not count again. */
+/**
+ * Counts how often the first fault of `group` occurred. A repetition is not counted if its nodes were still cut off
+ * from the previous occurrence, as when a partition that is already cut off splits further.
+ */
 function countOccurrences(group: Group<Fault>): number {
   const alike = group.filter((each) => haveSameCauseAndNodes(group[0], each));
   const isStillOut = (fault: Fault, index: number) =>

@@ -12,14 +12,15 @@ import type { Fault } from "./fault.ts";
 import { groupSimultaneous } from "./repeats.ts";
 
 interface ResetEvidence {
-  /** Whether each of the hosts had lost the token when it last wrote its journal. */
+  /** Whether every host was already without the token at its last journal write before the reset. */
   readonly wereAllBlocked: boolean;
 }
 
 const resetRules: RuleTable<ResetEvidence> = {
   rules: [
     {
-      // In a blocked cluster, the watchdogs of all nodes run out at the same time.
+      // In a blocked cluster, the watchdogs of all nodes run out at the same time. That explains the simultaneous
+      // resets without a power failure.
       name: "reset-together-while-blocked",
       when: ({ wereAllBlocked }) => wereAllBlocked,
       cause: "reset",
@@ -28,7 +29,10 @@ const resetRules: RuleTable<ResetEvidence> = {
   otherwise: { name: "reset-together", cause: "power-failure" },
 };
 
-/** Whether the downtime is a reset, whose cause depends on which other hosts were reset at that time. */
+/**
+ * Whether the downtime is a reset that no other journal contradicts. Such downtimes go through `resetFaults()`, because
+ * their cause depends on whether other hosts were reset at the same time.
+ */
 export function isReset({ evidence }: DowntimeWithEvidence): boolean {
   return evidence.record === "reset" && !evidence.isContradicted;
 }
@@ -42,9 +46,12 @@ export function resetFaults(resets: readonly DowntimeWithEvidence[], timeline: T
 }
 
 /**
- * Whether two hosts were reset at the same moment. A running exporter writes its journal once per save interval, so the
- * last writes of such hosts are at most about one interval apart. If only one host recorded dropping the other between
- * those writes, it was still running after the other had failed, and the result is false.
+ * Whether two hosts were reset at the same moment. The `startMs` of a reset is usually the host's last journal write.
+ * An exporter writes once per save interval, so for simultaneous resets these times are at most about one interval
+ * apart.
+ *
+ * Even then, the result is false if exactly one of the hosts recorded dropping the other between the two times. The
+ * host that made the record was still running after the other had failed.
  */
 function wentDownTogether(a: Downtime, b: Downtime, { separations }: Timeline): boolean {
   const fromMs = earliestStartMs([a, b]);

@@ -9,7 +9,7 @@ import { type Fault, keepsRingUnstable } from "./fault.ts";
 
 /**
  * Sets a fault's end to when all its nodes are members with quorum again. A fault that keeps the ring unstable is left
- * unchanged, because its nodes rejoin all the time.
+ * unchanged: its nodes leave and rejoin repeatedly while it lasts, so a rejoin does not show that it is over.
  */
 export function extendUntilNodesReturn(fault: Fault, timeline: Timeline): Fault {
   if (keepsRingUnstable(fault)) return fault;
@@ -38,14 +38,17 @@ function nodeRecoveryTimeMs(node: NodeId, fault: Fault, timeline: Timeline): num
   return backMs;
 }
 
-/** Whether others have quorum without the node. */
+/** Whether some node that had no contact with `node` at `atMs` had quorum at that time. */
 function haveOthersQuorumWithout(node: NodeId, atMs: number, timeline: Timeline): boolean {
   return nodesOf(timeline.contactLosses.of(node, atMs, atMs)).some(
     (other) => other !== node && nextQuorateTimeMs(timeline, other, atMs) === atMs,
   );
 }
 
-/** Returns the time from which two nodes had quorum after they met again, or Infinity if they parted before that. */
+/**
+ * Takes a loss of contact between `node` and a peer, and returns the first time after their rejoin at which either of
+ * them had quorum. Returns Infinity if by that time `node` was down, or the two were apart again.
+ */
 function quorumTimeAfterRejoinMs({ nodes, endMs }: LossPeriod, node: NodeId, timeline: Timeline): number {
   const quorateMs = minOf(nodes, (each) => nextQuorateTimeMs(timeline, each, endMs));
   if (quorateMs <= endMs + QUORUM_LAG_MS) return quorateMs;

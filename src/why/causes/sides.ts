@@ -6,7 +6,7 @@ import type { NodeId } from "../records.ts";
 import { contactLossesOf, runStateOf } from "../timeline/lookups.ts";
 import type { NodePairSeparation, Timeline } from "../timeline/timeline.ts";
 
-/** Groups of nodes that reached each other, and nobody else. */
+/** Groups of nodes in which each node reached the rest of its group, but no node outside it. */
 type NodePartitions = readonly (readonly NodeId[])[];
 
 export interface SuspectPartition {
@@ -15,7 +15,8 @@ export interface SuspectPartition {
 }
 
 /**
- * Blames all partitions but the largest. If each node was alone, blames all, since nothing shows whose network failed.
+ * Returns all partitions except the largest as the ones that were cut off. If every node was alone, nothing shows whose
+ * network failed, and the result is a single suspect that contains all nodes.
  */
 export function partitionsToBlame(sides: NodePartitions): readonly SuspectPartition[] {
   if (sides.every((side) => side.length === 1)) return [{ kind: "everyone", nodes: sides.flat() }];
@@ -47,7 +48,8 @@ export function partitionsFromLinkStates(
   const atMs = earliestStartMs(separations);
   const areLinked = (a: NodeId, b: NodeId) =>
     a === b || timeline.linksOf(a < b ? [a, b] : [b, a]).beforeDrop(atMs).kind === "up";
-  // A link without any record counts as up, so only a common membership proves that two nodes reached each other.
+  // `areLinked` is also true if nothing at all is recorded about a link. So before a node counts as `joining`, also
+  // require that it shared a membership with the linked node by `joinedMs`, which proves that they reached each other.
   const joinedMs = atMs + maxRejoinDelayMs(timeline.timersAt(atMs));
   const haveJoined = (a: NodeId, b: NodeId) =>
     contactLossesOf(timeline, [a, b], atMs).every(({ endMs }) => endMs <= joinedMs);

@@ -31,7 +31,10 @@ export function findSignOfLife(departure: NodeDeparture, timeline: Timeline): st
   return signOfLifeChecks.find(({ holds }) => holds(departure, timeline))?.name;
 }
 
-/** Whether the node saw its links fail to all nodes that dropped it. knet notices that long before corosync drops a node. */
+/**
+ * Whether the node itself recorded the failure of its links to every peer that dropped it. A node that is cut off
+ * usually has time to record this, because knet notices a dead link long before corosync's timeouts run out.
+ */
 function sawLinksFail(departure: NodeDeparture, timeline: Timeline): boolean {
   const { node, drops, downtime } = departure;
   const untilMs = lastRecordBeforeFailureMs(departure);
@@ -56,8 +59,9 @@ function sawLinksFail(departure: NodeDeparture, timeline: Timeline): boolean {
  */
 function sawTokenLoss(departure: NodeDeparture, timeline: Timeline): boolean {
   const { node, downtime, isOnlyOne, droppedMs } = departure;
-  // A lost token is no sign of life if the node was frozen, or if other nodes were separated too: either would explain
-  // the loss.
+  // For a node that went down, a lost token proves nothing in two cases. If the downtime is a hang or pause, the node
+  // missed the token because it was frozen. If other nodes were separated too, their failure may have stopped the
+  // token.
   if (downtime && (isHangOrPause(downtime) || !isOnlyOne)) return false;
   const atMs = failureTimeMs(departure);
   const hasOtherNodeFailed = (lostMs: number) =>
@@ -74,13 +78,17 @@ function sawTokenLoss(departure: NodeDeparture, timeline: Timeline): boolean {
     .some(({ isTokenLost, startMs }) => isTokenLost && !hasOtherNodeFailed(startMs) && !hasOtherLinkFailed(startMs));
 }
 
-/** Whether a running node dropped other nodes but kept this one, which shows that this one ran in the same partition. */
+/**
+ * Whether a running peer dropped other nodes in this breakup, but kept `node` as a member. If so, `node` was still
+ * running, in the partition of that peer.
+ */
 function wasKeptByRunningPeer(
   { node, drops, breakup, downtime, droppedMs }: NodeDeparture,
   timeline: Timeline,
 ): boolean {
   if (downtime) return false;
-  // Require that the peer kept this node for a while, because it may drop it a moment later in its next membership.
+  // The peer must have kept `node` for at least `RECORDING_LAG_MS`. A peer can drop some nodes in one membership, and
+  // drop `node` in the next one a moment later.
   const hasKeptNode = ({ by, atMs }: LossReport) =>
     !wereInDifferentPartitions(timeline, [by, node], atMs, atMs + RECORDING_LAG_MS);
   return breakup
@@ -91,7 +99,7 @@ function wasKeptByRunningPeer(
     );
 }
 
-/** When the node went down, or else when it was dropped. */
+/** Returns the start of the downtime that explains the departure, or the time of the drop if there is no downtime. */
 function failureTimeMs({ downtime, droppedMs }: NodeDeparture): number {
   return downtime?.startMs ?? droppedMs;
 }

@@ -1,4 +1,5 @@
-// Decides why a node was dropped if its own journal shows no reason or cannot be read, from what other nodes recorded.
+// Decides why a node was dropped when its own journal shows no reason or cannot be read. The decision then rests on
+// what the other nodes recorded.
 import type { Group } from "../../groups.ts";
 import { minOf, nodesOf } from "../periods.ts";
 import type { NodeId } from "../records.ts";
@@ -16,7 +17,7 @@ import { beganTogether, groupSimultaneous } from "./repeats.ts";
 interface UnexplainedDropEvidence {
   readonly ownJournal: OwnJournalEvidence;
   readonly appearance: DepartureSeenByPeers;
-  /** Whether several nodes left, and the node that reports them has no other member left. */
+  /** Whether several nodes left, a single node recorded that, and this node was then alone in its membership. */
   readonly areAllOthers: boolean;
   readonly seemsRemoved: boolean;
   /** The downtimes that were ruled out, which are kept only for `--debug`. */
@@ -35,8 +36,8 @@ const unexplainedDropRules: RuleTable<UnexplainedDropEvidence> = {
       uncertainty: "stood-still",
     },
     {
-      // The node's journal shows no trouble, but that does not prove that it was running. If it was paused together
-      // with its clock, it recorded nothing either.
+      // The node's journal shows no trouble, but that does not prove that the node was running. A virtual machine that
+      // is paused together with its clock leaves no trace in its journal either.
       name: "dropped-without-noticing",
       when: ({ ownJournal }) => ownJournal === "claims-all-was-well",
       cause: "vanished",
@@ -50,7 +51,10 @@ const unexplainedDropRules: RuleTable<UnexplainedDropEvidence> = {
   otherwise: { name: "unreachable", cause: "vanished" },
 };
 
-/** If the only node that can report has lost all others, it may itself be the one that failed. */
+/**
+ * Whether all peers of one node became unreachable at once, and their journals give no reason. The fault is then
+ * attributed to the remaining node, because it may itself be the one that was cut off.
+ */
 function hasLostAllPeers({ ownJournal, appearance, areAllOthers }: UnexplainedDropEvidence): boolean {
   return ownJournal === "says-nothing" && appearance === "unreachable" && areAllOthers;
 }
@@ -59,7 +63,8 @@ interface UnexplainedDrop
   extends FaultExtent, Pick<UnexplainedDropEvidence, "ownJournal" | "appearance" | "ruledOut"> {}
 
 /**
- * The assumed upper bound for unknown timeouts: a little more than the token + consensus that cloud providers recommend.
+ * The longest time from a failure to the drop that is assumed if the cluster's timeouts are unknown. It is a little
+ * more than the token + consensus that cloud providers recommend.
  */
 const MAX_FAILURE_DETECTION_MS = 75_000;
 
@@ -97,8 +102,8 @@ function faultOfUnexplainedDrops(group: Group<UnexplainedDrop>, timeline: Timeli
 }
 
 /**
- * Whether the one node that recorded these departures has no other member left. Nodes that were already missing, such as
- * a spare that is switched off, count as gone.
+ * Whether a single node recorded these departures, and was alone in its membership afterwards. Every other configured
+ * node must either be one of the departures, or have been missing already, like a spare that is switched off.
  */
 function isReporterAlone(extent: FaultExtent, timeline: Timeline): boolean {
   const [reporter, another] = reportingNodesOf(extent);
@@ -128,7 +133,8 @@ function classifyOwnJournal(
   timeline: Timeline,
 ): OwnJournalEvidence {
   if (isInUndatedPause) return "undated-pause";
-  // If the timeouts are unknown, they may be longer than the defaults, so the node may have failed that much earlier.
+  // If the cluster's timeouts are unknown, they may be longer than the defaults in `timers`. The node may then have
+  // failed up to `MAX_FAILURE_DETECTION_MS` before the drop, so check its journal that far back.
   const fromMs = timers.areKnown ? earliestFailureTimeMs(droppedMs, timers) : droppedMs - MAX_FAILURE_DETECTION_MS;
   const wasWell =
     wasRunningAndRecording(timeline, node, fromMs, droppedMs + OWN_FAILURE_RECORD_LAG_MS) &&
@@ -144,7 +150,8 @@ function classifyAsSeenByPeers(departure: NodeDeparture, timeline: Timeline): De
   // read as down.
   const haveLinksStayedUp = states.includes("up") && timeline.nodeIds.includes(departure.node);
   if (departure.token === "kept" && !haveLinksStayedUp) return "clean-stop";
-  // If the token was not recorded, a clean stop is recognized by the order: the node is dropped before its links go down.
+  // If the journals do not say whether the token was lost, go by the order of events. In a clean stop, the node is
+  // dropped first, and its links go down afterwards.
   if (departure.token === "unknown" && states.every((state) => state === "down-later")) return "clean-stop";
   const stayedUp = states.every((state) => state === "up") && !hasLinkFailedInStall(departure, timeline);
   // The exporter cannot read the links while corosync waits for the quorum device. Shortly after a drop, "up" may

@@ -1,5 +1,5 @@
-// Finds running nodes that fail to join each other for longer than any known fault explains. The network failure behind
-// that began unobserved, for example while one of the nodes was down.
+// Finds nodes that were running but did not join each other, at a time when no known fault kept them apart. This points
+// to a network failure whose beginning nobody recorded, as when the cable of node3 is pulled while node3 is rebooting.
 import { assumedPausePeriod } from "../clocks/pauses.ts";
 import { linkUpDetectionMs, maxRejoinDelayMs } from "../clocks/timers.ts";
 import {
@@ -28,7 +28,8 @@ import { partitionsFromMemberships, partitionsToBlame } from "./sides.ts";
 
 export function failedToRejoinFaults(known: KnownFaults): readonly Fault[] {
   const { faults, timeline } = known;
-  // A failure of the network, or a removal, explains its separations however long they last.
+  // Skip the losses of contact that already belong to a possible network failure or to the removal of a node. Such a
+  // fault explains why the nodes stay apart, for however long.
   const explained = new Set(
     faults.all
       .filter(({ cause }) => canBeNetworkFailure[cause] || cause === "removed")
@@ -53,8 +54,8 @@ export function failedToRejoinFaults(known: KnownFaults): readonly Fault[] {
 }
 
 /**
- * Moves the start of a loss of contact back to when the links failed. The nodes can drop each other much later, because
- * each attempt to join restarts the timeouts.
+ * Moves the start of a loss of contact back to when the links failed. The recorded start is the drop, which can come
+ * much later than the link failure, because each attempt to join restarts corosync's timeouts.
  */
 function backdateToLinkFailure(loss: LossPeriod, { linksOf, timersAt }: Timeline): LossPeriod {
   const { nodes, startMs } = loss;
@@ -64,7 +65,8 @@ function backdateToLinkFailure(loss: LossPeriod, { linksOf, timersAt }: Timeline
 }
 
 /**
- * Returns the first part of a loss of contact in which both nodes were running, and had enough time to find each other.
+ * Returns the first part of a loss of contact that nothing explains: both nodes were running, no known fault kept them
+ * apart, and they had enough time to find each other. Returns undefined if the journals prove no such part.
  */
 function firstUnexplainedPart(loss: LossPeriod, known: KnownFaults): Period | undefined {
   const { timeline } = known;
@@ -73,8 +75,8 @@ function firstUnexplainedPart(loss: LossPeriod, known: KnownFaults): Period | un
   if (!loss.nodes.every((node) => hasReliableRecordOfLoss(node, loss, timeline))) return undefined;
   const parts = subtractPeriods(loss, periodsExplainingLoss(loss, known));
   if (timers.links.length > 0) return parts.flatMap((part) => periodsWithLinksDown(part, timeline))[0];
-  // Without knet there are no link states, so only a long wait to join shows a failure. Time without the token is
-  // subtracted, because totem admits no node during a membership change.
+  // Without knet there are no link states, so the only evidence of a network failure is that the nodes took too long to
+  // join. Token stalls do not count towards that time, because totem admits no node during a membership change.
   const stalls = timeline.stalls.during(loss.startMs, loss.endMs);
   return parts.find((part) => subtractPeriods(part, stalls).some((idle) => exceedsLinkStartupTime(idle, timeline)));
 }
@@ -84,7 +86,9 @@ function hasReliableRecordOfLoss(node: NodeId, loss: LossPeriod, timeline: Timel
   const { startMs, endMs, foundBy = [] } = loss;
   if (!wasStartRecordedBy(loss, node) && !foundBy.includes(node)) return false;
   if (timeline.recordingStarts.has(node)) return true;
-  // An older exporter records its own start but not corosync's, so rely on its journal only if it ran throughout.
+  // An older exporter records its own start, but not when it connected to corosync. After a boot or a restart of the
+  // exporter, it is then unknown since when corosync ran. So rely on such a journal only if it has no boot or gap from
+  // shortly before the loss until its end.
   const fromMs = startMs - maxRejoinDelayMs(timeline.timersAt(startMs));
   return (
     timeline.recordingDowntimes.has(node) &&
@@ -122,8 +126,9 @@ function isStillAbsentAfterPause({ uncertainty, endMs }: Fault): boolean {
 }
 
 /**
- * Whether a fault explains why two nodes have no contact. Any network fault does, with one exception: if A and B cannot
- * reach each other, that does not explain why a third node C reaches neither of them.
+ * Whether `fault` explains why the two nodes of `loss` have no contact. Any fault that can be a network failure does,
+ * with one exception. An `apart` fault of node1 and node2 says only that these two cannot reach each other. It does not
+ * explain why node3 reaches neither of them.
  */
 function explainsContactLoss(fault: Fault, loss: LossPeriod, timeline: Timeline): boolean {
   if (fault.cause !== "apart") return canBeNetworkFailure[fault.cause];
@@ -134,9 +139,10 @@ function explainsContactLoss(fault: Fault, loss: LossPeriod, timeline: Timeline)
 }
 
 /**
- * Finds each moment in `part` after which all links between its two running nodes stayed down for longer than knet
- * needs to bring a link up. Returns one period for each, from the estimated failure to the end of `part`. There can be
- * several, because links can come up and fail again before the nodes have joined.
+ * `part` is a time in which two nodes were running but had no contact. Finds each moment in it after which all their
+ * links stayed down for longer than knet needs to bring a link up. For each such moment, returns a period from the
+ * estimated link failure to the end of `part`. There can be several, because links can come up and fail again before
+ * the nodes have joined.
  */
 function periodsWithLinksDown(part: Period, timeline: Timeline): readonly Period[] {
   const { nodes, startMs, endMs } = part;
@@ -161,9 +167,10 @@ function exceedsLinkStartupTime({ startMs, endMs }: Period, { nowMs, timersAt }:
 }
 
 /**
- * Each period in `pairs` is a loss of contact between two nodes. Returns the losses of contact among any of these nodes
- * that lasted through the time that all `pairs` have in common. The caller needs them to work out the partitions. Two
- * nodes that may have a working link are left out, because they are only slow to join.
+ * Each period in `pairs` is an unexplained loss of contact between two nodes. To work out the partitions, the caller
+ * also needs to know which other pairs of the same nodes were apart. So this returns every loss of contact among those
+ * nodes that lasted through the time in which all `pairs` overlap. A loss is left out if its two nodes may have had a
+ * working link, because they were then only slow to join.
  */
 function concurrentContactLosses(
   pairs: readonly Period[],

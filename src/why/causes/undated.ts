@@ -1,4 +1,5 @@
-// Assigns downtimes to faults when their time is unknown, because the node's clock was paused or wrong.
+// Assigns undated downtimes to faults. A downtime is undated if it is unknown when it began, because the node's clock
+// was paused or wrong.
 import type { Cause } from "../../api/incidents.ts";
 import { groupBy } from "../../groups.ts";
 import { indexPeriods, type PeriodIndex } from "../periods.ts";
@@ -19,8 +20,8 @@ interface UndatedDowntime extends Downtime {
 }
 
 /**
- * Attaches each downtime of unknown time to the fault during which its node was absent. If there is no such fault, the
- * downtime becomes a fault of its own, with a guessed time.
+ * Attaches each undated downtime to a fault of the same node that overlaps the downtime's guessed period. If there is
+ * no such fault, the downtime becomes a fault of its own, with the uncertainty `undated`.
  */
 export function addUndatedDowntimes(faults: readonly Fault[], timeline: Timeline): readonly Fault[] {
   const index = indexPeriods(faults);
@@ -34,7 +35,10 @@ export function addUndatedDowntimes(faults: readonly Fault[], timeline: Timeline
   return [...faults.map((fault) => withLaterDowntimes(fault, undated.get(fault) ?? [])), ...guessed];
 }
 
-/** The downtimes that are reported as a part of a fault, but without a time. */
+/**
+ * Returns the undated downtimes that were attached to a fault, which are reported without saying when they happened.
+ * The result is empty for a fault that was itself created from an undated downtime.
+ */
 export function undatedDowntimesOfFault({ downtimes, uncertainty }: Fault): readonly UndatedDowntime[] {
   if (uncertainty === "undated") return [];
   return downtimes
@@ -49,8 +53,8 @@ function recordedCauseOf({ kind, hasCrashed }: Downtime): Cause | undefined {
 }
 
 /**
- * Returns the downtimes without a known time. corosync's exit during a shutdown is left out, because the shutdown is
- * reported.
+ * Returns the undated downtimes that belong to no fault yet. If corosync exited as part of a shutdown of the host, the
+ * exit is left out, because the shutdown is a downtime too and stands for both.
  */
 function unassignedUndatedDowntimes(faults: readonly Fault[], timeline: Timeline): readonly Downtime[] {
   return downtimesWithoutFault(faults, timeline).filter(
@@ -58,7 +62,11 @@ function unassignedUndatedDowntimes(faults: readonly Fault[], timeline: Timeline
   );
 }
 
-/** Returns the pauses of unknown time that fell entirely within another fault, when the node had already been dropped. */
+/**
+ * For an undated pause, only a range is known within which it happened. Returns, as downtimes, the proven pauses whose
+ * whole range lies within a fault of the same node, so that the node was absent anyway. A pause that a `stood-still`
+ * fault already reports is left out.
+ */
 function pausesDuringOtherFaults(faults: PeriodIndex<Fault>, { undatedPauses }: Timeline): readonly Downtime[] {
   return undatedPauses.all
     .filter(({ isProven }) => isProven)

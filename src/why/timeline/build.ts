@@ -73,8 +73,9 @@ export function buildTimeline(cluster: ClusterRecords): Timeline {
 }
 
 /**
- * Whether a token stall was recorded by a node that hung or was paused. It says nothing about the cluster: such a node
- * misses the token until it resumes, even if the others have long gone on without it.
+ * Whether a token stall was recorded by a node that hung or was paused meanwhile. Such a stall says nothing about the
+ * rest of the cluster: a frozen node gets no token until it resumes, even if the other nodes have long since formed a
+ * working ring.
  */
 function isStallOfFrozenNode({ nodes, startMs, endMs }: TokenStall, downtimes: PeriodIndex<Downtime>): boolean {
   return nodes

@@ -59,8 +59,11 @@ function continuesFlapping(episodes: Group<LossPeriod>, next: LossPeriod): boole
 }
 
 /**
- * Whether a link went down because one of its two nodes left. A node that stops cleanly is dropped at once. So if the
- * link went down well before such a drop, the stop was not the reason.
+ * Whether a link went down because one of its two nodes left the membership. That is assumed if the two nodes had
+ * already lost contact, or lost it within token + consensus while the link was down.
+ *
+ * The exception is a clean stop well after the link went down. A node that stops cleanly is dropped at once, so it was
+ * still running when the link failed.
  */
 function isCausedByNodeLeaving({ nodes, startMs, endMs }: LossPeriod, contacts: ContactLossTimeline): boolean {
   const untilMs = Math.min(endMs, startMs + contacts.timersAt(startMs).detectionMs);

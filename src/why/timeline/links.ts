@@ -36,7 +36,7 @@ interface LinksDown {
    * may already have been gone, because knet takes a while to notice.
    */
   readonly kind: "down" | "down-later";
-  /** When the last link was first read as down. */
+  /** When the link that failed last was first read as down. From then on, the two nodes had no link. */
   readonly downMs: number;
   /** When either node last read "up" for the link that failed last. -Infinity if no such reading is recorded. */
   readonly lastUpMs: number;
@@ -75,8 +75,8 @@ export function indexLinks(
   return (pair) => {
     const byLink: LossesByLink = byPair.get(pair.join()) ?? new Map();
     const evictedMs = maxOf(pair, (node) => evictedUntil.get(node) ?? -Infinity);
-    // Do not trust "up" until token + consensus after the last evicted event: an evicted failure can cause a
-    // drop that late.
+    // "up" only means that no failure is on record, and the record may have been evicted. A link failure can cause a
+    // drop up to token + consensus later. So until that long after the last evicted event, replace "up" by "evicted".
     const unlessEvicted = (state: LinkState, atMs: number): LinkState =>
       state.kind === "up" && atMs - timersAt(atMs).detectionMs - CROSS_NODE_SKEW_MS <= evictedMs
         ? { kind: "evicted" }
@@ -99,7 +99,7 @@ export function indexLinks(
  *
  * If the link may never have come up, pass `runningSinceMs`, the time since which corosync has run on both nodes. A
  * link that was not read as up after that time is taken to have failed while knet was bringing it up. Returns undefined
- * if both times are -Infinity, which means unknown.
+ * if `lastUpMs` and `runningSinceMs` are both -Infinity, which means unknown.
  */
 export function estimateLinkFailureTime(
   lastUpMs: number,
@@ -115,8 +115,9 @@ export function estimateLinkFailureTime(
 }
 
 /**
- * Whether every link was found down at its first reading after a drop. That reading can come late, after a long sync,
- * so the links may have been down at the drop although they still counted as up.
+ * Whether every link was found down at its first reading after a drop. The exporter cannot read the links during
+ * corosync's sync, so that reading can come up to `longestSyncMs` after the drop. The links may then have been down at
+ * the drop, although their latest reading at that time said "up".
  */
 function wereDownAtNextReading(
   byLink: LossesByLink,
@@ -142,8 +143,9 @@ function linkStateAt(byLink: LossesByLink, atMs: number, timers: TotemTimers): L
 }
 
 /**
- * Returns the link state that led to a node being dropped. Links that have only just come back count as down, because
- * corosync can then take longer than its timeouts and still drop the node.
+ * Returns the link state that led to a node being dropped. When failed links come back during a membership change,
+ * corosync can take longer than its timeouts and still drop the node. So if the links seem up but the token was lost,
+ * this looks `CROSS_NODE_SKEW_MS` further back, and reports the links as down if they were still down then.
  */
 function linkStateBeforeDrop(
   byLink: LossesByLink,
@@ -162,8 +164,9 @@ function linkStateBeforeDrop(
 
 /**
  * Returns the link state during the consensus timeout before a drop. Once that timeout has started, the node is dropped
- * even if its links come back. So a failure that ended before the drop still counts, if it began within token +
- * consensus before it. Links that were down only while a node was starting do not count.
+ * even if its links come back. So a link failure that was over by `dropMs` still counts, provided that its beginning
+ * was recorded less than token + consensus before `dropMs`. A link that was down only while a node was starting has no
+ * recorded beginning, and does not count.
  */
 function linkStateDuringConsensus(byLink: LossesByLink, dropMs: number, timers: TotemTimers): LinkState {
   const { areKnown, detectionMs, tokenMs } = timers;
@@ -189,7 +192,8 @@ function combinedLinkState(
   if (last === undefined) return { kind: "unknown" };
   const [report] = last.reports;
   const upMs = report ? (report.sinceMs ?? report.atMs - LINK_READ_DELAY_MS) : last.startMs;
-  // Ignore late reports: their node may have been paused, and have read a stale "up" from before its pause.
+  // The `sinceMs` of a report is when its node last read the link as up. Ignore reports that were made well after
+  // `atMs`: the reporting node may have been paused, and on resuming have read a stale "up" from before the pause.
   const lastUpMs = maxOf(last.reports, (each) =>
     each.atMs <= atMs + LINK_READ_DELAY_MS ? (each.sinceMs ?? -Infinity) : -Infinity,
   );

@@ -17,7 +17,10 @@ type RunState =
 
 /** systemd stops the exporter within this time after corosync, unless another unit holds the shutdown up. */
 const MAX_EXIT_TO_SHUTDOWN_MS = 8_000;
-/** A reload takes effect at once, but the exporter records a new node only when it next reads the node list. */
+/**
+ * The exporter can record `node-added` this long after the reload of corosync.conf that added the node, because it
+ * reads the node list only at intervals.
+ */
 const NODE_LIST_LAG_MS = 2 * CMAP_INTERVAL_MS;
 
 /** Leaves out the nodes that were added to the cluster only after this time. */
@@ -53,7 +56,7 @@ export function wasRunningAndRecording(timeline: Timeline, node: NodeId, fromMs:
   return timeline.recordingDowntimes.has(node) && runStateOf(timeline, node, fromMs, untilMs) === "ran";
 }
 
-/** The times in which corosync did not run on a node, or its journal does not show whether it did. */
+/** Returns the node's downtimes, in which corosync did not run, and its gaps, in which corosync may not have run. */
 export function downtimesAndGaps(
   { downtimes, gaps }: Timeline,
   node: NodeId,
@@ -70,14 +73,14 @@ export function shutdownAfter({ downtimes }: Timeline, { node, startMs, endMs }:
     .find((each) => each.kind === "shut-down" && each.startMs >= startMs);
 }
 
-/** Returns the pauses of unknown time that may overlap the period, on any of the period's nodes. */
+/** Returns the pauses of the period's nodes whose start is unknown, and which may have overlapped the period. */
 export function undatedPausesIn({ undatedPauses }: Timeline, { nodes, startMs, endMs }: Period): readonly ClockPause[] {
   return nodes.flatMap((node) => undatedPauses.of(node, startMs, endMs));
 }
 
 /**
- * Whether a period begins within the range in which one of its nodes was paused at an unknown time. If so, it is not
- * known whether the period began before or after the pause.
+ * For an undated pause, only a range is known within which it happened. Returns whether `startMs` lies in such a range
+ * for any of `nodes`. If so, it is not known whether the period began before or after the pause.
  */
 export function beginsInUndatedPause(
   { undatedPauses }: Pick<Timeline, "undatedPauses">,

@@ -19,9 +19,9 @@ export interface LossReport {
 export type TokenStateBeforeDrop = "lost" | "kept" | "unknown";
 
 export interface LossPeriod extends Period {
-  /** The reports of its beginning. Empty if the loss already existed when the node started. */
+  /** The records of the beginning of the loss. Empty if no node saw it begin, as when it already existed at startup. */
   readonly reports: readonly LossReport[];
-  /** For a loss of contact, whether the reporting nodes had lost the token before it. */
+  /** For a loss of contact, whether the nodes in `reports` had lost the token before they dropped their peer. */
   readonly token: TokenStateBeforeDrop;
   /** The nodes that recorded that the loss exists, but did not see it begin, for example because they started later. */
   readonly foundBy?: readonly NodeId[] | undefined;
@@ -46,13 +46,13 @@ export interface LossTracker {
   readonly end: (report: LossReport, peer?: NodeId) => void;
   /** Records a loss that began at some unknown earlier time. */
   readonly find: (report: LossReport, peer?: NodeId) => void;
-  /** The beginning of a loss that has not ended. */
+  /** Returns when the ongoing loss began, or undefined if no loss is ongoing. */
   readonly lostSince: (node: NodeId, peer?: NodeId) => number | undefined;
-  /** The end of the latest loss. */
+  /** Returns when the latest loss ended: Infinity if it is ongoing, and undefined if there has been no loss. */
   readonly endedAt: (node: NodeId, peer?: NodeId) => number | undefined;
   /**
-   * Whether a loss is ongoing, and `node` has not restarted since it recorded the beginning. Such a node will also
-   * record the end.
+   * Whether a loss is ongoing, `node` recorded its beginning, and neither corosync nor the exporter has restarted on
+   * `node` since. If so, `node` can be expected to record the end of the loss too.
    */
   readonly isWatchedBy: (node: NodeId, peer?: NodeId) => boolean;
   /** Opens or closes a loss to match what a node sees now, for a change that its journal has missed. */
@@ -87,8 +87,9 @@ export function createLossTracker(startsOf: (node: NodeId) => readonly number[])
   }
 
   /**
-   * Returns the restart that counts as the end of a loss whose end was not recorded. A restarted node has no earlier
-   * state to compare with, so it records no recovery.
+   * Estimates the end of a loss whose end was not recorded. A restart can hide the end, because a restarted node has no
+   * earlier state to compare with. So this takes each node's first restart after the loss began, and returns the latest
+   * of these times. Returns undefined if none of the loss's nodes has restarted.
    */
   function hiddenEnd({ nodes, startMs }: LossPeriod): number | undefined {
     const endMs = maxOf(nodes, (node) => {
@@ -110,8 +111,9 @@ export function createLossTracker(startsOf: (node: NodeId) => readonly number[])
       const { nodes, losses } = historyOf(report.by, peer);
       const last = losses.at(-1);
       if (last?.endMs === Infinity) {
-        // Both nodes of a pair report the same loss. But if the first reporter has restarted since, it may have missed
-        // the end, and this may be a new loss.
+        // A loss is already open. Usually `report` is just the other node's record of the same loss, and is added to
+        // it. But if the first node has restarted and has not found the loss again since, the loss may have ended
+        // unrecorded. `report` then starts a new loss, as it does if the same node reports a second beginning.
         const isWatched = last.reports.some(({ by, atMs }) => atMs >= lastStart(by) || last.foundBy?.includes(by));
         if (isWatched && !wasStartRecordedBy(last, report.by)) {
           last.reports.push(report);
@@ -139,7 +141,7 @@ export function createLossTracker(startsOf: (node: NodeId) => readonly number[])
     end({ by, atMs }, peer) {
       const { nodes, losses } = historyOf(by, peer);
       const last = losses.at(-1);
-      // If both nodes saw the loss begin, both record its end, and it lasts until the later of the two.
+      // If both nodes saw the loss begin, both record its end. The second record then moves `endMs` to the later time.
       if (last && (last.endMs === Infinity || hasWatched(last, by))) last.endMs = atMs;
       else addSinceStart({ nodes, losses }, by, atMs);
     },

@@ -27,7 +27,10 @@ interface Observations {
   readonly qdeviceLosses: readonly LossHistory[];
   /** The losses of links, by link number. */
   readonly linkLosses: ReadonlyMap<number, readonly LossHistory[]>;
-  /** For each node, the time up to which its full journal has evicted even the link events around incidents. */
+  /**
+   * For each node, the time up to which link events may be missing from its journal even around incidents, because the
+   * journal was full and evicted them.
+   */
   readonly linksEvictedUntil: ReadonlyMap<NodeId, number>;
 }
 
@@ -78,9 +81,12 @@ interface JournalScanState {
   readonly qdevice: LossTracker;
   readonly link: (link: number) => LossTracker;
   readonly node: (node: NodeId) => NodeScanState;
-  /** The other nodes that a node had in its list at the time of an entry. */
+  /** Returns the other nodes that were in the node list of `entry.by` at the time of the entry. */
   readonly peersAt: (entry: JournalEntry) => readonly NodeId[];
-  /** Whether corosync exited without a crash within seconds after the entry, which may then be part of a planned stop. */
+  /**
+   * Whether corosync on the entry's node exited within seconds after the entry, and is not known to have crashed. If
+   * so, the entry's event may be a side effect of a planned stop.
+   */
   readonly isBeforeExit: (entry: JournalEntry) => boolean;
   readonly timersAt: TotemTimersLookup;
 }
@@ -91,11 +97,17 @@ interface Pause extends Period {
   readonly hasClockStopped: boolean;
 }
 
-/** corosync reports a pause a moment after it has resumed, so other events can be dated this long before the pause's end. */
+/**
+ * corosync reports a pause a moment after resuming, and the time of that report is taken as the end of the pause. Other
+ * events from after the pause can therefore be dated up to this long before its end.
+ */
 const PAUSE_REPORT_LAG_MS = 500;
-/** After a freeze, corosync first works through its queue. That takes at most this long, and no longer than the freeze. */
+/**
+ * After a freeze, corosync first works through its queue. The time allowed for catching up is the length of the freeze,
+ * up to this limit.
+ */
 const CATCH_UP_AFTER_FREEZE_MS = 2 * CROSS_NODE_SKEW_MS;
-/** An exiting corosync can leave the exporter's poll unanswered for this long, which is not reported as a hang. */
+/** corosync can stop answering while it exits. A hang that ends in an exit within this time is therefore discarded. */
 const UNRESPONSIVE_AT_EXIT_MS = 3_000;
 
 export function periodsFromEvents(
@@ -129,8 +141,8 @@ export function periodsFromEvents(
     isBeforeExit: createBeforeExitCheck(entries),
     timersAt,
   };
-  // Each pause is applied just before the time of its end, so that it is already known when the events that the node
-  // recorded after resuming are read.
+  // A pause has to be known before the events that its node recorded after resuming are processed. So the loop below
+  // adds each pause as soon as the entries come within `PAUSE_REPORT_LAG_MS` of the end of the pause.
   const pauses = [
     ...clockPauses
       .filter(({ isDated }) => isDated)
@@ -268,7 +280,8 @@ function applyJournalEntry(reading: JournalScanState, entry: JournalEntry): void
       handleExporterRestart(node, entry);
       break;
     case "exporter-started":
-      // If the previous exporter's last save time is lost, as after a full disk, the gap begins at its last event.
+      // The gap begins at `sinceMs`, when the previous exporter process last saved the journal. If that time is
+      // unknown, as after a full disk, the gap begins at the node's previous event.
       reading.gaps.push(periodEndingAtEntry(entry, sinceMs ?? node.lastEntryMs ?? 0));
       if (hasMonotonicTime(entry)) node.waitingSinceMs ??= atMs;
       handleExporterRestart(node, entry);
@@ -328,8 +341,8 @@ function toTokenState(isTokenLost: boolean | undefined): TokenStateBeforeDrop {
 }
 
 /**
- * Whether a node recorded the loss of a peer late, because it was frozen or its exporter was not watching when that
- * happened. Unlike a timely record, it does not show that the node was running when contact was lost.
+ * Whether node `by` recorded `node-left` for `peer` late, because `by` was frozen or its exporter was not watching when
+ * the two lost contact. A timely record proves that `by` was running at that moment, but a late record does not.
  */
 function isDelayedRecord(reading: JournalScanState, { by, atMs, sinceMs }: JournalEntry, peer: NodeId): boolean {
   const { freeze } = reading.node(by);
@@ -343,7 +356,8 @@ function isDelayedRecord(reading: JournalScanState, { by, atMs, sinceMs }: Journ
   // After a freeze that is shorter than the token timeout, the node's records are late by at most the length of the
   // freeze.
   if (frozenMs <= tokenMs) return atMs < freeze.endMs + frozenMs;
-  // After a longer freeze, the node's own timeouts have to run out before it notices that it was dropped.
+  // After a longer freeze, the peers may have dropped the node. The node notices that only after it has resumed, has
+  // caught up, and has waited for its own timeouts. A loss of contact that began before then is put down to the freeze.
   const apartMs = reading.contact.lostSince(by, peer) ?? atMs;
   return apartMs < freeze.endMs + detectionMs + Math.min(frozenMs, CATCH_UP_AFTER_FREEZE_MS);
 }
@@ -391,7 +405,8 @@ function handleCorosyncLost(
   { call, code }: ConnectionFailure,
 ): void {
   const node = reading.node(by);
-  // If the connection is lost during a hang, corosync has exited while it hung.
+  // corosync was already not answering. If it was hanging and the new error is not another timeout, it has now exited,
+  // which ends the hang. Any other repeated error is ignored.
   if (node.silence && node.silence === node.freeze && code !== "TIMEOUT") {
     node.silence.endMs = atMs;
     discardHangCausedByExit(reading, node, atMs);
@@ -486,7 +501,8 @@ function addPause(reading: JournalScanState, { hasClockStopped, ...period }: Pau
   const isInHang =
     node.freeze?.kind === "hung" && node.freeze.endMs > Math.max(pause.startMs, pause.endMs - RECORDING_LAG_MS);
   if (!isInHang) node.freeze = pause;
-  // corosync also reports a hang as a pause. Keep only the hang, which says more: the exporter saw it, so the host ran.
+  // When corosync recovers from a hang, it reports the same time span as a pause. Do not add that pause as a second
+  // downtime. The hang says more: the exporter observed it, which proves that the host kept running.
   if (!isInHang || hasClockStopped) reading.downtimes.push(pause);
 }
 
@@ -524,8 +540,8 @@ function endStall(node: NodeScanState, atMs: number): void {
 
 /**
  * Reopens the node's last stall after a drop that was recorded without a ring ID. Such a drop means that totem has
- * formed a membership, but votequorum has not announced it yet. Until it does, corosync delivers no messages, although
- * it still reports its old quorum state.
+ * formed a membership, but votequorum has not announced it yet. Until that announcement, corosync delivers no messages
+ * and still reports its old quorum state, so the stall is not really over.
  */
 function prolongStall(reading: JournalScanState, { by, atMs }: JournalEntry): void {
   const node = reading.node(by);
@@ -542,7 +558,7 @@ function handleSettledMembership(node: NodeScanState, { event, atMs, sinceMs = a
   if (node.isAwaitingRing) endStall(node, sinceMs);
 }
 
-/** Uses a node's current view to end the losses whose end no journal has recorded. */
+/** Opens and closes losses to match what the node sees now, in case the journals missed their beginning or end. */
 function applyCurrentView(reading: JournalScanState, node: NodeId, view: CurrentNodeView): void {
   if (reading.node(node).silence) return;
   reading.quorum.settle(!view.isQuorate, node);

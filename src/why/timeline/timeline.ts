@@ -1,4 +1,5 @@
-// What the journals show, as periods on one clock. The later stages read nothing else: they never see an event.
+// The timeline is the content of all journals, converted to periods on a common clock. The later stages of `why` work
+// only with the timeline, and never read journal events.
 import type { Group } from "../../groups.ts";
 import type { ConfigEdit } from "../../state/cmap/config-edits.ts";
 import type { DegradedLink } from "../../state/quorum/change.ts";
@@ -18,11 +19,11 @@ export interface Timeline {
   readonly nodeIds: readonly NodeId[];
   /** The nodes whose journal was read. */
   readonly answering: readonly NodeId[];
-  /** When each node was first recorded as a new entry of the node list. Nodes that were there all along are missing. */
+  /** When each node was added to the node list. The map has no entry for a node whose addition no journal records. */
   readonly addedAtMs: ReadonlyMap<NodeId, number>;
   /** The answering nodes whose exporter is new enough to record boots and pauses. */
   readonly recordingDowntimes: ReadonlySet<NodeId>;
-  /** The nodes whose exporter is new enough to record when it has reached corosync. */
+  /** The nodes whose exporter is new enough to record `observation-started` on connecting to corosync. */
   readonly recordingStarts: ReadonlySet<NodeId>;
   /** The nodes on which corosync has not been started since their last boot. */
   readonly notStarted: readonly NodeId[];
@@ -30,7 +31,10 @@ export interface Timeline {
   readonly qdeviceWaitMs: number;
   readonly isTwoNode: boolean;
   readonly hasLastManStanding: boolean;
-  /** For how long a sync waits for the quorum device. undefined unless the cluster is known to have one now. */
+  /**
+   * How long corosync waits for the quorum device after a membership change. Undefined unless the cluster is known to
+   * have a quorum device now.
+   */
   readonly syncTimeoutMs: number | undefined;
   /** Whether the cluster is known to have no quorum device now. */
   readonly hasNoQdevice: boolean;
@@ -40,14 +44,17 @@ export interface Timeline {
   readonly downtimes: PeriodIndex<Downtime>;
   /** Times about which a node's journal says nothing. */
   readonly gaps: PeriodIndex<Period>;
-  /** Periods during which a node was paused together with its clock, at a time that is not known more exactly. */
+  /**
+   * Pauses in which a node's clock stopped too, and whose start is unknown. Each period is the range somewhere within
+   * which the pause happened.
+   */
   readonly undatedPauses: PeriodIndex<ClockPause>;
 
   /** Times in which two nodes were not in one partition. */
   readonly contactLosses: PeriodIndex<LossPeriod>;
   /** The losses of contact whose beginning one of the two nodes recorded, by dropping the other. */
   readonly separations: PeriodIndex<NodePairSeparation>;
-  /** A node's losses of contact that ended after a time, in the order of their ends. */
+  /** Returns the node's losses of contact that ended after `afterMs`, sorted by `endMs`. */
   readonly reunionsOf: (node: NodeId, afterMs: number) => Iterable<LossPeriod>;
   readonly linkFailures: PeriodIndex<LinkFailure>;
   /** Returns what is known about the links between two nodes, whose IDs must be in ascending order. */
@@ -56,12 +63,12 @@ export interface Timeline {
   readonly degradations: PeriodIndex<NetworkDegradation>;
 
   readonly quorumLosses: PeriodIndex<LossPeriod>;
-  /** The moments at which a node gained quorum, or had it when the observation started. */
+  /** The moments at which a node gained quorum, or already had quorum when its exporter connected to corosync. */
   readonly quorumSightings: PeriodIndex<Period>;
   readonly qdeviceLosses: PeriodIndex<LossPeriod>;
   readonly expectedVotes: PeriodIndex<ExpectedVotesChange>;
   readonly configChanges: PeriodIndex<ConfigChange>;
-  /** From the removal of the quorum device until one is added. */
+  /** The periods without a quorum device, each from the removal of the device until a device is configured again. */
   readonly qdeviceRemovals: PeriodIndex<Period>;
   /** The moments at which an exporter recorded a split brain, once for each pair of nodes on different sides. */
   readonly splitBrainSightings: readonly Period[];
@@ -71,16 +78,19 @@ export interface Timeline {
 export interface Downtime extends Period {
   readonly node: NodeId;
   readonly kind: DowntimeKind;
-  /** Whether its beginning is only a guess. */
+  /** Whether `startMs` is only a guess. */
   readonly isUndated?: boolean;
-  /** For an exit, whether corosync crashed, if the PID file showed that. */
+  /** For the kind `ended`, whether corosync crashed, judging by its PID file. Undefined if that could not be told. */
   readonly hasCrashed?: boolean | undefined;
 }
 
 export type DowntimeKind =
   /** The host booted, after corosync and then the exporter had been stopped. */
   | "shut-down"
-  /** The host booted. The exporter had been stopped while corosync still ran, and has not seen what happened then. */
+  /**
+   * The host booted. Before that, the exporter had been stopped while corosync still ran, so the journal does not show
+   * how corosync and the host went down.
+   */
   | "rebooted"
   /** The host booted, and the exporter had not been stopped. */
   | "reset"
@@ -97,7 +107,7 @@ export interface NodePairSeparation extends LossPeriod {
   readonly loss: LossPeriod;
   /** The state of the links when the separation began. */
   readonly links: LinkState;
-  /** When the previous separation of the two ended; 0 without one. */
+  /** When the previous separation of the same two nodes ended, or 0 if this is their first. */
   readonly togetherSinceMs: number;
 }
 
