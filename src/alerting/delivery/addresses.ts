@@ -1,6 +1,8 @@
-// Each attempt tries the addresses to which the receiver's name resolves now ("present"), and then the one that last
-// accepted a request ("former"). Either can be wrong: a second name server may return a wrong address, and after a
-// receiver has moved, its former address may belong to another host.
+// Chooses the IP addresses for a request to a receiver. The "present" addresses are those to which its host name
+// resolves now. A "former" address has accepted an earlier request, but the name no longer resolves to it.
+//
+// Each attempt tries the present addresses and then the former one, because either kind can be wrong. A second name
+// server may return a wrong present address. After a receiver has moved, its former address may belong to another host.
 import { type Connect, openConnection } from "../../net/connection.ts";
 import { withDeadline } from "../../net/deadline.ts";
 import type { HostNames } from "../../net/lookup.ts";
@@ -31,8 +33,9 @@ interface Connection {
 }
 
 /**
- * Calls `send`. If that fails after connecting, and the receiver has both present and former addresses, calls `send`
- * again with the other kind. If both calls fail, rejects with the error from the present address.
+ * Calls `send`. If `send` connects to a present address and then fails, it is called once more with the former address,
+ * if there is one. Likewise, a failure at the former address is followed by a call with the present addresses. If both
+ * calls fail, this function rejects with the error from the present address.
  */
 export async function tryKnownAddresses<Result>(
   names: HostNames,
@@ -48,8 +51,9 @@ export async function tryKnownAddresses<Result>(
   }
 
   /**
-   * The former address is tried last within the same connection attempt, so that it is reached without a timeout if the
-   * present addresses are dead.
+   * Connects to any known address of the host. The former address is appended to the present ones in a single call of
+   * `openConnection`. If the present addresses are dead, the former one is thus reached without waiting for a whole
+   * attempt to time out.
    */
   const connectToAny: Connect = async (server, signal) => {
     let present: readonly string[] = [];

@@ -1,5 +1,5 @@
-// The requests to version 2 of Alertmanager's API. Only the start of each response is read. Callers pass the node's own
-// labels, and `alert_relabel_configs` is applied here.
+// The requests to version 2 of Alertmanager's API. Only the start of each response is read. Callers pass the labels of
+// an alert as they are before relabelling, and this file applies `alert_relabel_configs` to them.
 import type { RelabelRule } from "../../config/receivers/relabel.ts";
 import type { Labels, Notification } from "../rules/alert.ts";
 import { type HttpResponse, isSuccess } from "../../net/client.ts";
@@ -10,8 +10,8 @@ import type { ReceiverDeps } from "./receiver.ts";
 import { createRelabelling, type Relabelling } from "./relabelling.ts";
 
 /**
- * Alertmanager resolves an alert at its `endsAt`. A fenced node cannot renew its alerts, so `endsAt` is set this far
- * ahead.
+ * An open alert is sent with an `endsAt` this far in the future. Alertmanager resolves the alert at that time unless it
+ * is sent again. The time is long because a fenced node cannot send its alerts again.
  */
 const ALERT_EXPIRY_MS = 4 * 3_600_000;
 const MAX_CLOCK_SKEW_MS = 60_000;
@@ -34,7 +34,10 @@ export interface AlertmanagerApi extends Pick<Relabelling, "saved" | "restore"> 
    * Alertmanager runs without clustering or does not answer.
    */
   readonly processName: () => Promise<string | undefined>;
-  /** How far Alertmanager's clock is ahead of this node's; negative if it is behind, and null below one minute. */
+  /**
+   * How far Alertmanager's clock is ahead of this node's clock; negative if it is behind. Returns null unless the
+   * clocks are known to differ by more than a minute.
+   */
   readonly clockSkewSeconds: () => number | null;
   /** The time since Alertmanager last accepted a request, or null before the first. */
   readonly answerAgeSeconds: () => number | null;
@@ -102,7 +105,8 @@ export function createAlertmanagerApi(
     async hasAlert(own, ignored) {
       if (ignored !== undefined) return isFiring(relabelling.labelsExcept(own, ignored));
       const isOpen = await isFiring(relabelling.labelsOf(own));
-      // The alert has expired, or Alertmanager has lost it in a restart.
+      // If the alert has expired, or Alertmanager has lost it in a restart, the labels with which it was sent no longer
+      // need to be kept.
       if (!isOpen) relabelling.unpin(own);
       return isOpen;
     },
@@ -122,7 +126,8 @@ function explainRefusal(response: HttpResponse): string | undefined {
   const isPage = /html/i.test(contentType);
   // Alertmanager's API answers with JSON or nothing, so the content type is enough to tell a web page.
   if (isSuccess(response)) return isPage ? webPageText(response) : undefined;
-  // The URL of an Alertmanager is no secret, so its answer may be quoted.
+  // A response can repeat the URL of the request. Unlike the URLs of other receivers, that of an Alertmanager holds no
+  // secret, so the response may be quoted in the error.
   const excerpt = isPage ? "" : printable(text.replace(/\s+/g, " ").trim().slice(0, 200));
   return `answered ${status}${excerpt && ` (${excerpt})`}: ${alertmanagerErrorAdvice(response)}`;
 }

@@ -30,7 +30,10 @@ export type AcceptedState =
 interface RecordedAlert {
   readonly key: string;
   readonly version: AlertVersion;
-  /** Whether the cause of the alert is back, so that sending it as resolved would be a false all-clear. */
+  /**
+   * Whether `version` says "resolved" although the alert's condition is no longer `gone`. Such a version is not sent,
+   * because it would be a false all-clear.
+   */
   readonly hasRelapsed: boolean;
   /** What Alertmanager accepted last. */
   readonly accepted: AcceptedState;
@@ -46,8 +49,8 @@ interface RecordedAlert {
 }
 
 /**
- * The delivery state of each alert, by its key from `alertKey`. An entry outlives its alert, because "resolved" may still be
- * unsent when the next incident begins.
+ * The delivery state of each alert, by its key from `alertKey`. An entry is kept after its alert has ended, because the
+ * "resolved" of that alert may still be unsent when the next incident begins.
  */
 export type AlertmanagerRecord = ReadonlyMap<string, RecordedAlert>;
 
@@ -63,8 +66,9 @@ export function updateAlertmanagerRecord(
     const key = alertKey(alert);
     const known = before.get(key);
     const latest = routeOfAlert(alert, routes).toAlertmanagers ? toAlertVersion(alert) : undefined;
-    // After a restart, an alert that the previous process had resolved is idle until the cluster works. That process
-    // may not have delivered its "resolved", so treat the alert as possibly still open in Alertmanager.
+    // The previous exporter process may have resolved an alert, and exited before it could deliver "resolved". In this
+    // process, such an alert has the phase `idle` until the cluster works, and still has its `acceptedLabels`.
+    // Alertmanager may still have the alert open, so use `heldOpen` for it meanwhile.
     const restoredLabels = alert.phase.kind === "idle" ? alert.acceptedLabels : undefined;
     const wanted = latest ?? known?.version ?? (restoredLabels && heldOpen(alert, restoredLabels));
     if (wanted === undefined) continue;
@@ -77,9 +81,9 @@ export function updateAlertmanagerRecord(
       key,
       version,
       hasRelapsed: hasRelapsed && !isHeld,
-      // The alert is now held open, but an earlier "resolved" may have arrived although its request got no answer.
-      // Renewing the alert would then page again. So forget what was accepted; Alertmanager is asked before the
-      // renewal.
+      // When an alert begins to be held open, Alertmanager may already have resolved it, because a "resolved" request
+      // that got no answer can still have arrived. Sending the alert as open would then page again. So forget what
+      // Alertmanager had accepted. It is asked whether it still has the alert before anything is sent.
       accepted: isHeld && isNew ? { kind: "nothing" } : carryOverAcceptedState(known, version),
       upToDateAtMs: isNew ? undefined : known.upToDateAtMs,
       answeredAtMs: known?.answeredAtMs,
@@ -90,9 +94,10 @@ export function updateAlertmanagerRecord(
 }
 
 /**
- * Returns a version of a resolved alert that keeps it open in Alertmanager. It is used if "resolved" may not have been
- * delivered, and the node is no longer known to work. Without renewals the alert would expire, and Alertmanager would
- * report it as resolved.
+ * An alert can have resolved on this node without "resolved" having reached Alertmanager. If the node is then no longer
+ * known to work, "resolved" must not be sent. Sending nothing is not enough, because the alert would expire, and
+ * Alertmanager would report it as resolved. So this function returns a version without an end, which keeps the alert
+ * open in Alertmanager.
  */
 function heldOpen({ name, beganAt }: Alert, labels: Labels): AlertVersion {
   const times = { startsAtMs: beganAt.realtimeMs, endsAtMs: undefined };
@@ -100,9 +105,10 @@ function heldOpen({ name, beganAt }: Alert, labels: Labels): AlertVersion {
 }
 
 /**
- * Returns what Alertmanager counts as having accepted, which normally does not change with the alert. The exception is
- * a "resolved" whose `endsAt` has moved back in a clock correction. That has to be sent again, because the old `endsAt`
- * may be in Alertmanager's future, which keeps the alert firing.
+ * Returns the value of `accepted` for the next version of an alert, which is normally the previous value. There is one
+ * exception: Alertmanager has accepted "resolved", and a correction of this node's clock has since moved `endsAt` to an
+ * earlier time. The old `endsAt` may still be in the future on Alertmanager's clock, which keeps the alert firing. The
+ * result is then "nothing", so that "resolved" is sent again.
  */
 function carryOverAcceptedState(
   known: RecordedAlert | undefined,
@@ -144,7 +150,9 @@ export function recordAttempt(
   if (known === undefined) return recorded;
   const answeredAt = error === undefined ? endedAt : undefined;
   const answeredAtMs = answeredAt?.realtimeMs ?? known.answeredAtMs;
-  // If the alert changed during this request, the old version may have arrived last, so the new one is sent again.
+  // If the alert changed while this request was in flight, a request with the new version may have overtaken it.
+  // Alertmanager would then be left with the old version. So clear `upToDateAtMs`, which makes the new version due
+  // again.
   const outcome =
     known.version === version
       ? { accepted: accepted ?? known.accepted, upToDateAtMs: answeredAt?.monotonicMs, error }
@@ -164,7 +172,11 @@ export function hasPendingAlerts(recorded: AlertmanagerRecord): boolean {
   return sendableAlerts(recorded).some(({ upToDateAtMs }) => upToDateAtMs === undefined);
 }
 
-/** Prefers the error of a firing alert, so that a successful query cannot hide that a page is being refused. */
+/**
+ * Returns the error to show for this Alertmanager, or null if no alert has one. Errors are kept per alert, so that a
+ * successful query about one alert cannot hide that the page of another is being refused. If several alerts have
+ * errors, that of a firing alert is chosen.
+ */
 export function worstError(recorded: AlertmanagerRecord): string | null {
   const failing = sendableAlerts(recorded).filter(({ error }) => error !== undefined);
   const worst = failing.find(({ version }) => version.isFiring) ?? failing[0];
@@ -177,8 +189,9 @@ function sendableAlerts(recorded: AlertmanagerRecord): readonly RecordedAlert[] 
 
 function toAlertVersion({ text, phase, beganAt, life, acceptedLabels }: Alert): AlertVersion | undefined {
   if (text === undefined) return undefined;
-  // An alert whose condition began counts as having fired, even if no Alertmanager accepted it. An Alertmanager may
-  // still have the alert open from the previous incident, and then needs this "resolved".
+  // `life` is set when the alert's condition begins. From then on the alert counts as having fired, even if no
+  // Alertmanager has accepted it in this incident. An Alertmanager may still have the same alert open from the previous
+  // incident, and then needs the "resolved" of this one.
   const hasFired = acceptedLabels !== undefined || life !== undefined;
   return {
     ...text,

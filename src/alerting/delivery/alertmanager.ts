@@ -1,4 +1,5 @@
-// Keeps one Alertmanager up to date, by sending the alerts that alertmanager-record.ts finds due.
+// Sends the alerts of this node to one Alertmanager. alertmanager-record.ts decides which alerts have to be sent, and
+// when.
 import { type Alert, type Labels, type Notification, pastEndTimeMs } from "../rules/alert.ts";
 import type { AlertRoutes } from "../rules/routes.ts";
 import type { AlertmanagerStatus } from "../../api/status.ts";
@@ -24,9 +25,9 @@ import type { ConfiguredReceiver, ReceiverDeps, Recorder } from "./receiver.ts";
 /** Alertmanager has no rate limit, and a repeated alert notifies nobody, so every failure is retried soon. */
 const MAX_RETRY_DELAY_MS = 5_000;
 /**
- * With the default `group_interval`, Alertmanager passes "resolved" on to its receivers within this time. If it
- * restarts earlier, that notification is lost. So "resolved" is sent again after each restart, until Alertmanager has
- * answered a request at least this long after the end of the alert.
+ * With the default `group_interval`, Alertmanager passes "resolved" on to its own receivers within this time. If
+ * Alertmanager restarts before it has done so, the notification is lost. So this node sends "resolved" again after each
+ * restart of Alertmanager. It stops once a request has succeeded at least this long after the end of the alert.
  */
 const RESOLVED_IS_PASSED_ON_MS = 300_000;
 /** A test alert lasts longer than the usual `group_wait` of tickets and of pages, so that a notification is sent. */
@@ -37,7 +38,7 @@ const ALERT_DROPPED_ERROR =
 
 export interface Alertmanager extends ConfiguredReceiver<AlertmanagerConfig>, Recorder<"alertmanagers"> {
   readonly kind: "alertmanager";
-  /** The requests for alerts that have changed start in this tick. */
+  /** Takes the current alerts. For those that have changed, requests start in the same tick of the event loop. */
   readonly update: (alerts: readonly Alert[], routes: AlertRoutes) => void;
   readonly details: () => AlertmanagerStatus;
 }
@@ -89,8 +90,9 @@ export function startAlertmanager(config: AlertmanagerConfig, deps: Alertmanager
     // A previous exporter process may have sent the alert.
     if (await api.hasAlert(labels)) return true;
     if (!isAwaited) return false;
-    // Send "resolved" again if Alertmanager may have restarted. It then remembers whom it notified, but has lost the
-    // alert that it needs for the "resolved" notification.
+    // Alertmanager has already accepted "resolved". Send it again only if Alertmanager may have restarted before it
+    // passed "resolved" on. A restarted Alertmanager remembers whom it has notified, but has lost the alert, without
+    // which it cannot tell them of the end.
     if (accepted.kind === "resolved") {
       if (answeredAtMs - endsAtMs >= RESOLVED_IS_PASSED_ON_MS) return false;
       const { processName } = accepted;
@@ -110,7 +112,7 @@ export function startAlertmanager(config: AlertmanagerConfig, deps: Alertmanager
   }
 
   async function assertNotDropped({ labels }: Notification): Promise<void> {
-    // Alertmanager has confirmed the POST, so a query that fails is no reason to doubt it.
+    // Alertmanager has already confirmed the POST. If this query fails, assume that Alertmanager has kept the alert.
     const isKept = await api.hasAlert(labels).catch(() => true);
     if (!isKept) throw new Error(ALERT_DROPPED_ERROR);
   }
@@ -122,7 +124,7 @@ export function startAlertmanager(config: AlertmanagerConfig, deps: Alertmanager
   }
 
   const pending = () => (hasPendingAlerts(undropped()) ? 1 : 0);
-  // The URL of an Alertmanager is no secret, and is its name.
+  // The `name` of an Alertmanager is its URL. That URL holds no secret, so it can serve as the ID.
   const id = () => endpoint.target().name;
 
   return {

@@ -1,5 +1,5 @@
-// Decides whether a receiver has accepted a request, and otherwise words an error with advice. Errors are logged and
-// shown in the status, so they never quote the response, which can repeat the secret part of a URL.
+// Decides whether a receiver has accepted a request, and builds an error with advice if it has not. The errors never
+// quote the response: they are logged and shown in the status, and a response can repeat the secret part of a URL.
 import { STATUS_CODES } from "node:http";
 import * as v from "valibot";
 import type { HttpProxy } from "../../config/client/http-client.ts";
@@ -39,8 +39,8 @@ export function assertAccepted(response: HttpResponse, explainRefusal: RefusalEx
 }
 
 /**
- * Says why an answer with a successful status is no proof that the request has arrived, or returns undefined if nothing
- * speaks against it.
+ * Checks the body of a response that has a successful status. Returns an error text if the body suggests that the
+ * message was not delivered after all, as a web page or `"ok": false` does. Otherwise returns undefined.
  */
 export function doubtAboutSuccess(response: HttpResponse): string | undefined {
   const { status, text } = response;
@@ -54,7 +54,7 @@ export function doubtAboutSuccess(response: HttpResponse): string | undefined {
 /** Slack's Web API and others refuse a request with status 200 and this body. */
 const jsonRefusalSchema = v.pipe(v.string(), v.parseJson(), v.object({ ok: v.literal(false) }));
 
-/** The login page of a proxy can have status 200. */
+/** Returns the error text for a web page with a successful status. Such a page can be the login form of a proxy. */
 export function webPageText({ status }: HttpResponse): string {
   return `answered ${status} with a web page: check the URL, and exempt its path from the login page of a proxy`;
 }
@@ -143,7 +143,8 @@ export function noResponseError(error: unknown, wasSent: boolean, path: RequestP
 function adviceBeforeSending(code: RequestErrorCode, { proxy }: RequestPath): string | undefined {
   const advice = adviceByNetworkError[code];
   if (advice === undefined || !codesWithoutProxy.includes(code)) return advice;
-  // With a proxy, these errors come only after it has opened its tunnel, so this node's network works.
+  // If a proxy is configured, the errors in `codesWithoutProxy` occur only after the proxy has opened its tunnel. This
+  // node has therefore reached the proxy, and the trouble lies between the proxy and the receiver.
   if (proxy !== undefined) return adviceByNetworkError["beyond-proxy"];
   return `${advice}; if it needs a proxy, set proxy_url, because https_proxy is ignored`;
 }

@@ -13,11 +13,12 @@ export type NamedReceiver = Pick<ReceiverStatus, "kind" | "id">;
 export type PeerStatusFetcher = (nodeId: number) => Promise<PeerStatus>;
 
 /**
- * Returns the peer's status of the same receiver, provided that the peer can read corosync and has no internal error in
- * alerting. `status` is undefined if the peer's exporter has not answered.
+ * Looks up one of this node's receivers in the `status` of a peer, and returns the peer's entry for it. Returns
+ * undefined in each of these cases: the peer has not answered (`status` is undefined), cannot read corosync, has an
+ * internal error in alerting, or does not have the receiver.
  *
- * Receivers are matched by ID, because their names leave out the path of the URL. Older versions report no IDs, and so
- * never match.
+ * Receivers are matched by ID, because their names leave out the path of the URL. Older exporters report no IDs, so
+ * their receivers never match.
  */
 export function sameReceiverOfPeer(
   status: PeerStatus | undefined,

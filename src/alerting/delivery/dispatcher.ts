@@ -6,7 +6,7 @@ import type { ReceiverEndpoint, DeliveryOutcome } from "./endpoint.ts";
 
 /** The pauses after failed attempts. */
 interface RetryDelays {
-  /** After a temporary failure, the pause doubles from the first to the longest. */
+  /** The pause after the first temporary failure. It doubles with each further failure, up to `longestMs`. */
   readonly firstMs: number;
   readonly longestMs: number;
   /** Even a rejected request is retried, because a proxy can answer 404 or 401 for a moment. */
@@ -17,9 +17,9 @@ interface RetryDelays {
 /** These stay below the rate limits of public services. ntfy allows one failed login a minute. */
 const usualDelays: RetryDelays = { firstMs: 250, longestMs: 30_000, rejectedMs: 60_000, rejectedAgainMs: 60_000 };
 /**
- * Quiet messages are retried slowly. They can wait, and they often report that this same receiver is failing. Servers
- * ban a host that keeps sending a wrong login, as fail2ban does after five in 10 minutes, and such a ban would also
- * block its pages.
+ * Messages with the priority "quiet" are retried slowly. They can wait, and they are often warnings about the very
+ * receiver that refuses them. A server may ban a host that keeps sending a wrong login, as fail2ban does after five
+ * attempts in 10 minutes. Such a ban would also block the pages of this node.
  */
 const quietDelays: RetryDelays = {
   firstMs: 60_000,
@@ -31,7 +31,10 @@ const quietDelays: RetryDelays = {
 export interface DueRequest {
   /** Requests with the same key keep their order. Those with different keys do not wait for each other. */
   readonly key: string;
-  /** Identifies the content of the request, by deep comparison. When it changes, the pending retry delay is dropped. */
+  /**
+   * Stands for the content of the request, and is compared deeply with its previous value. If the content changes while
+   * the request waits for a retry, that wait is cancelled.
+   */
   readonly version?: unknown;
   /** A firing alert may overtake a non-firing request with the same key, such as the previous "resolved". */
   readonly isFiring?: boolean;
@@ -48,7 +51,10 @@ interface ReceiverCallbacks<Item extends DueRequest, Result extends DeliveryOutc
   readonly due: () => readonly Item[];
   /** Makes one attempt, and never rejects. */
   readonly send: (item: Item) => Promise<Result>;
-  /** Records the outcome of an attempt. An accepted item must then no longer be due, or only later. */
+  /**
+   * Records the outcome of an attempt. After an item was accepted, `due` must either stop returning it, or return it
+   * with a `notBeforeMs` in the future.
+   */
   readonly record: (item: Item, result: Result) => void;
   readonly longestRetryMs?: number;
   /**
@@ -61,7 +67,10 @@ interface ReceiverCallbacks<Item extends DueRequest, Result extends DeliveryOutc
 interface Dispatcher {
   /** Call when the result of `due` may have changed. Requests that need not wait start in this tick. */
   readonly wake: () => void;
-  /** Makes one last attempt without waiting, because the host may be going down for good. */
+  /**
+   * Makes one last attempt at the due requests, because the host may be going down for good. It skips their retry
+   * delays and `groupWaitMs`, and resolves when all requests in flight have ended.
+   */
   readonly close: () => Promise<void>;
   /** Starts no further request. */
   readonly cancel: () => void;
@@ -141,8 +150,8 @@ export function startDispatcher<Item extends DueRequest, Result extends Delivery
   }
 
   /**
-   * Returns how long the request must still wait. Unlike the retry delay, this wait also applies to the last attempt at
-   * shutdown.
+   * Returns how long the request must still wait because of its `notBeforeMs` or the receiver's `Retry-After`. Unlike
+   * the retry delay, this wait also applies to the last attempt at shutdown.
    */
   function holdMs({ notBeforeMs = -Infinity }: Item): number {
     return Math.max(notBeforeMs - nowMs(), endpoint.waitMs());

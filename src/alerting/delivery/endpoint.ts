@@ -19,7 +19,10 @@ import {
 import { createReceiverLog } from "./receiver-log.ts";
 import type { ReceiverDeps, ReceiverKind } from "./receiver.ts";
 
-/** `Retry-After` is capped, because a proxy that asks for an hour must not hold back a page once the receiver is back. */
+/**
+ * The longest wait that a `Retry-After` header can cause. While a receiver is down, its proxy may ask for a wait of an
+ * hour. Without a limit, a page would be held back long after the receiver works again.
+ */
 const LONGEST_RETRY_AFTER_MS: Readonly<Record<ReceiverKind, number>> = {
   alertmanager: 30_000,
   webhook: 120_000,
@@ -35,7 +38,10 @@ const MAY_ANSWER_ANYTHING: readonly ReceiverKind[] = ["webhook", "heartbeat"];
 /** How long a request waits for the receiver's secret files to be read again. A stuck disk must not hold up a page. */
 const RELOAD_TIMEOUT_MS = 250;
 
-/** A problem with a message that was accepted nonetheless, such as a mail that was refused for some recipients. */
+/**
+ * Describes what went wrong with a message that the receiver has still accepted. For example, a mail server has refused
+ * some of the recipients.
+ */
 export type DeliveryWarning = string | undefined;
 
 export type DeliveryOutcome =
@@ -95,7 +101,7 @@ export function createReceiverEndpoint<To extends ReceiverTarget>(
     const read = config.reload;
     // If the files cannot be read, the last valid settings stay in use.
     const next = await read?.().catch(() => undefined);
-    // A slow read must not undo settings that were adopted meanwhile.
+    // If `adopt` has replaced `config` while the files were being read, `next` is outdated and must not be used.
     if (next !== undefined && read === config.reload) use(next);
   });
 
@@ -154,7 +160,8 @@ export function createReceiverEndpoint<To extends ReceiverTarget>(
   return {
     id,
     savedId(ids) {
-      // Versions before 0.5.0 numbered the receivers that share a URL, from the second on.
+      // Versions before 0.5.0 saved receivers that share a URL as `urlId`, `urlId 2`, `urlId 3` and so on. If the
+      // journal has such IDs and lacks the current one, look this receiver up by its position.
       const { copy = 1 } = config;
       if (ids.includes(id()) || !ids.includes(`${urlId} 2`)) return id();
       return copy === 1 ? urlId : `${urlId} ${copy}`;

@@ -1,5 +1,7 @@
-// Decides whether a delivery error is outdated. When a receiver comes back, one node delivers the pending messages, and
-// the others still show their last error. That error has to stay only if this node alone cannot reach the receiver.
+// Decides whether this node's last delivery error is outdated. When a receiver works again after a failure, one node
+// delivers the pending messages. The other nodes then have nothing left to send, and would keep showing their last
+// error. That error should be cleared if the receiver was down for all nodes, and kept if only this node cannot reach
+// it.
 import type { MessageLog, SentMessage } from "../../api/messages.ts";
 import type { ClusterView } from "../messages/view.ts";
 import type { DeliveryOutcome } from "./endpoint.ts";
@@ -9,9 +11,9 @@ const PEER_TAKEOVER_MS = 15_000;
 /** Two attempts to send one message are never further apart than this. */
 const MAX_ATTEMPT_GAP_MS = 90_000;
 /**
- * If this many nodes get no answer, or both nodes of a cluster of two, the receiver is assumed to be at fault. A higher
- * number would not work: a fourth node makes its attempt only after 3 minutes, so after any shorter hang of the
- * receiver the first three would keep showing their errors.
+ * The receiver is assumed to be at fault once this many nodes have got no answer from it. In a cluster of two nodes,
+ * two are enough. A higher number would not work, because the nodes take turns, and the turn of a fourth node comes
+ * only after 3 minutes. If the receiver hung for less than that, the first three nodes would keep showing their errors.
  */
 const NODES_TO_BLAME_RECEIVER = 3;
 
@@ -40,9 +42,10 @@ export function extendFailureStreak(
 }
 
 /**
- * Records whether so many nodes have got no answer that the receiver is assumed to be at fault. The nodes take turns at
- * repeating a message that gets no answer (turns.ts), so the number of attempts equals the number of nodes that have
- * tried. That holds only for messages that other nodes could send too, so `unconfirmed` must contain no others.
+ * Sets `haveOthersFailed` if so many nodes have got no answer that the receiver is assumed to be at fault. The nodes
+ * take turns at repeating a message that gets no answer (turns.ts), so three attempts mean that three nodes have tried.
+ * That is not true of a message that only this node can send, so the caller must leave such messages out of
+ * `unconfirmed`.
  */
 export function noteAttemptsInTurn(
   streak: FailureStreak,

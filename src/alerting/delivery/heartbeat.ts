@@ -11,8 +11,9 @@ import type { ConfiguredReceiver, ReceiverDeps } from "./receiver.ts";
 
 const INTERVAL_MS = 60_000;
 /**
- * Nodes get quorum at the same moment, and Uptime Kuma refuses requests that overlap. So each node starts this much later
- * than the member with the next lower ID, and the interval then keeps them apart.
+ * All nodes get quorum at the same moment, and would send their first heartbeat together. Uptime Kuma refuses requests
+ * that overlap. So each node sends its first heartbeat this much later than the member with the next lower ID. Later
+ * heartbeats stay apart, because all nodes use the same interval.
  */
 const STAGGER_MS = 1_000;
 
@@ -21,8 +22,8 @@ export interface Heartbeat extends ConfiguredReceiver<EndpointConfig> {
   /** Call after each batch of events. */
   readonly update: () => void;
   /**
-   * When the next heartbeat is due, on the monotonic clock. If it has to be skipped then, only a call of `update` sends
-   * it later.
+   * When the next heartbeat is due, on the monotonic clock. If the heartbeat is skipped at that time, for example for
+   * lack of quorum, no timer retries it. It is reconsidered at the next call of `update`.
    */
   readonly dueAtMs: () => number;
 }
@@ -32,9 +33,14 @@ export interface HeartbeatDeps extends ReceiverDeps {
   readonly quorum: () => CurrentQuorum | undefined;
   /** The members with a lower node ID than this node's. */
   readonly lowerMemberIds: () => readonly number[];
-  /** Whether all other receivers keep failing, so that only a missing heartbeat can show that this node cannot page. */
+  /**
+   * Whether all receivers other than heartbeats keep failing. The heartbeat then stops, because that is the only way
+   * left to show that this node cannot page.
+   */
   readonly isMute: () => boolean;
-  /** Whether alerting keeps throwing exceptions, so that this node may not page either. */
+  /**
+   * Whether alerting keeps throwing exceptions. The heartbeat then stops, because this node might be unable to page.
+   */
   readonly keepsFailing?: () => boolean;
 }
 

@@ -36,7 +36,7 @@ export interface SendOptions {
    * may arrive even if no answer comes back.
    */
   readonly onSent?: (() => void) | undefined;
-  /** Limits a mail to these recipients, who are `deferred` in the outcome of an earlier attempt. */
+  /** If set, a mail goes only to these recipients. A retry passes the `deferred` list of the earlier attempt here. */
   readonly recipients?: readonly string[] | undefined;
 }
 

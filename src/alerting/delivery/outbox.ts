@@ -13,7 +13,10 @@ const LATE_DELIVERY_NOTE = "This incident is already over. It could not be repor
 const announcedAlertSchema = v.object({
   key: v.string(),
   startsAtMs: epochMsSchema,
-  /** Receivers match the resolved message by these labels, even if cluster or node are renamed. */
+  /**
+   * The labels with which "firing" was sent. A receiver matches "resolved" to "firing" by the labels, so "resolved"
+   * reuses them even if the cluster or the node has been renamed since.
+   */
   labels: labelsSchema,
   /** Set if a "resolved" message may have arrived after this "firing" message, so that "firing" has to be sent again. */
   isInDoubt: v.optional(v.boolean()),
@@ -51,8 +54,8 @@ export interface WebhookMessage extends Notification {
 export const emptyOutbox: Outbox = { announced: [], attempted: [], resolved: [] };
 
 /**
- * Adds the outbox from the journal. Entries that were recorded before the journal was read are newer, and take
- * precedence.
+ * Merges the outbox from the journal (`saved`) with what this process has recorded before it read the journal
+ * (`present`). If both have an entry for the same alert, the one in `present` is newer and is kept.
  */
 export function mergeOutboxes(present: Outbox, saved: Outbox): Outbox {
   const ownKeys = [...present.announced, ...present.resolved].map(({ key }) => key);
@@ -77,7 +80,11 @@ export function dueMessages(outbox: Outbox, alerts: readonly Alert[], routes: Al
   return [...firing, ...ends];
 }
 
-/** A delayed "resolved" message must not be sent if the alert is back, its peers are away again, or this node is down. */
+/**
+ * Whether a queued "resolved" message is still true, and may be sent. Any one of these holds it back: the same alert is
+ * open or pending again, other alerts show that all the peers in `key` are away again, or the cluster does not work on
+ * this node.
+ */
 function isStillResolved(key: string, alerts: readonly Alert[]): boolean {
   const [name, ...peerIds] = key.split("/");
   if (name === "test") return true;
@@ -160,7 +167,7 @@ export function enqueueResolvedMessage(outbox: Outbox, message: ResolvedMessage)
   return { ...outbox, resolved: resolved.slice(-MAX_RESOLVED_MESSAGES) };
 }
 
-/** Forgets that alerts were sent once they are no longer open. */
+/** Removes the alerts that are no longer open from `announced` and `attempted`. */
 export function pruneClosedAlerts(outbox: Outbox, alerts: readonly Alert[]): Outbox {
   const openKeys = alerts.filter(isOpen).map(alertKey);
   const announced = outbox.announced.filter(({ key }) => openKeys.includes(key));

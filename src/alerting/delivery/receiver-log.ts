@@ -1,4 +1,5 @@
-// Logs each reason why a receiver fails once, however often a request is retried, and then its recovery.
+// Logs the failures and the recovery of a receiver. Each reason for a failure is logged only once until the receiver
+// recovers, however often the request is retried.
 import type { Log } from "../../runtime/log.ts";
 import type { ReceiverKind } from "./receiver.ts";
 
@@ -14,8 +15,8 @@ const logMessagesByKind = {
 interface ReceiverLog {
   readonly failed: (name: string, reason: string) => void;
   /**
-   * Logs that a response does not prove that the request has arrived. Only the first such response is logged, because a
-   * receiver that works can send one every time.
+   * Logs a response that has a successful status but a doubtful body, such as a web page. Only the first such response
+   * is logged, because a working receiver may answer every request that way.
    */
   readonly doubted: (name: string, reason: string) => void;
   readonly recovered: (name: string) => void;

@@ -28,8 +28,9 @@ export function receiversOfKind<Kind extends ReceiverKind>(
 }
 
 /**
- * A receiver that stays in the configuration keeps its record and its requests in flight. One that is added again gets
- * its record back.
+ * Starts, updates and removes receivers to match `config`. A receiver that stays in the configuration keeps its record
+ * and its requests in flight. A receiver that was removed earlier and is now added again gets its record back from
+ * `unlisted`.
  */
 export function configureReceivers(
   before: ReceiverSet,

@@ -36,7 +36,7 @@ export type Recorder<Key extends RecordKey = RecordKey> = {
     readonly recordKey: Each;
     /** Identifies the receiver, whatever its position in the configuration. */
     readonly id: () => string;
-    /** Returns the ID under which this receiver was saved, given the IDs of all records with its key. */
+    /** Returns the ID under which this receiver was saved. `ids` lists all saved records with the same `recordKey`. */
     readonly savedId: (ids: readonly string[]) => string;
     readonly saved: () => RecordValues[Each];
     /** Merges a saved record into what this process has recorded since its start. */

@@ -1,5 +1,6 @@
-// The record of what each receiver has been sent. It is kept when the receiver leaves the configuration, because a file
-// can be broken, empty or missing for a while, and a receiver that got "firing" still needs "resolved" afterwards.
+// The record of what each receiver has been sent. A record is kept when its receiver disappears from the configuration,
+// because the configuration file may just be broken, empty or missing for a while. Once the receiver is configured
+// again, it still needs a "resolved" for each "firing" that it got.
 import * as v from "valibot";
 import { type SavedMessageLog, savedMessageLogSchema } from "../messages/saved.ts";
 import { type Alert, alertKey } from "../rules/alert.ts";
@@ -86,8 +87,8 @@ export function mapOutboxes(
 }
 
 /**
- * Queues "resolved" messages for webhooks that are not configured now. The other kinds of receivers can derive them from
- * their records later.
+ * Queues "resolved" messages in the records of webhooks that are not configured now, to be sent if they are configured
+ * again. The other kinds of receivers need no queue, because they can work out from their records what has ended.
  */
 export function queueResolvedMessages(
   records: readonly ReceiverRecord[],

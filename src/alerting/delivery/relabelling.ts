@@ -8,12 +8,12 @@ export type OpenAlertLabels = Readonly<Record<string, Labels>>;
 export interface Relabelling {
   /** The labels after relabelling, or undefined if the rules drop the alert. */
   readonly labelsOf: (own: Labels) => Labels | undefined;
-  /** Like `labelsOf`, but without one label and those that the rules derive from it. */
+  /** Like `labelsOf`, but leaves out the label `name`, and every label that the rules derive from that label. */
   readonly labelsExcept: (own: Labels, name: string) => Labels | undefined;
   /**
-   * Call when Alertmanager has accepted an open alert. Until `unpin`, the alert is sent with the labels `sent`, even if
-   * the rules change. Alertmanager would take other labels for a new alert and page again, and the first alert would
-   * never get its "resolved".
+   * Call when Alertmanager has accepted an open alert. Until `unpin`, the alert keeps the labels in `sent`, even if the
+   * relabelling rules change. If its labels changed, Alertmanager would treat it as a new alert and page again, and the
+   * original alert would never get its "resolved".
    */
   readonly pin: (own: Labels, sent: Labels) => void;
   /** Call when the alert is no longer open in Alertmanager. */

@@ -1,6 +1,6 @@
-// Asks the other nodes whether the cluster works there, while this host has been reset and corosync has not been
-// started since. With pcs, corosync does not start at boot by default, so every fenced node is in that state. It needs
-// a page only if no other node is known to work.
+// After this host has been reset, and until corosync is started on it, asks the other nodes whether the cluster works
+// there. With pcs, corosync does not start at boot by default, so every fenced node ends up in that state. The state
+// calls for a page only if the cluster is not known to work on any other node.
 import { conditionOfAnswer } from "../../api/verdict.ts";
 import { isDownSinceReset } from "../../state/health/down-reason.ts";
 import type { State } from "../../state/quorum/state.ts";
@@ -11,8 +11,8 @@ import type { PeerWatchDeps } from "./peer-watch.ts";
 /** A fenced node can stay out of the cluster for months, so it queries the others only this often. */
 const QUERY_INTERVAL_MS = 15_000;
 /**
- * In the first minutes, when it is about to page, the node queries more often, so that the page names all nodes that
- * have booted by then.
+ * If no peer is known to work, this node is about to page. It then uses this shorter interval, for up to
+ * `CONFIRM_FOR_MS` after its first query, so that the page names all nodes that have booted by the time it is sent.
  */
 const CONFIRM_INTERVAL_MS = 3_000;
 const CONFIRM_FOR_MS = 180_000;

@@ -1,4 +1,4 @@
-// The alerts and the state of their delivery in the journal.
+// Defines what the journal keeps about the alerts and their delivery, and restores that after a restart.
 import * as v from "valibot";
 import { countSchema } from "../../api/schema.ts";
 import { alertKey } from "../rules/alert.ts";

@@ -1,7 +1,7 @@
-// A lock across nodes, so that one at a time sends the messages of a topic (Lamport's one-bit algorithm). A node first
-// claims the topic by listing it in `sending`, and then queries the others, so of two nodes at least one sees the other's
-// claim. The higher ID withdraws. Every wait has a timeout, and a node that does not answer is ignored: a duplicate is
-// better than silence.
+// A lock across nodes, so that only one node at a time sends the messages of a topic (Lamport's one-bit algorithm). A
+// node first claims the topic by listing it in `sending`, and then queries the other nodes. If two nodes do that at the
+// same time, at least one of them sees the other's claim. The node with the higher ID withdraws its claim. Every wait
+// has a timeout, and a node that does not answer is ignored: a duplicate is better than silence.
 import type { ReceiverReport, MessageTopic } from "../../api/messages.ts";
 import type { ClusterView, ClusterViewNode } from "../messages/view.ts";
 
@@ -9,14 +9,15 @@ interface SendLockTiming {
   /** How long the member with the lowest ID waits before it queries the other nodes and tries to take the lock. */
   readonly groupWaitMs: number;
   /**
-   * The extra wait for each member with a lower ID, so that the first node usually holds the lock when the second asks.
+   * A node waits this much longer for each member whose ID is lower than its own: node2 waits one step, and node3 two.
+   * node1 thus usually holds the lock by the time node2 queries it.
    */
   readonly stepMs: number;
   readonly maxSteps: number;
   readonly answerMs: number;
   /**
-   * The timeout for a repeated query to a node that was sending. It is short, because that node may have failed
-   * meanwhile, and then nobody has paged yet.
+   * The timeout for further queries after a peer has answered that it is sending. For urgent messages it is short,
+   * because that peer may have gone down before it delivered the page.
    */
   readonly followUpAnswerMs: number;
   /** The timeout for asking a node whose answer to the last question is still missing. */
@@ -42,8 +43,8 @@ const urgentMessageWaitTimes: SendLockTiming = {
 };
 
 /**
- * `groupWaitMs` lets the partition without quorum send its message first. `giveWayMs` allows for a mail server that takes
- * 15 minutes.
+ * The times for all topics except "outage". `groupWaitMs` is long enough for a partition without quorum to report its
+ * outage first. `giveWayMs` allows for a peer whose mail server takes 15 minutes to accept a mail.
  */
 const otherMessageWaitTimes: SendLockTiming = {
   groupWaitMs: 3_100,
@@ -57,7 +58,10 @@ const otherMessageWaitTimes: SendLockTiming = {
 
 const ASK_HIGHER_ID_AGAIN_MS = 200;
 const ASK_LOWER_ID_AGAIN_MS = 900;
-/** This node releases the lock unless it reaches the receiver within this time, because other nodes may be able to. */
+/**
+ * If this node holds the lock and has not reached the receiver within this time, its claim expires. That lets other
+ * nodes try, which may be able to reach the receiver.
+ */
 const SEND_CLAIM_TIMEOUT_MS = 5_000;
 
 /** Never rejects. Resolves with no reports if the node cannot be queried. */
@@ -133,8 +137,9 @@ export function createSendLock({ ask, isDue, nowMs }: SendLockDeps): SendLock {
     }
 
     /**
-     * Resolves with the peers that are sending this topic. If one of them has a lower ID, it resolves without waiting
-     * for the other answers, because that peer cannot send until this node has withdrawn its claim.
+     * Resolves with the peers that have claimed this topic. As soon as a peer with a lower ID than this node reports a
+     * claim, the promise resolves with that peer alone. Waiting for the other answers would delay that peer, which
+     * cannot send until this node has withdrawn its own claim.
      */
     function findRivals(asked: readonly ClusterViewNode[], timeoutMs: number): Promise<readonly ClusterViewNode[]> {
       return new Promise((resolve, reject) => {

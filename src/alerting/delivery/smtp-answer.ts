@@ -6,7 +6,8 @@ import { errorCodeOf } from "../../text.ts";
 import { adviceByNetworkError, RejectedError, UnconfirmedError, appendAdvice } from "./answer.ts";
 
 /**
- * How far an attempt has come. "greeting" includes TLS, "envelope" the login, and "sent" means that the mail has left.
+ * How far an attempt has come. The stage "greeting" includes the TLS handshake, and "envelope" includes the login.
+ * "sent" begins when the content of the mail starts to be transmitted.
  */
 export type SmtpStage = "connecting" | "greeting" | "envelope" | "sent";
 
@@ -50,7 +51,7 @@ export function toDeliveryError(error: unknown, stage: SmtpStage): Error {
     const reason = `answered ${reply.responseCode}: ${smtpReplyAdvice(reply)}`;
     return isPermanentFailure(reply) ? new RejectedError(reason) : new Error(reason);
   }
-  // Without a reply, nodemailer itself has refused the login.
+  // An EAUTH error without a reply from the server means that nodemailer itself has refused the login.
   if (!success && errorCodeOf(error) === "EAUTH")
     return new RejectedError("the login is incomplete: set both user and password");
   const reason = success
@@ -69,7 +70,10 @@ function connectionFailureText(error: unknown, stage: SmtpStage): string {
   return appendAdvice(message, connectionErrorAdvice(code, stage));
 }
 
-/** Trusting the server's own certificate does not last with Debian's Exim, which by default replaces it within hours. */
+/**
+ * This advice differs from that for HTTP. By default, Debian's Exim replaces its certificate within hours, so putting
+ * that certificate in `ca_file` would help only for a short time.
+ */
 const UNKNOWN_CA_ADVICE =
   "set tls_config.ca_file in the receiver's entry to the certificate of its CA, or to its own if that is permanent; if the server keeps making new ones, as Exim does, give it a permanent one, or set tls_config.insecure_skip_verify, with which an impostor could read mail and login";
 
@@ -97,8 +101,8 @@ function smtpReplyAdvice(reply: SmtpReply): string {
   if (responseCode === 530) return "the server needs a login and TLS: add USER:PASSWORD@ before the host";
   if (/gr[ae]ylist/i.test(response))
     return "the server delays mail from new senders: exempt this node from greylisting";
-  // Check the text before command and code: Postfix refuses a host, a sender or relaying only at RCPT TO, sometimes with
-  // 4xx.
+  // Look at the words of the reply first, because the command and the code can mislead. Postfix waits until RCPT TO
+  // even if it objects to the host, the sender or relaying, and it sometimes uses a temporary code (4xx) for that.
   if (/\b(?:helo|ehlo) (?:command|name)/i.test(response))
     return 'the server refuses this host\'s name: make "hostname --fqdn" print a name that the server accepts, or add a login';
   if (/client host|blocked using|(?:block|black) ?list|\b(?:dnsbl|rbl|spamhaus)\b/i.test(response))

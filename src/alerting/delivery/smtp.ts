@@ -176,12 +176,16 @@ function smtpServerOptions(target: MailTarget, login: SmtpLogin | undefined): Sm
     // Debian's Postfix and Exim offer STARTTLS with a self-signed certificate, and on loopback nobody can listen in.
     ignoreTLS: isLoopback && login === undefined,
     requireTLS: login !== undefined,
-    // A server that offers STARTTLS and then refuses it, as Postfix does without its certificate, is like one without TLS.
+    // A server can offer STARTTLS and then refuse it, as Postfix does if its certificate is missing. Unless there is a
+    // login to protect, go on without TLS, as with a server that does not offer it.
     opportunisticTLS: login === undefined,
   };
 }
 
-/** The login from the URL or from `basic_auth`, which is kept as an HTTP header. */
+/**
+ * Returns the login from the URL, or else from `basic_auth`. The settings hold `basic_auth` in the form of an HTTP
+ * Authorization header, so the login is decoded from that form.
+ */
 function smtpLogin({ url, client }: MailTarget): SmtpLogin | undefined {
   const header = authHeaderFromUrl(new URL(url)) ?? client.headers["Authorization"]?.[0];
   if (!header?.startsWith("Basic ")) return undefined;

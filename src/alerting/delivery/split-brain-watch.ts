@@ -6,7 +6,10 @@ import { findSplitBrainSides, type PartitionIds, workingSideOf } from "../../sta
 import { missingNodeIds } from "../../state/verdict/voters.ts";
 import type { PeerWatchDeps } from "./peer-watch.ts";
 
-/** A node can be off for months, so it is asked rarely until it turns out to have quorum. */
+/**
+ * The missing nodes are queried only this often, because a node can be off for months. Once an answer shows a split
+ * brain, `CONFIRM_INTERVAL_MS` applies instead.
+ */
 const QUERY_INTERVAL_MS = 15_000;
 const CONFIRM_INTERVAL_MS = 5_000;
 /**
@@ -15,9 +18,9 @@ const CONFIRM_INTERVAL_MS = 5_000;
  */
 const LASTING_AFTER_MS = 60_000;
 /**
- * A split brain is recorded in the journal after this time, which is two query intervals before it is reported. The
- * nodes notice it at different times, and the side that reports it first may be powered off soon after. By then, the
- * other side has to have recorded it too, for `why`.
+ * A split brain is recorded in the journal once it has lasted this long, which is two query intervals before a message
+ * reports it. The two sides notice the split brain at different times, and the side that sends the first message may be
+ * powered off soon after. The margin lets the other side record the split brain by then, so that `why` can find it.
  */
 const CONFIRMED_AFTER_MS = LASTING_AFTER_MS - 2 * QUERY_INTERVAL_MS;
 /**
@@ -62,10 +65,13 @@ export function createSplitBrainWatch(deps: SplitBrainWatchDeps): SplitBrainWatc
   const { askStatus, nowMs, onAnswered, onConfirmed, onError } = deps;
   /** The members of this partition, or undefined unless the cluster works here. */
   let ownSide: PartitionIds | undefined;
-  /** The members that the missing nodes have last reported, or undefined unless the cluster works there. */
+  /**
+   * One entry per missing node: the members of that node's partition, according to its last answer. An entry is
+   * undefined if the node did not answer, or if the cluster does not work on it.
+   */
   let otherSides: readonly (PartitionIds | undefined)[] = [];
   let episode: Episode | undefined;
-  /** When the request that `otherSides` answers was sent, and when all its answers were in. */
+  /** When the round of queries that produced `otherSides` began, and when it ended. */
   let askedMs = -Infinity;
   let answeredMs = -Infinity;
   let isAsking = false;

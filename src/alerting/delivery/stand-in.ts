@@ -15,21 +15,21 @@ import { type PeerStatusFetcher, sameReceiverOfPeer } from "./can-page.ts";
  */
 const CHECK_INTERVAL_MS = 30_000;
 /**
- * While all members with lower IDs fail to reach the webhook, this node queries the last of them this often, to notice
- * its next attempt. In practice that means at each poll. If the webhook comes back between that member's attempt and
- * this node's, it gets one additional page.
+ * While all members with lower IDs fail to reach the webhook, this node follows the one with the highest ID among them.
+ * It queries that member this often, in practice at each poll, to notice the member's next attempt. If the webhook
+ * recovers between that attempt and this node's own, the webhook gets one additional page.
  */
 const FOLLOW_INTERVAL_MS = 500;
 /**
- * A member that keeps retrying makes its next attempt within this time, even after a rejection. This node does not wait
- * longer than that for it.
+ * The longest time that this node waits for the next attempt of the member that it follows. A member that is still
+ * retrying makes an attempt within this time, even after a rejection.
  */
 const LONGEST_FOLLOW_MS = 65_000;
 
 interface WebhookStandIn {
   /**
-   * Call after each evaluation of the rules. The argument says whether an open page is left to the reporters, and this
-   * node has not sent it to the webhook.
+   * Call after each evaluation of the rules. `isLeftToOthers` is true if there is an open critical alert that this node
+   * has not sent to the webhook, because sending it is the job of the reporters.
    */
   readonly update: (isLeftToOthers: boolean) => void;
   /** Whether this node has to try to send a page that it would normally leave to the reporters. */
@@ -49,7 +49,7 @@ interface OwnWebhook {
   readonly wake: () => void;
 }
 
-/** A member that has this webhook, with its status there. */
+/** A member that has the same webhook configured, together with the status that the member reports for the webhook. */
 interface Sender extends ReceiverStatus {
   readonly nodeId: number;
 }

@@ -1,7 +1,8 @@
-// Decides when this node may try to send a message, so that the nodes take turns after failures. The node that failed
-// may be the only one that cannot reach the receiver. The send lock alone would give every attempt to the lowest ID,
-// and that node would use up the repetitions that all nodes share. So a node whose last attempt failed waits a moment,
-// to let another go first. If none does, it tries again itself.
+// Decides when this node may try to send a message, so that the nodes take turns after failed attempts. A node whose
+// attempt failed may be the only one that cannot reach the receiver. The send lock alone would give every attempt to
+// the node with the lowest ID. Unanswered attempts are counted for all nodes together, so that node could use up the
+// repetitions of a message. A node whose last attempt failed therefore waits a moment, to let another node go first. If
+// no other node does, it tries again itself.
 import type { MessageTopic } from "../../api/messages.ts";
 import type { DueMessage } from "../messages/due.ts";
 import { isOutageOrFaultTopic } from "../messages/log.ts";
@@ -9,19 +10,23 @@ import type { ClusterView } from "../messages/view.ts";
 import { firstSendDelayMs, handoverMs, lastSendDelayMs, staggeredSendDelayMs } from "./send-lock.ts";
 
 /**
- * Versions up to 0.9.0 do not wait after a failed attempt of their own. To get its turn beside such a node, a node that
- * has not failed starts this much earlier.
+ * When an unanswered message is to be repeated, a node without a failed attempt starts this long before the repetition
+ * is due. Exporters up to version 0.9.0 do not let others go first after their own attempt has failed, and could
+ * otherwise take every turn.
  */
 const HEAD_START_MS = 500;
 
-/** This node's last attempt at a message of one topic, if it has delivered nothing since. */
+/**
+ * This node's last failed attempt at a message of one topic. It is forgotten when this node delivers a message of any
+ * topic.
+ */
 export interface FailedAttempt {
   /** When it ended, on the monotonic clock. */
   readonly atMs: number;
   readonly version: DueMessage["version"];
   /** How many attempts of all nodes had got no answer by then. */
   readonly unconfirmedCount: number;
-  /** Whether a peer's answer showed that it could send a message of this topic instead. */
+  /** Whether some peer, according to its last answer, could send a message of this topic in place of this node. */
   readonly hasStandIn: boolean;
 }
 

@@ -39,7 +39,10 @@ export function webhookBody(notification: Notification, exporterUrl: string): st
   });
 }
 
-/** The labels are sorted and without empty values, as in Alertmanager. Receivers show `instance` as the affected host. */
+/**
+ * Sorts the labels and drops those with empty values, as Alertmanager does. Also adds the label `instance`, because
+ * receivers show it as the affected host.
+ */
 function webhookLabels(labels: Labels): Labels {
   const instance = labels["peer_name"] ?? labels["node_name"] ?? "";
   const entries = Object.entries({ instance, ...labels })

@@ -35,8 +35,9 @@ import { createWebhookStandIn, type WebhookStandInDeps } from "./stand-in.ts";
 import { webhookBody } from "./webhook-body.ts";
 
 /**
- * A message waits this long before it is sent. The exporter reads votes and links just after the callback of corosync
- * that raises an alert, and they cannot be added to a message that a webhook has already got.
+ * A message waits this long before it is sent, so that it can include the current votes and links. A callback from
+ * corosync raises the alert, and the exporter reads those details just afterwards. A message that a webhook has already
+ * got cannot be updated with them.
  */
 const WAIT_FOR_DETAILS_MS = 100;
 /** A test alert fires for long enough for a phone to ring. */
@@ -209,8 +210,9 @@ export function startWebhook(config: WebhookConfig, deps: WebhookDeps): Webhook 
       const outcome = await endpoint.deliver(async ({ url }) => {
         await post(url, notification);
         if (sendResolved) endTestLater(notification);
-        // Only `test-alert` warns that the service behind this URL expects another format. A workflow there may convert
-        // the message, and a warning at each delivery would mark that webhook as failing for good.
+        // The URL may belong to a service that is known to expect another format. If the service accepts the message
+        // anyway, only `test-alert` warns about the format. A workflow in the service may convert the message, and a
+        // warning at each delivery would mark such a working webhook as failing for good.
         return webhookFormatWarning(url);
       });
       assertAcceptedWithoutWarning(outcome);
