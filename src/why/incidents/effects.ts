@@ -33,7 +33,7 @@ export interface FaultEffects {
   readonly stalls: readonly Period[];
   readonly splitBrains: readonly SplitBrain[];
   readonly moves: readonly QuorumMove[];
-  /** Times in which corosync ran on none of the nodes that answer. */
+  /** Times in which corosync ran on none of the nodes whose journals were read. */
   readonly blackouts: readonly Period[];
 }
 
@@ -48,7 +48,10 @@ interface QuorumMove extends Period {
   readonly from: readonly NodeId[];
 }
 
-/** An exporter reconnects up to this long after corosync has started, so the end of an exit is recorded that late. */
+/**
+ * After corosync has started again, the exporter can take this long to reconnect to it. The recorded end of the
+ * downtime can therefore be this much too late.
+ */
 const EXPORTER_RECONNECT_DELAY_MS = 3_000;
 
 /**
@@ -98,8 +101,9 @@ function haveBothSidesWorked({ nodes, startMs, endMs, reset }: SplitBrain, timel
   const { isTwoNode, expectedVotes, qdeviceWaitMs, nowMs } = timeline;
   const lengthMs = Math.min(endMs, nowMs) - startMs;
   // During the sync that follows a membership change, a side still reports its old quorum although its services are
-  // blocked. The journals do not record syncs. If both sides reported quorum for less time than a sync can last, one
-  // side may just have been blocked. Such a period counts as a split brain only if two_node or forced votes explain it.
+  // blocked. The journals do not record syncs, which can last up to `qdeviceWaitMs`. If both sides reported quorum for
+  // less time than that, one side may just have been blocked. Such a short period counts as a split brain only if
+  // two_node is set, or if a side got quorum through a change of expected votes (`isForced`).
   const isForced = () =>
     nodes.some(
       (node) =>
@@ -107,9 +111,9 @@ function haveBothSidesWorked({ nodes, startMs, endMs, reset }: SplitBrain, timel
         timeline.quorumLosses.of(node, startMs, startMs).length > 0,
     );
   if (!isTwoNode && lengthMs < qdeviceWaitMs && !isForced()) return false;
-  // `wasSplitBrain()` requires a minimum length, so it is applied only if the length is known. The length is unknown
-  // while the split brain goes on. It is also unknown after a reset, which happens some time after the node's last
-  // record.
+  // `wasSplitBrain()` rejects periods that are too short. Skip that check in the two cases in which the true length is
+  // unknown: the split brain is still going on, or a reset ended it. In the second case, `endMs` is only the node's
+  // last record, and the reset came some time later.
   return endMs === Infinity || reset.length > 0 || wasSplitBrain(lengthMs);
 }
 
@@ -141,17 +145,17 @@ function periodsWithBothQuorateAfterStart(loss: LossPeriod, timeline: Timeline):
 }
 
 /**
- * Whether the node has recorded having quorum since the last gap in its journal. The end of a quorum loss is not
- * enough, because across a restart that end is only a guess.
+ * Whether the node's journal shows it having quorum at some time between the last gap in that journal and `atMs`. It
+ * would not be enough to check that no quorum loss covers `atMs`: if a loss spans a restart, its end is only a guess.
  */
 function hasRecordedQuorum(node: NodeId, atMs: number, { gaps, quorumSightings }: Timeline): boolean {
   return quorumSightings.of(node, latestEndMs(gaps.of(node, 0, atMs)), atMs).length > 0;
 }
 
 /**
- * Finds the split brains that an exporter recorded as `split-brain-seen`, if the journal of one side cannot be read. A
- * journal is often missing, because the runbook tells the operator to power one side off. The event shows that there
- * was a split brain, but not for how long.
+ * Finds split brains in the `split-brain-seen` events that exporters have recorded. An event is used only if the
+ * journal of one of its nodes could not be read. That is common, because the runbook tells the operator to power one
+ * side off. The event shows that there was a split brain, but not for how long.
  */
 function findSightedSplitBrains({ splitBrainSightings, answering }: Timeline): readonly SplitBrain[] {
   return splitBrainSightings
@@ -160,8 +164,9 @@ function findSightedSplitBrains({ splitBrainSightings, answering }: Timeline): r
 }
 
 /**
- * Whether a suspected split brain is longer than any pause of unknown time in it. Otherwise one node may have been paused
- * throughout, and have dropped the other only afterwards.
+ * A node can have had a pause whose length (`lostMs`) is known, but whose start is not. Returns whether the suspected
+ * split brain is longer than every such pause that may overlap it. If a pause is at least as long, there may have been
+ * no split brain: the node may have been paused for the whole period, and have dropped the other node only afterwards.
  */
 function isLongerThanAnyPause(period: Period, timeline: Timeline): boolean {
   return undatedPausesIn(timeline, period).every(({ lostMs }) => periodLengthMs(period) > lostMs);
@@ -172,8 +177,8 @@ function periodsWithBothQuorate({ nodes, reports, endMs }: LossPeriod, timeline:
   const downtimes = nodes
     .flatMap((node) => timeline.downtimes.of(node, apartMs, endMs))
     .filter(({ kind }) => kind !== "paused");
-  // End the split brain at the first downtime on either side. After a restart, corosync has no quorum at first, but no
-  // loss of quorum is recorded that would end it.
+  // End the split brain at the first downtime on either side. The quorum losses below would not end it there: a
+  // restarted corosync has no quorum at first, but the journal does not record that as a loss of quorum.
   const untilMs = Math.max(apartMs, Math.min(endMs, earliestStartMs(downtimes)));
   // A side that is blocked runs no services, even if it still reports quorum.
   const outOfService = nodes.flatMap((node): readonly Period[] => [
@@ -234,8 +239,8 @@ function findAllNodesDownPeriods(timeline: Timeline): readonly Downtime[] {
 }
 
 /**
- * Returns an ongoing period if every answering node has booted without starting corosync. The downtimes alone do not
- * show that the cluster is still down, because the downtime of a reboot ends when the host has booted.
+ * Returns an ongoing period if all nodes whose journals were read have booted without starting corosync. The downtimes
+ * alone do not show that the cluster is still down, because the downtime of a reboot ends when the host has booted.
  */
 function findUnstartedCluster({ downtimes, answering, notStarted }: Timeline): readonly Downtime[] {
   const lastBoot = downtimes.all.findLast(isHostReboot);
@@ -243,7 +248,8 @@ function findUnstartedCluster({ downtimes, answering, notStarted }: Timeline): r
 }
 
 /**
- * Returns when the node was certainly down. Before a reset it may have run for one save interval after its last record.
+ * Returns the time from which the node was certainly down. The downtime of a reset starts at the node's last record,
+ * but the node may have kept running for up to `SAVE_INTERVAL_MS` after that record.
  */
 function certainlyDownSinceMs({ kind, startMs, endMs }: Downtime): number {
   return kind === "reset" ? Math.min(startMs + SAVE_INTERVAL_MS, endMs) : startMs;

@@ -23,7 +23,7 @@ export type Impact =
   | {
       readonly kind: "quorum-lost";
       readonly isEverywhere: boolean;
-      /** Whether each of the other nodes is known to have been down or without quorum too. */
+      /** Whether no node was left with quorum: each configured node is known to have been down or without quorum. */
       readonly wasNoneLeft: boolean;
       /** False if quorum may have come back while the exporter was not running. */
       readonly isEndObserved: boolean;
@@ -32,18 +32,26 @@ export type Impact =
   /** No node is known to have lost or kept quorum. */
   | {
       readonly kind: "unknown";
-      /** The nodes that answer, if all of them were down. */
+      /**
+       * If corosync was down at once on all nodes whose journals were read, lists those nodes. Otherwise it is empty.
+       */
       readonly down: readonly NodeId[];
       readonly wait?: WaitForQuorum | undefined;
     };
 
-/** `nodes` have had no quorum since corosync started there, so they have recorded no loss. */
+/**
+ * `nodes` have had no quorum since corosync started on them, so their journals show no moment at which they lost it.
+ * `awaited` lists the nodes with which they have no contact.
+ */
 interface WaitForQuorum {
   readonly nodes: readonly NodeId[];
   readonly awaited: readonly NodeId[];
 }
 
-/** All nodes that lose quorum through one failure record that within this time, each by its own timeouts and clock. */
+/**
+ * If one failure makes several nodes lose quorum, the times that they record are at most this far apart. The times
+ * differ because each node has its own timeouts and clock.
+ */
 const SAME_QUORUM_LOSS_WINDOW_MS = 18_000;
 /** A host can take this long from the start of the exporter until corosync has joined. */
 const JOIN_AFTER_BOOT_MS = 60_000;
@@ -55,7 +63,8 @@ export function worstImpact(faults: Group<Fault>, effects: FaultEffects, isKept:
     configuredNodesAt(timeline, earliestStartMs(periods)).every((node) => nodes.includes(node));
   const down = blackouts.length > 0 ? withoutLaterNodes(timeline, timeline.answering, earliestStartMs(blackouts)) : [];
   const isAllDown = down.length > 0 && areAll(down, blackouts);
-  // Two nodes that fence each other had a split brain first, but that both were down matters more.
+  // A split brain is normally the worst impact. The exception is one that ended in resets with all nodes down, as when
+  // two nodes fence each other. That is reported as "all-down", which matters more.
   if (splitBrains.some(({ reset }) => !isAllDown || reset.length === 0)) {
     return {
       kind: "split-brain",
@@ -85,12 +94,16 @@ export function worstImpact(faults: Group<Fault>, effects: FaultEffects, isKept:
   return { kind: "unknown", down, wait: findWaitForQuorum(faults, timeline) };
 }
 
-/** Finds the nodes that have started without quorum and still lack it, unless these faults are over. */
+/**
+ * Finds the nodes that have had no quorum since corosync started on them, and the nodes for which they wait. Returns
+ * undefined if either list is empty, or if all of `faults` have ended.
+ */
 function findWaitForQuorum(faults: Group<Fault>, timeline: Timeline): WaitForQuorum | undefined {
   if (latestEndMs(faults) < Infinity) return undefined;
   const { quorumLosses, contactLosses, downtimes, nodeIds } = timeline;
-  // Count a loss only if a downtime precedes it. Otherwise the exporter may have been started during an ordinary quorum
-  // loss, long after corosync.
+  // A quorum loss without a recorded start can mean that corosync started without quorum. It can also mean that the
+  // exporter was started during an ordinary quorum loss, long after corosync. Only the first case is wanted here, so
+  // require an earlier downtime after which corosync had to start.
   const followsStart = ({ nodes, startMs }: Period) =>
     nodes.flatMap((node) => downtimes.of(node, 0, startMs)).some((downtime) => !isHangOrPause(downtime));
   const nodes = nodesOf(
@@ -144,8 +157,9 @@ function hadAnyNodeQuorum(fromMs: number, untilMs: number, timeline: Timeline): 
 }
 
 /**
- * Like `hadQuorum()`, but false for nodes that can lack quorum without having recorded a loss: one that has just booted,
- * and one that all others dropped without it noticing.
+ * Like `hadQuorum()`, but also returns false in two cases in which a node can lack quorum without having recorded a
+ * loss. Either the node has just booted and may not have joined yet, or all other nodes have dropped it and it has not
+ * recorded dropping them.
  */
 function hasProvablyKeptQuorum(node: NodeId, fromMs: number, untilMs: number, timeline: Timeline): boolean {
   if (!hadQuorum(timeline, node, fromMs, untilMs)) return false;

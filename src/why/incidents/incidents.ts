@@ -30,7 +30,10 @@ export interface Incident {
   readonly quorumLost: readonly NodeId[];
   /** The longest loss of quorum. Infinity if no end is recorded. */
   readonly lostMs: number;
-  /** The upper bound of `lostMs`. It is higher if a node's clock may have been paused while the node had no quorum. */
+  /**
+   * The upper bound of `lostMs`. The two differ if a node's clock stood still, and it is unknown whether that happened
+   * during the node's loss of quorum.
+   */
   readonly maxLostMs: number;
   /** Whether some node is known to have kept quorum. */
   readonly isKept: boolean;
@@ -107,8 +110,9 @@ function createIncident(faults: Group<Fault>, effects: FaultEffects, timeline: T
 }
 
 /**
- * Returns `sync_timeout` if the remaining nodes waited that long for the quorum device, and otherwise 0. Such a wait is
- * recognized by a remaining node losing the device's vote exactly `sync_timeout` after the drop.
+ * After the nodes of a fault are dropped, the remaining nodes can be blocked for up to `sync_timeout` while they wait
+ * for the quorum device. Returns `sync_timeout` if that wait ran out, and otherwise 0. It is taken to have run out if a
+ * remaining node lost the device's vote `sync_timeout` after the drop, give or take `QUORUM_LAG_MS`.
  */
 function expiredDeviceWaitMs(
   { nodes, noticedMs, blockedMs }: Fault,
@@ -123,8 +127,8 @@ function expiredDeviceWaitMs(
 }
 
 /**
- * Returns the shortest and longest possible duration of a quorum loss. The two differ if the node's clock was paused at
- * an unknown time, because that pause may have been inside or outside the loss.
+ * Returns the shortest and longest possible duration of a quorum loss. The two differ if the node's clock had a pause
+ * whose length is known but whose start is not, because that pause may have been inside or outside the loss.
  */
 function possibleDurationRange(
   loss: Period,
@@ -141,8 +145,9 @@ function possibleDurationRange(
 }
 
 /**
- * Returns when a fault ended. If its nodes, links or quorum device are no longer configured, they will never come back,
- * so it ends when it was last noticed.
+ * Returns when a fault ended, or Infinity if it is ongoing. A fault without a recorded end may concern nodes, a link or
+ * a quorum device that have since been removed from the configuration. Those will never come back, so such a fault is
+ * taken to have ended at `lastNoticedMs`.
  */
 function faultEndMs(fault: Fault, { nodeIds, timersAt, hasNoQdevice }: Timeline): number {
   if (fault.endMs < Infinity) return fault.endMs;

@@ -34,8 +34,11 @@ function involvedNodes({ faults, quorumLost }: Incident): readonly NodeId[] {
 }
 
 /**
- * Picks the incident to explain in full: the latest one whose impact is ongoing, else the latest important one, else the
- * latest. A node that merely stays off, such as a spare, must not hide later incidents for days.
+ * Picks the incident to explain in full. The first choice is the latest incident whose impact is ongoing, the second is
+ * the latest for which `matters` is true, and the third is the latest of all.
+ *
+ * The first choice requires an ongoing impact, and not just an ongoing fault. Otherwise the incident of a node that
+ * stays off, such as a spare, would be picked over later incidents for days.
  */
 export function mainIncident(selected: readonly Incident[], { sinceMs, nodes }: IncidentQuery): Incident | undefined {
   const matters = (incident: Incident) =>

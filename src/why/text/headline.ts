@@ -74,7 +74,8 @@ function blockedDurationSuffix({ blockedMs, mayBeBlockedLonger, faults }: Incide
 }
 
 function durationSuffix(ms: number, qualifier = ""): string {
-  // Omit a duration of zero: events that were read together have the same timestamp, however far apart they were.
+  // A duration of zero is not a real measurement, so omit it. Events that the exporter read from corosync together get
+  // the same timestamp, however far apart they happened.
   if (ms < 1) return "";
   return ms === Infinity ? ONGOING_SUFFIX : ` for ${qualifier}${durationText(ms)}`;
 }

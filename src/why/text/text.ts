@@ -48,7 +48,9 @@ export interface ExplainedFault {
 export interface SystemLogFact {
   readonly nodeId: NodeId;
   readonly timeMs: number;
-  /** Whether this fact caused the node to leave, as opposed to following from that. */
+  /**
+   * True if the logged event made the node leave the cluster. False if it may just be a reaction to the leaving.
+   */
   readonly isCause: boolean;
   readonly kind: "fenced" | "self-stop" | "watchdog" | "oom-kill" | "carrier-lost";
   readonly message: string;
@@ -72,7 +74,10 @@ const EMPTY_HOST_EVIDENCE: LocalHostEvidence = { facts: [], manager: "unknown" }
 
 /** How long a fence agent usually takes to confirm a reset. */
 const USUAL_FENCING_DELAY_MS = 30_000;
-/** The longest delay until a fencing is logged. Proxmox VE acknowledges it only when the node's locks have expired. */
+/**
+ * The longest time from noticing a node's failure until its fencing is logged. Proxmox VE acknowledges a fencing only
+ * when the locks of the fenced node have expired.
+ */
 export const MAX_FENCING_DELAY_MS = 180_000;
 
 export function explainIncident(
@@ -88,7 +93,8 @@ export function explainIncident(
     headline: incidentHeadline(incident, nameOf),
     affectsQuorum: affectsQuorum(incident),
     faults: faults.map((fault) => {
-      // A log entry from long after the fault is not its cause: somebody can also fence a node that had already failed.
+      // An event that was logged long after the fault began does not count as the cause of the fault. For example,
+      // somebody can fence a node that has already failed.
       const own = (factsOf.get(fault) ?? []).map((fact) => ({
         ...fact,
         isCause: fact.isCause && fact.timeMs < fencingLogDeadlineMs(fault, incident),
@@ -101,8 +107,8 @@ export function explainIncident(
 }
 
 /**
- * Returns the latest time at which a fencing that caused the fault can have been logged. It is logged only once the
- * cluster is no longer blocked.
+ * If a fencing caused the fault, its log entry appears by the returned time. The entry can be much later than the start
+ * of the fault, because a fencing is logged only once the cluster is no longer blocked.
  */
 function fencingLogDeadlineMs({ startMs, noticedMs }: Fault, { blockedMs }: Incident): number {
   return Math.max(noticedMs, startMs + blockedMs) + USUAL_FENCING_DELAY_MS;
@@ -126,13 +132,16 @@ function faultMatchingLogFact(fact: SystemLogFact, incident: Incident): Fault | 
             kind === "fenced" ? fault.noticedMs + MAX_FENCING_DELAY_MS : 0,
           ),
     );
-  // A fencing is logged only once the cluster works again. If corosync was stopped at that moment, the stop is a result
-  // of the fencing, because Pacemaker stops corosync when it learns that its own node was fenced. So prefer to attach
-  // the fencing to another fault of the node.
+  // A fencing can match two faults of one node: the original failure, and a stop of corosync at the time of the log
+  // entry. The fencing is logged only once the cluster works again, and Pacemaker stops corosync when it learns that
+  // its own node was fenced. Such a stop is just a result of the fencing, so choose it only if no other fault matches.
   return candidates.findLast((fault) => !isFencing(fact) || !isStopAfter(fact, fault)) ?? candidates.at(-1);
 }
 
-/** Whether corosync was stopped just when a log entry was written, on a host that kept running. */
+/**
+ * Whether the fault is a clean stop of corosync on the node that the log entry is about, at about the time of that
+ * entry. A stop does not count if the host went down at that time too.
+ */
 function isStopAfter({ nodeId, timeMs }: SystemLogFact, { cause, nodes, startMs, boots }: Fault): boolean {
   const isNear = (atMs: number) => Math.abs(atMs - timeMs) < RESET_TIME_TOLERANCE_MS;
   return (
@@ -141,9 +150,10 @@ function isStopAfter({ nodeId, timeMs }: SystemLogFact, { cause, nodes, startMs,
 }
 
 /**
- * Returns the next steps for a node on which Pacemaker has stopped itself and corosync, or undefined if no log entry
- * suggests such a stop. Only the system log of the stopped node can prove it. If the local log shows just a fencing,
- * the first step is therefore to run `why` on the stopped node.
+ * Pacemaker stops itself and corosync when it learns that its own node was fenced. Returns the next steps if a log
+ * entry suggests that `fault` is such a stop, and otherwise undefined. Only the system log of the stopped node can
+ * prove that Pacemaker did this. So if this host's log shows just the fencing, the first step is to run `why` on the
+ * stopped node.
  */
 function stepsAfterSelfStop(
   fault: Fault,
@@ -270,7 +280,8 @@ function bootSequel(
   if (kind === "rebooted") return { atMs: bootedMs, sentence: `Later ${nodes} booted.` };
   if (kind === "shut-down") return { atMs: downMs, sentence: `Then ${nodes} ${was} shut down cleanly.` };
   const { summary, nextSteps } = wordingsByCause.reset(params);
-  // Do not suggest fencing for this reset, because a node is not fenced for leaving cleanly.
+  // If the node had left cleanly before the reset, do not name fencing as the probable reason for the reset. A node is
+  // not fenced for leaving cleanly.
   if (cause === "stopped" || cause === "shut-down") return { atMs: downMs, sentence: `Then ${summary}.` };
   if (cause === "vanished") {
     return { atMs: bootedMs, sentence: `Later ${nodes} booted without having been shut down.`, nextSteps };

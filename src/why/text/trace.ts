@@ -3,7 +3,7 @@ import { listText } from "../../text.ts";
 import type { Fault } from "../causes/fault.ts";
 import type { NodeNameLookup } from "../records.ts";
 
-/** One line for each distinct decision. A fault that flaps has the same one many times. */
+/** Returns one line per decision, without duplicates. A fault that flaps repeats the same decision many times. */
 export function ruleDebugLines({ cause, decisions }: Fault, nameOf: NodeNameLookup): readonly string[] {
   const lines = decisions.map(({ rule, nodes, evidence }) => {
     const facts = Object.entries(evidence)

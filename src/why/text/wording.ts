@@ -30,7 +30,10 @@ export type ClusterManager = "pacemaker" | "proxmox" | "unknown";
 interface DiagnosticCommands {
   /** The command or log that shows whether a node was fenced. */
   readonly fencingHistory: string;
-  /** Whether only the fenced node has that log, because it resets itself. */
+  /**
+   * Whether `fencingHistory` has to be read on the fenced node. That is the case if nodes fence themselves, as they do
+   * with the watchdog of Proxmox VE.
+   */
   readonly isFencingHistoryLocal?: boolean;
   /** The command or log that shows why corosync was stopped. */
   readonly stopLog: string;
@@ -174,7 +177,7 @@ export const wordingsByCause: Readonly<Record<Cause, (subject: FaultTextParams) 
   }),
 };
 
-/** For a fault with an uncertainty, these words replace those for its cause. */
+/** If a fault has an `uncertainty`, its wording comes from this table instead of `wordingsByCause`. */
 export const uncertaintyWordings: Readonly<
   Record<Uncertainty, (subject: FaultTextParams, cause: Cause) => CauseWording>
 > = {
