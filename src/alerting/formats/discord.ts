@@ -52,7 +52,7 @@ export function discordErrorAdvice(refusal: ErrorResponse): string | undefined {
   return adviceByErrorCode[findJsonInteger(refusal, "code") ?? ""];
 }
 
-/** Discord has no plain text, so a name with _ or * would be read as Markdown. */
+/** Discord reads every message as Markdown, so characters such as _ or * in a node's name have to be escaped. */
 function escapeMarkdown(text: string): string {
   return text.replace(/[\\*_~`|<>[\]]|^[#-]/gm, "\\$&");
 }

@@ -20,7 +20,10 @@ export function gotifyRequest(message: NotifyMessage, url: string): PostRequest 
   };
 }
 
-/** Only Gotify's own errors have the field errorDescription, not those of a proxy. */
+/**
+ * Returns advice if Gotify has refused the token. A proxy in front of Gotify can answer with the same status, so the
+ * body must also have the field `errorDescription`, which marks an error as Gotify's own.
+ */
 export function gotifyErrorAdvice({ status, text }: ErrorResponse): string | undefined {
   // Gotify 3 answers "appid is required" if the token is that of a client instead of an application.
   const isAboutToken = status === 401 || status === 403 || text.includes("appid is required");

@@ -13,7 +13,8 @@ const priorities: Readonly<Record<MessagePriority, string>> = { urgent: "5", hig
 export function ntfyRequest(message: NotifyMessage, url: string): PostRequest {
   const topic = new URL(url);
   topic.pathname = topic.pathname.replace(/\/+$/, "");
-  // A URL that was written for --webhook.url names a template, with which ntfy would expect JSON.
+  // A URL that was copied from --webhook.url can have the parameter `template`. Remove it, because it makes ntfy expect
+  // a JSON body, and this request has plain text.
   topic.searchParams.delete("template");
   return {
     url: topic.href,
@@ -28,8 +29,8 @@ export function ntfyRequest(message: NotifyMessage, url: string): PostRequest {
 }
 
 /**
- * Returns advice by ntfy's five-digit error code, which starts with the HTTP status. The errors of a proxy have no such
- * code.
+ * Returns advice for the five-digit error code in ntfy's answer. The first three digits are the HTTP status. An error
+ * from a proxy in front of ntfy has no such code, and gets no advice.
  */
 export function ntfyErrorAdvice(refusal: ErrorResponse): string | undefined {
   const code = findJsonInteger(refusal, "code") ?? "";

@@ -15,7 +15,10 @@ export function sanitizedBody({ body }: NotifyMessage): string {
   return body.split("\n").map(printable).join("\n");
 }
 
-/** Truncates the text to a number of UTF-8 bytes. The result also fits if a service counts characters or UTF-16 units. */
+/**
+ * Truncates the text to a number of UTF-8 bytes. The result also stays within that number if a service counts
+ * characters or UTF-16 units instead.
+ */
 export function truncateToBytes(text: string, maxBytes: number): string {
   if (Buffer.byteLength(text) <= maxBytes) return text;
   const room = new Uint8Array(maxBytes - Buffer.byteLength(ELLIPSIS));

@@ -1,5 +1,6 @@
 // https://docs.slack.dev/messaging/formatting-message-text/
-// The message is all in `text`, because the services that imitate Slack's webhooks have no blocks.
+// The whole message goes into the field `text`. Slack's `blocks` are not used, because the services that imitate
+// Slack's webhooks do not support them.
 import { discordErrorAdvice, withDiscordApiVersion } from "./discord.ts";
 import type { NotifyMessage } from "../messages/message.ts";
 import { sanitizedBody, joinLines, truncateToBytes, sanitizedTitle, withoutMentions } from "./plain-text.ts";
@@ -9,14 +10,14 @@ import type { PostRequest, ErrorResponse } from "./post.ts";
 const MAX_BYTES = 4_000;
 
 /**
- * Matches the URLs that are sent only the field `text`: Google Chat refuses unknown fields, and a Slack workflow has only
- * the variables that it declares.
+ * Matches the URLs for which the request body may have no field other than `text`. Google Chat refuses unknown fields,
+ * and a Slack workflow takes only the variables that it declares.
  */
 const TEXT_ONLY_URL_PATTERN =
   /^https:\/\/(?:chat\.googleapis\.com|hooks\.slack(?:-gov)?\.com\/(?:triggers|workflows))\//;
 
 export function slackRequest(message: NotifyMessage, url: string): PostRequest {
-  // Unlike Slack, Mattermost notifies everybody of a plain @channel.
+  // This format also serves Mattermost, which, unlike Slack, notifies the whole channel if plain text has "@channel".
   const words = withoutMentions(joinLines(sanitizedTitle(message), sanitizedBody(message)));
   const text = truncateToBytes(joinLines(words, message.link), MAX_BYTES);
   const body = TEXT_ONLY_URL_PATTERN.test(url)
@@ -39,7 +40,7 @@ const adviceByErrorPattern: readonly (readonly [word: RegExp, remedy: string])[]
     "the webhook is unknown or was removed: copy its whole URL again, or create a new one",
   ],
   [/incoming_webhook\.disabled\./, "enable incoming webhooks in Mattermost's System Console"],
-  // Newer versions of Mattermost answer with this whatever the reason.
+  // Newer versions of Mattermost give this one error for every kind of failure, so the advice covers several causes.
   [
     /incoming_webhook\.general\./,
     "copy the webhook's whole URL again, and check that its channel exists and that Mattermost's System Console enables incoming webhooks",
@@ -47,7 +48,8 @@ const adviceByErrorPattern: readonly (readonly [word: RegExp, remedy: string])[]
 ];
 
 export function slackErrorAdvice(refusal: ErrorResponse, url: string): string | undefined {
-  // Slack redirects an incomplete URL to its documentation. Other servers, which have other paths, redirect to a login.
+  // Slack answers an incomplete webhook URL with a redirect to its documentation. A redirect from another server leads
+  // to a login page instead, so give this advice only if the path looks like that of a Slack webhook.
   if (refusal.status === 302 && /^\/(?:services|triggers|workflows)(?:\/|$)/.test(new URL(url).pathname))
     return "the URL is probably cut short: copy the webhook's whole URL again";
   const known = adviceByErrorPattern.find(([word]) => word.test(refusal.text));

@@ -5,7 +5,8 @@ import { withPathSuffix, findJsonInteger, type PostRequest, type ErrorResponse }
 
 const MAX_CHARACTERS = 4_096;
 /**
- * Telegram's links give the topic "General" this ID, but the Bot API posts there only if `message_thread_id` is left out.
+ * The ID of a group's topic "General", as it appears in Telegram's links. The Bot API does not take this ID: to post to
+ * "General", a request has to omit `message_thread_id`.
  */
 const GENERAL_TOPIC_ID = 1;
 
@@ -24,7 +25,7 @@ export function telegramRequest(message: NotifyMessage, url: string): PostReques
       chat_id: query.get("chat_id"),
       message_thread_id: topic > GENERAL_TOPIC_ID ? topic : undefined,
       text: truncateToBytes(text, MAX_CHARACTERS),
-      // Unlike `parse_mode`, entities need no escaping.
+      // Make the title bold through `entities`. With `parse_mode`, the text would have to be escaped.
       entities: [{ type: "bold", offset: 0, length: title.length }],
       link_preview_options: { is_disabled: true },
       disable_notification: message.priority === "quiet",
@@ -32,7 +33,10 @@ export function telegramRequest(message: NotifyMessage, url: string): PostReques
   };
 }
 
-/** Telegram gives most mistakes the same code, so only its description tells them apart. The first match counts. */
+/**
+ * Advice by the `description` in Telegram's answer, because most errors have the same `error_code`. The first match
+ * counts.
+ */
 const adviceByErrorPattern: readonly (readonly [description: RegExp, remedy: string])[] = [
   [
     /chat not found/,

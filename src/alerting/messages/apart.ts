@@ -1,8 +1,9 @@
-// Finds a split brain after it is over. Each node remembers its "periods apart", in which the cluster worked there
-// while other nodes were missing. The node that writes the all-clear compares the periods of all nodes. That also finds
-// a split brain that was too short for a message of its own, or during which the exporters could not reach each other.
+// Finds a split brain after it is over. Each node remembers its "periods apart", in which the cluster worked on it
+// while other nodes were missing. The node that writes the all-clear checks whether nodes on different sides had such
+// periods at the same time. This works even if the split brain was too short for a message of its own, or if the
+// exporters could not reach each other while it lasted.
 //
-// The periods are saved only when the exporter is stopped, so a side that was fenced has none.
+// The periods are saved to the journal only when the exporter is stopped, so a node that is fenced loses its periods.
 import {
   MAX_PERIODS_APART,
   type MessageLog,
@@ -17,8 +18,8 @@ import { findLogEntry } from "./log.ts";
 import { type ClusterView, isAbsent, PARTITIONS_SUBJECT, subjectOfNode } from "./view.ts";
 
 /**
- * How long a node that tracks no problem keeps a period after its end. Such a node will send no all-clear itself, but
- * the node that does send one may need the period to detect a past split brain.
+ * How long a period apart is kept after it has ended, if this node tracks no problem. Without a problem, this node
+ * sends no all-clear. But a peer that sends one may need this node's period to detect a past split brain.
  */
 const KEEP_PERIOD_MS = 600_000;
 
@@ -105,18 +106,19 @@ export function findPastSplitBrain(
 
 function showSplitBrain(a: PeriodApart, b: PeriodApart): boolean {
   if (mayPrecede(a, b) || mayPrecede(b, a)) return false;
-  // The times of a period from the journal depend on the wall clock. If that is wrong after a boot, the periods of
-  // nodes that were rebooted in turn can seem to overlap. So require that both periods began with a failure or with
-  // forced quorum.
+  // The times of a period that was restored from the journal depend on the wall clock. If that clock is wrong after a
+  // boot, the periods of nodes that were rebooted in turn can seem to overlap. To rule out such planned reboots,
+  // require that in each period a node had vanished or quorum was forced.
   if ((a.isRestored || b.isRestored) && !(a.followsFailure && b.followsFailure)) return false;
   const overlapMs = Math.min(a.untilMs, b.untilMs) - Math.max(a.fromMs, b.fromMs);
   return wasSplitBrain(overlapMs) && areSidesApart(a.members, b.members);
 }
 
 /**
- * Whether the first period may have ended before the second began, because nodes of both sides shared a ring in
- * between. This compares ring sequence numbers, which only grow, rather than times, because the clock of a paused
- * virtual machine stands still. If the sequence number is missing, the answer is true.
+ * Whether the first period may have ended before the second began. That is the case if nodes of both sides were in one
+ * ring between the two periods. The order is taken from ring sequence numbers, which only grow. Times are unreliable,
+ * because the clock of a paused virtual machine stands still. If the second period has no sequence number, the order is
+ * unknown, and the result is true.
  */
 function mayPrecede({ nextRing }: PeriodApart, { members, ringSequence }: PeriodApart): boolean {
   if (ringSequence === undefined) return true;

@@ -1,4 +1,5 @@
-// Decides which messages are due for a receiver. None is queued: each is written from what is true when it is sent.
+// Decides which messages are due for a receiver. There is no queue of messages: each is written just before it is sent,
+// from the state at that moment.
 import type {
   MessageLog,
   PeriodApart,
@@ -46,8 +47,8 @@ export interface DueMessage {
   /** The earliest time for the message, on the monotonic clock. */
   readonly notBeforeMs: number;
   /**
-   * Identifies what the message reports. When it changes, the message is sent without waiting for the retry delay of a
-   * failed attempt.
+   * Identifies what the message reports. After a failed attempt, the next one normally has to wait. That wait is
+   * skipped if `version` has changed since the failed attempt.
    */
   readonly version?: string;
   /** What to add to the log once the message is delivered. */
@@ -57,8 +58,8 @@ export interface DueMessage {
 }
 
 /**
- * The least time between two messages about one outage. Nodes notice a dead switch one after the other, so those that
- * missed the first message are grouped into the second.
+ * The least time between two messages about one outage. Nodes notice a dead switch one after the other. With this wait,
+ * all nodes that noticed too late to be named in the first message are named together in the second.
  */
 const GROUP_INTERVAL_MS = 10_000;
 
@@ -98,7 +99,10 @@ export function mayHaveMessage(topic: MessageTopic, problems: readonly TrackedPr
   return problems.some(({ kind, phase }) => phase === "firing" && topicByProblemKind[kind] === topic);
 }
 
-/** Whether a message that was written earlier could still be sent. */
+/**
+ * Whether a message that was written earlier is still true. An announcement is true while at least one of its subjects
+ * has a firing problem. An all-clear or a warning is true while none of its subjects has one.
+ */
 export function isMessageStillAccurate({ entries }: DueMessage, log: MessageLog): boolean {
   return entries.some(({ topic }) => isOutageOrFaultTopic(topic))
     ? entries.some(({ subject }) => hasFiringProblem(subject, log))
@@ -106,9 +110,9 @@ export function isMessageStillAccurate({ entries }: DueMessage, log: MessageLog)
 }
 
 /**
- * Whether a split brain is going on, or was announced and last seen only recently. In both cases no other message may
- * follow the urgent one: the other side may still be running even if its answers are lost or its exporter is
- * restarting.
+ * Whether a split brain is going on, or was announced and was last seen less than `FLAP_WINDOW_MS` ago. The second case
+ * is included because a split brain that is no longer seen need not be over: the answers of the other side may have
+ * been lost, or its exporter may be restarting.
  */
 function isSplitBrainReported({ log, nowMs }: MessageInput): boolean {
   return log.problems.some(
@@ -126,7 +130,8 @@ function outageMessage(input: MessageInput): DueMessage | undefined {
   );
   if (own === undefined) return undefined;
   const alike = [...log.problems, ...peerProblems].filter(({ kind, phase }) => kind === own.kind && phase === "firing");
-  // A message that was sent before this node went down is about another outage, so it does not delay this one.
+  // Wait for `GROUP_INTERVAL_MS` after each outage message that any node has sent since this node's outage began. Older
+  // messages are about another outage, and cause no wait.
   const groupEndsMs = log.sent
     .filter(({ topic }) => topic === "outage")
     .filter(({ atMs }) => atMs >= (view.downSinceMs ?? Infinity))
@@ -141,8 +146,8 @@ function outageMessage(input: MessageInput): DueMessage | undefined {
 }
 
 /**
- * Returns the message that may be sent first. A message whose attempt got no answer can wait hours for its repetition,
- * and must not hold up the others.
+ * Returns the message with the earliest `notBeforeMs`. Taking the first in the list would not do: after an unanswered
+ * attempt, that message can wait hours to be resent, and would hold up the others.
  */
 function soonest(messages: readonly (DueMessage | undefined)[]): DueMessage | undefined {
   const due = messages.filter((message) => message !== undefined);
@@ -153,9 +158,9 @@ function soonest(messages: readonly (DueMessage | undefined)[]): DueMessage | un
 /** One message for each kind of fault. */
 function faultMessages(input: MessageInput): readonly DueMessage[] {
   const { log, nowMs } = input;
-  // A node that has announced its own outage is often fenced next, and an immediate "is down" would add nothing. So the
-  // other nodes wait for `FLAP_WINDOW_MS`. If the node is still away then, they report that it is down and that they
-  // have quorum.
+  // A peer whose outage has been announced is often fenced next, and an immediate "is down" would add nothing. So if
+  // the subject of a fault already has an outage message, wait for `FLAP_WINDOW_MS`. If the peer is still away then,
+  // report that it is down and that the rest of the cluster has quorum.
   const news = unannouncedProblems("fault", log).filter(
     ({ subject, phaseSinceMs }) =>
       findLogEntry(log.sent, subject, "outage") === undefined || nowMs - phaseSinceMs >= FLAP_WINDOW_MS,
@@ -175,8 +180,8 @@ function faultMessage(alike: Group<TrackedProblem>, input: MessageInput): DueMes
 }
 
 /**
- * The message for failures that are always over before they can be announced. It is not urgent, because the cluster works
- * again.
+ * Returns the "keeps failing" message for subjects that have failed repeatedly, but each time too briefly to be
+ * announced. The message is not urgent, because the cluster works again by the time it is sent.
  */
 function flappingMessage(input: MessageInput): DueMessage | undefined {
   const { view, log } = input;
@@ -196,8 +201,9 @@ function allClearMessage(input: MessageInput): DueMessage | undefined {
   const { view, log, peerProblems, periodsApart = [], sending } = input;
   if (!view.isSteady || view.forcedVotes !== undefined) return undefined;
   if (!log.problems.some(({ phase }) => phase === "over")) return undefined;
-  // With two_node, send no all-clear while the other node is missing. Both sides of a split have quorum, so each would
-  // clear the other's message about it.
+  // With two_node, send no all-clear while the other node is missing. In a split, both nodes keep quorum and consider
+  // themselves healthy. So node1 could send the all-clear for node2's message "node1 is down or cut off", and vice
+  // versa.
   if (isTwoNode(view) && view.absent.length > 0) return undefined;
   const ofPeers = peerProblems
     .filter((problem) => !wasAllClearSent(problem, log))
@@ -208,7 +214,8 @@ function allClearMessage(input: MessageInput): DueMessage | undefined {
   // duplicate, and not send it.
   if (known.some(({ phase }) => phase === "recovering")) return undefined;
   if (known.some((problem) => isAboutUnsafeQuorum(problem) && problem.phase === "firing")) return undefined;
-  // An announcement that is still on its way to a slow receiver must not arrive after its all-clear.
+  // Wait while any node is sending an announcement. If the receiver is slow, the all-clear could otherwise arrive
+  // first.
   if (sending.some(isOutageOrFaultTopic)) return undefined;
   const lasting = known.filter((problem) => problem.phase === "firing" || !isHealthy(problem, view));
   const isOver = ({ subject, phase }: TrackedProblem) =>
@@ -262,8 +269,9 @@ function unannouncedProblems(topic: MessageTopic, log: MessageLog): readonly Tra
 type ItemsWithSubject = readonly { readonly subject: string }[];
 
 /**
- * Returns the earliest time for a message whose earlier attempts got no answer. There is no delay if the message has a
- * subject that those attempts did not have.
+ * Returns the earliest time for a message about the subjects in `news`. Each subject has its own resend time after an
+ * unanswered attempt, and the earliest of these times counts. If any subject has had no unanswered attempt, the result
+ * is -Infinity, so the message need not wait.
  */
 function earliestResendTimeMs(topic: MessageTopic, news: ItemsWithSubject, log: MessageLog): number {
   return Math.min(

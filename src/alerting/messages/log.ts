@@ -28,9 +28,10 @@ export function updateMessageLog(
   onsets: FailureStartTimes,
   nowMs: number,
 ): MessageLog {
-  // Prune expired entries before the problems are updated, because an entry is kept while its subject has a firing
-  // problem. Otherwise a new failure would preserve the entry of an earlier one, and count as announced, although the
-  // receiver may have got an all-clear in between.
+  // Prune expired entries first, and update the problems afterwards. The entry of an announcement is kept while its
+  // subject has a firing problem. In the opposite order, a new failure would keep the entry of an earlier failure
+  // alive. The new failure would then count as announced, although the receiver's last message may have been an
+  // all-clear.
   const log = view.isClone === true ? emptyMessageLog : pruneExpiredEntries(before, nowMs);
   return { ...log, problems: updateProblems(log.problems, view, onsets, nowMs) };
 }
@@ -49,8 +50,9 @@ export function mergeMessageLog(log: MessageLog, theirs: Partial<MessageLog>, no
 
 /** Adds a delivered message to the log. The times in `entries` say when it was composed, not when it arrived. */
 export function recordDelivered(log: MessageLog, entries: readonly SentMessage[], nowMs: number): MessageLog {
-  // If the problem came back while its all-clear was in flight, the all-clear may have arrived after the new failure
-  // message. Record the all-clear with the current time, so that the failure message is sent again.
+  // If a subject failed again while its all-clear was in flight, the all-clear may have arrived after the announcement
+  // of the new failure. Give the all-clear the current time. The log then treats that announcement as cleared, and it
+  // is sent again.
   const sent = entries.map((entry) =>
     entry.topic === "all-clear" && hasFiringProblem(entry.subject, log) ? { ...entry, atMs: nowMs } : entry,
   );
@@ -81,7 +83,7 @@ export function recordUnconfirmed(
   }, log);
 }
 
-/** Returns the unconfirmed attempts to announce those problems of the log that are still firing. */
+/** Returns the unconfirmed attempts at announcements whose subject still has a firing problem. */
 export function attemptsAtFiringProblems(log: MessageLog): MessageLog["unconfirmed"] {
   return log.unconfirmed.filter(({ subject, topic }) => isOutageOrFaultTopic(topic) && hasFiringProblem(subject, log));
 }
@@ -165,9 +167,11 @@ export function resumeMessageLog(saved: ExportedMessageLog, gapMs: number, nowMs
   const log = importMessageLog(saved, nowMs - Math.max(0, gapMs));
   const isKept = ({ topic }: LogEntry) => {
     if (topic === "warning") return true;
-    // Drop the entry if the clock was set back: an old one would look recent, and suppress messages on all nodes.
+    // If the clock was set back, the age of the entry is unknown, so drop it. An old entry could otherwise look recent,
+    // spread to the peers, and keep all nodes from sending a message that is due.
     if (gapMs < 0) return false;
-    // Drop failure messages if the exporter was down for long, because that incident may have ended and another begun.
+    // Drop the entries of announcements if the exporter was down for `FLAP_WINDOW_MS` or more. The announced incident
+    // may have ended meanwhile, and a new one needs its own announcement.
     return topic === "all-clear" || gapMs < FLAP_WINDOW_MS;
   };
   return {
@@ -178,7 +182,8 @@ export function resumeMessageLog(saved: ExportedMessageLog, gapMs: number, nowMs
 }
 
 /**
- * Adds the log from the journal. Problems that were recorded before the journal was read are newer, and take precedence.
+ * Adds the log from the journal (`restored`) to the one that this process has kept since its start (`log`). If both
+ * have a problem with the same subject, the problem in `log` is newer, and is kept.
  */
 export function mergeRestoredLog(log: MessageLog, restored: MessageLog): MessageLog {
   const isOther = ({ subject }: TrackedProblem) => !log.problems.some((each) => each.subject === subject);
@@ -237,14 +242,16 @@ function pruneExpiredEntries(log: MessageLog, nowMs: number): MessageLog {
  */
 function isEntryUnexpired(entry: LogEntry, log: MessageLog, nowMs: number): boolean {
   const { subject, topic, atMs } = entry;
-  // An all-clear never expires, because a node can return much later with the problem still open in its journal.
+  // The entry of an all-clear never expires. A node can return much later with the problem still open in its journal,
+  // and learns from this entry that the all-clear has been sent.
   if (topic === "all-clear") return true;
   if (topic === "warning") return nowMs - atMs < WARNING_REPEAT_INTERVAL_MS;
   if (isFollowedByAllClear(entry, log)) return false;
   const problem = log.problems.find((each) => each.subject === subject);
   if (problem === undefined) return nowMs - atMs < FLAP_WINDOW_MS;
-  // An "outage" entry expires soon after its problem stops firing, because a duplicate is better than a lost urgent
-  // message. A "fault" entry stays until this node has seen the problem end.
+  // An "outage" entry expires about `FLAP_WINDOW_MS` after its problem stops firing, even if this node has not seen a
+  // recovery. The same outage may then be announced twice, which is better than not announcing a new one. A "fault"
+  // entry stays until its problem reaches the phase "over".
   return topic === "outage"
     ? problem.phase === "firing" || nowMs - Math.max(atMs, problem.lastSeenMs) < FLAP_WINDOW_MS
     : problem.phase !== "over";
@@ -255,14 +262,14 @@ function isFollowedByAllClear({ subject, atMs }: LogEntry, { sent }: MessageLog)
 }
 
 /**
- * Whether the message of an unconfirmed attempt is still needed. It is not if some node has delivered it since, or if
- * it is an all-clear whose subject has failed again.
+ * Whether the message of an unconfirmed attempt still has to be resent. The result is false if some node has delivered
+ * the message since. It is also false for an all-clear whose subject has failed again.
  */
 function stillNeedsDelivery(entry: LogEntry, { sent, problems }: MessageLog): boolean {
   const { subject, topic, atMs } = entry;
   if (topic !== "all-clear") return findLogEntry(sent, subject, topic) === undefined;
-  // Keep the attempts at an all-clear even if this node does not track the problem. The nodes that do track it read the
-  // count here, and would otherwise each start again from the first attempt.
+  // Keep the entry of an unconfirmed all-clear even if this node has no problem for its subject. The peers that have
+  // such a problem read the number of attempts from this node's log. Without the entry, each would count from 1 again.
   return !sent.some((each) => each.subject === subject && each.atMs >= atMs) && !isOvertakenAllClear(entry, problems);
 }
 

@@ -1,6 +1,9 @@
 // A message for people, before it is formatted for a service such as ntfy, Slack or mail.
 
-/** "urgent" should wake somebody up, "high" stand out among other messages, and "quiet" make no sound. */
+/**
+ * An "urgent" message should wake somebody up, a "high" one should stand out among other messages, and a "quiet" one
+ * should make no sound.
+ */
 export type MessagePriority = "urgent" | "high" | "normal" | "quiet";
 
 /** Plain text of any length. Each format escapes and shortens it. */

@@ -4,8 +4,9 @@
 import { isAbsent, type ClusterView } from "./view.ts";
 
 /**
- * The start of each subject's failure, on the monotonic clock. A subject is a node or the quorum device.
- * The value is "none" while it is healthy, and missing if this node did not see the failure begin.
+ * Maps each subject (a node or the quorum device) to the start of its present failure, on the monotonic clock. A
+ * healthy subject has the value "none". A subject has no entry if its health is unknown, or if this node did not see
+ * its failure begin.
  */
 export type FailureStartTimes = ReadonlyMap<string, number | "none">;
 
@@ -19,12 +20,14 @@ export function updateFailureStartTimes(
   const onsets = new Map<string, number | "none">();
   const nodes = view.nodes.map(({ subject }) => subject);
   const isCurrent = view.isWorking && view.hasJustResumed !== true;
-  // The subject "membership" is left out, so messages give no duration for a stuck membership. It counts as over only
-  // when the members have settled, which can be much later than its actual end.
+  // The subject "membership" is not tracked, so messages do not say how long a membership was stuck. The duration would
+  // be too long: the problem counts as over only when the members have settled, which can be much later than the end of
+  // the blockage.
   for (const subject of [...nodes, "qdevice"]) {
     const onset = before.get(subject);
     const sight = observedHealthOf(subject, view);
-    // Start tracking only once the member list is current. After a hang, corosync shows its old members at first.
+    // Add a subject to the map only while corosync's member list can be trusted. Just after a hang, corosync still
+    // shows the members from before the hang.
     if (onset === undefined && !isCurrent) continue;
     if (sight === "in order") onsets.set(subject, "none");
     else if (sight === "out of order" && onset !== undefined) onsets.set(subject, onset === "none" ? nowMs : onset);

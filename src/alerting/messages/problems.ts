@@ -38,15 +38,19 @@ export function trackAbsences(
     .map((absence): TrackedProblem => {
       const symptom: Symptom = { ...absence, firingSinceMs: nowMs };
       const problem = applySymptom(newProblem(symptom, nowMs), symptom, onsets, nowMs);
-      // If the receiver took long to answer, the subject may be back already. The start of its absence is then no
-      // longer known, and so neither is the duration.
+      // This runs after the request with the all-clear has ended. If the request took long, the missing node or device
+      // may be back already. `onsets` then no longer has the start of the absence, so mark the duration as unknown
+      // (null).
       const lastedMs = onsets.get(absence.subject) === "none" ? null : problem.lastedMs;
       return { ...problem, phase: "unclear", wasAnnounced: true, lastedMs };
     });
   return [...problems, ...added];
 }
 
-/** Marks the phase of a problem as unclear, and an ongoing duration as unknown, after a time without observations. */
+/**
+ * Updates a problem whose subject this node could not observe for a while. Unless the problem is over, its phase
+ * becomes "unclear". If a failure was going on, it may have ended unobserved, so `lastedMs` becomes unknown (null).
+ */
 export function afterObservationGap(problem: TrackedProblem, nowMs: number): TrackedProblem {
   if (problem.phase === "over") return problem;
   const lastedMs = problem.beganMs === null ? problem.lastedMs : null;
@@ -77,8 +81,9 @@ function applySymptom(
 ): TrackedProblem {
   const isPast = firingSinceMs === undefined;
   const onset = onsets.get(subject);
-  // `noticedMs` is used if the start of the failure was not observed. An alert that stays open through several failures
-  // can still have the start time of the first, so for a later failure use the present time.
+  // `noticedMs` serves as the start of the failure if `onsets` has none. For the first failure of a problem, it is the
+  // start of the alert. For a later failure it is the present time, because the alert may have stayed open and still
+  // have the start time of the first failure.
   const noticedMs = known.count === 0 ? (firingSinceMs ?? nowMs) : nowMs;
   const beganMs = typeof onset === "number" ? onset : noticedMs;
   const kinds = [known.overallKind, known.kind, kind];
@@ -99,8 +104,9 @@ function applySymptom(
 }
 
 /**
- * Records which nodes were stopped cleanly while this node has no quorum. In a cluster shutdown, only the node that is
- * left without quorum sees all of those stops.
+ * While this node has no quorum, records in its "no-quorum" problem which nodes are away after a clean stop, so that
+ * the all-clear can name them. When a cluster is shut down node by node, only the last node sees all of the stops, and
+ * it has no quorum by then.
  */
 function recordCleanStops(problem: TrackedProblem, view: ClusterView): TrackedProblem {
   const { subject, kind, beganMs, stopped = [] } = problem;
@@ -116,14 +122,17 @@ function updateRecovery(problem: TrackedProblem, view: ClusterView, nowMs: numbe
   if (view.quorum === undefined) return afterObservationGap(problem, nowMs);
   const next = withPhase(problem, phaseWithoutSymptom(problem, view, nowMs), nowMs);
   const health = observedHealthOf(subject, view);
-  // The wait for quorum after a restart would make a failure of corosync seem longer, so its duration is left out.
+  // corosync had crashed or hung, and now answers again, but the node still waits for quorum. If the wait were added to
+  // `lastedMs`, the all-clear would overstate how long corosync did not work. So let `afterObservationGap` mark
+  // `lastedMs` as unknown.
   const isWaitingForQuorum = problem.overallKind === "not-answering" && health === "out of order";
   if (health === "unknown" || isWaitingForQuorum) return afterObservationGap(next, nowMs);
-  // If the quorum device fails again during the incident, count that at once, although its alert waits another 10
-  // minutes.
+  // The quorum device had recovered, and has failed again before the all-clear. Count the new failure now, although
+  // CorosyncQdeviceNotVoting will produce a symptom for it only after 10 minutes.
   if (kind === "qdevice" && beganMs === null && isAbsent(subject, view))
     return { ...next, beganMs: nowMs, count: problem.count + 1 };
-  // The duration of a problem ends with its own cause, even if the cluster does not work yet for another reason.
+  // The failure goes on while its subject is out of order, or a node of a split brain is still missing. Otherwise it
+  // ends now and its length is added to `lastedMs`, even if something else still keeps the cluster from working.
   if (health === "out of order" || isInvolvedNodeAbsent(problem, view)) return next;
   return { ...next, beganMs: null, lastedMs: lastedMs === null ? null : lastedMs + (nowMs - (beganMs ?? nowMs)) };
 }

@@ -137,7 +137,8 @@ export function allClearText(
   const missing = missingNodeNames(view);
   const untracked = absences(view).filter(({ subject }) => !lasting.some((each) => each.subject === subject));
   const remaining = [...mergeProblemsBySubject(lasting), ...untracked]
-    // Nothing is known about the other side of a split brain, except that its nodes are still missing.
+    // Leave missing nodes out of "Not over", because "Still missing" names them. Leave out a split brain too: its other
+    // side is only known to be missing, and may no longer be running.
     .filter(({ name, kind }) => !missing.includes(name) && kind !== "split-brain")
     .map(
       ({ name, kind }) =>
@@ -157,9 +158,10 @@ export function allClearText(
 }
 
 /**
- * Leaves out absences that may not have happened. With two_node, each side of a cut records that the other has
- * vanished. If one side then went down, for example by fencing, its record does not show that the surviving node was
- * ever away.
+ * Keeps the all-clear from saying that the surviving node of a two_node cluster was away. In a cut, each node records
+ * that the other has vanished. If node2 is then fenced, its problem "node1 vanished" has no duration (`lastedMs` is
+ * null), and does not show that node1 was ever away. A subject that has only such problems is left out, provided that a
+ * problem about a node remains to be reported.
  */
 function withoutDoubtfulAbsences(problems: readonly TrackedProblem[], view: ClusterView): readonly TrackedProblem[] {
   const certain = problems.filter(({ kind, lastedMs }) => kind !== "vanished" || lastedMs !== null);
@@ -194,8 +196,9 @@ function affectedNodesLine(problems: readonly TrackedProblem[], view: ClusterVie
 function cleanStopLine(problems: readonly TrackedProblem[], view: ClusterView): readonly string[] {
   const nodes = view.nodes.filter(({ subject }) => problems.some(({ stopped }) => stopped?.includes(subject)));
   if (nodes.length === 0) return [];
-  // Say that all nodes were down only if a single problem lists the stops of all nodes. Adding up the lists would be
-  // wrong: two nodes that are rebooted in turn each see the other stop, but are never down together.
+  // Each problem lists in `stopped` the clean stops that one node saw. Say that all nodes were down only if one such
+  // list has all nodes. Joining the lists would be wrong: two nodes that are rebooted in turn each see the other stop,
+  // but are never down together.
   const wereAllDown = problems.some(({ stopped }) =>
     isEveryNode(
       nodes.filter(({ subject }) => stopped?.includes(subject)),
@@ -206,8 +209,8 @@ function cleanStopLine(problems: readonly TrackedProblem[], view: ClusterView): 
 }
 
 /**
- * Describes a quorum loss. Nodes that stopped cleanly are named as such. Other missing nodes are only called unreachable,
- * because they may be down or cut off.
+ * Describes a quorum loss. For a missing node that was seen to stop cleanly, the text says so. For any other missing
+ * node, it says only that the node cannot be reached or is awaited, because the node may be either down or cut off.
  */
 function quorumLossSentences(who: string, votes: string, view: ClusterView): readonly string[] {
   const { stopped, silent } = missingNodes(view);
@@ -256,15 +259,15 @@ function problemDetailSentences(
   const missing = absent.length > 0 ? [`Missing: ${absent.join(", ")}.`] : [];
   const status = [...remainingQuorumSentences(votes, view), ...missing];
   const isAlone = problems.length === 1;
-  // Say how and when the nodes left only if they were observed throughout. Otherwise one may have come back and left
-  // again.
+  // `lastedMs` is null if part of a problem was not observed. A missing node may have come back and left again during
+  // that part, so the text then says neither how the node left nor how long it has been away.
   const wereWatched = problems.every(({ lastedMs }) => lastedMs !== null);
   switch (kind) {
     case "no-quorum":
       return quorumLossSentences(isAlone ? "It" : self.name, votes, view);
     case "stuck":
-      // The text says "even if", because corosync may not report quorum: it has declared none if its first sync is
-      // stuck.
+      // A stuck corosync usually goes on reporting quorum, but not if it is stuck in the first sync after its start.
+      // The words "even if" fit both cases.
       return [`Cluster services on ${self.name} are blocked even if corosync reports quorum, and nodes may be reset.`];
     case "vanished":
     case "reset":
@@ -290,7 +293,10 @@ function otherNodesSentence({ unanswered = [] }: ClusterView): string {
     : "No other node is known to work.";
 }
 
-/** With two_node, the missing node may have quorum too and be the one that survives, so a node speaks only for itself. */
+/**
+ * Says that quorum remains after a fault. With two_node, the text says "node1 has quorum" instead of "The cluster has
+ * quorum", because the missing node may have quorum too, and may be the one that survives the fencing.
+ */
 function remainingQuorumSentences(votes: string, view: ClusterView): readonly string[] {
   const hasQuorum = `has ${quorumText(view)} with ${votes}.`;
   if (isTwoNode(view)) return [`${view.self.name} ${hasQuorum}`];
@@ -321,7 +327,8 @@ function allClearTitle(
     return headline(problems, removed, view);
   }
   const { past, again } = phrasesByProblemKind[kind];
-  // Nodes that vanished and nodes that were stopped were all "away", so the title has to count both.
+  // Select the problems by their phrase rather than by their kind. The kinds "vanished" and "absent" both read "was
+  // away", so a title with that phrase has to include the nodes of both kinds.
   const ofKind = listed.filter((problem) => phrasesByProblemKind[problem.kind].past.one === past.one);
   if (isLate) return `${headline(ofKind, past, view)} and ${singularOrPlural(again, ofKind)}`;
   const nodes = listed.filter(isNodeProblem);
@@ -370,8 +377,8 @@ function withOverallKind(problem: TrackedProblem): TrackedProblem {
 }
 
 /**
- * Merges the reports of several nodes about the same problem, with the count and duration from the node that saw the most
- * of it. The result is sorted by node ID.
+ * Several nodes can each have a problem about the same subject. Merges those into one, which takes its count and
+ * duration from the node that counted the most failures (see `byMostObserved`). Nodes are sorted by ID in the result.
  */
 function mergeProblemsBySubject(problems: readonly TrackedProblem[]): readonly TrackedProblem[] {
   // Also merge by name. A node whose ID has changed has two subjects, and would otherwise be named twice.

@@ -34,7 +34,10 @@ interface ClusterViewSources {
   readonly quorum: CurrentQuorum | undefined;
   readonly now: Instant;
   readonly externalLabels: Labels;
-  /** The sides of a split brain that has lasted, and that the exporters of the other side have just confirmed. */
+  /**
+   * The node IDs on each side of a split brain. Set only if the split brain has lasted long enough to be reported, and
+   * the latest answers from the exporters of the other side still show it.
+   */
   readonly splitBrainSides: readonly PartitionIds[] | undefined;
   readonly peersAfterReset: PeersAfterReset;
 }
@@ -54,8 +57,8 @@ export interface ClusterView {
    */
   readonly isSteady: boolean;
   /**
-   * Whether corosync has hung until just now. It then shows its old members and quorum until it has formed a new
-   * membership.
+   * Whether a hang or crash of corosync ended less than `NOT_ANSWERING_AFTER_MS` ago. After a hang, corosync shows
+   * outdated members and quorum until it has formed a new membership.
    */
   readonly hasJustResumed?: boolean;
   /** When the present outage of this node began, on the monotonic clock. */
@@ -68,8 +71,8 @@ export interface ClusterView {
    */
   readonly absent: readonly string[];
   /**
-   * The nodes that are away after a clean stop, as "node/ID". Includes this node in the update that detects its own clean
-   * stop.
+   * The nodes that are away after a clean stop, as "node/ID". The local node is listed only for one update: the one in
+   * which the exporter learns that the local corosync or host was stopped cleanly.
    */
   readonly stopped: readonly string[];
   /** Whether corosync has had no quorum since it started, and none of the missing nodes has joined in that time. */
@@ -82,7 +85,7 @@ export interface ClusterView {
   readonly corosyncFailures?: number;
   /**
    * Whether this update has revealed that the journal was written by another node, as on a cloned host. The message log
-   * that was restored from the journal then belongs to that node too.
+   * that was restored from the journal is then the other node's, and has to be discarded.
    */
   readonly isClone?: boolean;
   /** Whether corosync has not been started since a reset of this host. */
@@ -91,7 +94,7 @@ export interface ClusterView {
   readonly unanswered?: readonly ClusterViewNode[];
   /** A text that describes the forced votes. It is undefined unless this partition has quorum only because of them. */
   readonly forcedVotes?: string | undefined;
-  /** The sides of a split brain that has lasted, such as "node1, node2 / node3". */
+  /** The sides of a split brain as text, such as "node1, node2 / node3". Set once the split brain is to be reported. */
   readonly splitBrainSides?: string | undefined;
   readonly symptoms: readonly Symptom[];
 }
@@ -102,7 +105,7 @@ export interface ClusterViewNode extends Pick<TrackedProblem, "subject" | "name"
 }
 
 export interface Symptom extends Pick<TrackedProblem, "subject" | "name" | "kind" | "involved"> {
-  /** When the symptom began, on the monotonic clock. It is undefined for one that was over by the time it was noticed. */
+  /** When the symptom began, on the monotonic clock. Undefined if the symptom was over before it was noticed. */
   readonly firingSinceMs: number | undefined;
 }
 
@@ -175,8 +178,9 @@ export function isHealthy(problem: TrackedProblem, view: ClusterView): boolean {
 }
 
 /**
- * Whether a node from any side of a split brain is still not a member. Until all are, the split brain is not over: the
- * other side may still be running even if its exporters have stopped answering.
+ * For a split-brain problem, whether any node that took part is still missing from the membership. A split brain is
+ * over only when all those nodes are members again, because the other side may still be running even if its exporters
+ * have stopped answering.
  */
 export function isInvolvedNodeAbsent({ involved = [] }: TrackedProblem, view: ClusterView): boolean {
   return involved.some((subject) => isAbsent(subject, view));
@@ -197,7 +201,8 @@ export function isTwoNode({ quorum }: ClusterView): boolean {
 
 export function isAbsent(subject: string, view: ClusterView): boolean {
   const { absent, nodes, quorum } = view;
-  // Without a node list, a restarted corosync has forgotten a node that is away, but still expects its vote.
+  // If the configuration has no node list, and corosync was restarted while a node was away, that node is in neither
+  // `nodes` nor `absent`. corosync still expects its vote, which shows in `unknownVotes`.
   const isForgotten =
     subject.startsWith("node/") && (quorum?.unknownVotes ?? 0) > 0 && !nodes.some((node) => node.subject === subject);
   return isForgotten || absent.includes(subject);
@@ -244,8 +249,9 @@ function haveMissingNodesNeverJoined(quorum: CurrentQuorum | undefined): boolean
 }
 
 /**
- * Whether this partition has quorum only because of forced votes. If it has a majority anyway, the other nodes cannot
- * have quorum too, so no message is needed and Prometheus' ticket is enough.
+ * Whether this partition has quorum only because of forced votes. The result is false if votes were forced, but the
+ * partition would have a majority without them. No other partition can have quorum then, so the ticket from Prometheus'
+ * rules is enough, and no message is needed.
  */
 function isQuorumForced({ state, quorum }: ClusterViewSources): boolean {
   return quorum?.quorate === true && !quorum.isQuorumPending && currentForcedVotes(state)?.isMinority === true;
@@ -259,9 +265,9 @@ function unsafeQuorumSymptoms(view: ViewWithoutSymptoms, sources: ClusterViewSou
   const { state, splitBrainSides, now } = sources;
   const symptoms: Symptom[] = [];
   const firingSinceMs = now.monotonicMs;
-  // Only a node on which the votes were set by hand reports forced quorum. Other nodes can get too few expected votes
-  // without anybody forcing them, because a node that joins adopts the value of its partition. That happens in a
-  // rolling restart after nodes were added to the node list.
+  // Only a node on which the expected votes were set by hand reports forced quorum. A node that joins a partition
+  // adopts the partition's expected votes (`isOnlyAdopted`), and these can be too low although nobody has forced them.
+  // An example is a rolling restart after nodes were added to the node list.
   if (view.forcedVotes !== undefined && currentForcedVotes(state)?.isOnlyAdopted === false)
     symptoms.push({ ...VOTES_SUBJECT, kind: "forced", firingSinceMs });
   if (splitBrainSides !== undefined) {
@@ -316,15 +322,16 @@ function outageSymptoms(
     const answeredAt = state.polledAt ?? availability.downSince ?? now;
     const isSilent =
       now.monotonicMs - answeredAt.monotonicMs >= NOT_ANSWERING_AFTER_MS || isCorosyncFlapping(availability.failures);
-    // After several hosts were reset, they boot at different speeds, and each would send a message of its own. So the
-    // first message also names the peers that have answered that their corosync has not been started.
+    // After several hosts were reset, they boot at different speeds, and each would send a message of its own. To avoid
+    // that, this node also reports the peers whose exporters say that corosync has not been started there.
     const down = [self, ...nodes.filter(({ nodeId }) => peersAfterReset.notStartedIds.includes(nodeId))];
     return isSilent ? firingSymptoms(since(answeredAt), "not-answering", down) : [];
   }
   // If the node has enough votes, and only an unfinished sync keeps it from quorum, report it as stuck.
   const isOnlyStuck = quorum.blockedSince !== undefined && hasFlag(quorum.flags, "quorate");
   if (!quorum.quorate && !isOnlyStuck) {
-    // Nodes that are joining in a sync may never have been without quorum, so they are not named.
+    // Normally all members of the partition are reported as having no quorum. During a sync, report only this node,
+    // because the member list includes joining nodes, which may have had quorum all along.
     const partition = state.sync === "running" ? [self] : nodes.filter((node) => node.isMember);
     return firingSymptoms(alert, "no-quorum", partition);
   }

@@ -16,8 +16,9 @@ const CHECK_INTERVAL_MS = 5_000;
 
 export interface Warning {
   /**
-   * Warnings are deduplicated by the code of their finding, because each end of a link describes the same fault in other
-   * words.
+   * The key by which nodes recognize that a warning has been sent, normally "warning/CODE" with the code of the
+   * finding. The text would not do as a key, because the nodes at the two ends of a failed link word their findings
+   * differently.
    */
   readonly subject: string;
   readonly finding: Finding;
@@ -27,8 +28,8 @@ export interface Warning {
 }
 
 /**
- * A finding that becomes a warning if it lasts. `sinceMs` defaults to when it is first seen, and `subject` to
- * "warning/CODE".
+ * A finding that becomes a warning if it lasts. If `sinceMs` is omitted, the time at which the finding was first seen
+ * is used. If `subject` is omitted, "warning/CODE" is used.
  */
 export type WarningCandidate = Pick<Warning, "finding"> & Partial<Warning>;
 

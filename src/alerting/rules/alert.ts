@@ -7,9 +7,9 @@ import type { Instant } from "../../instant.ts";
 import { FLAP_WINDOW_MS, isFlapping } from "./flapping.ts";
 
 /**
- * How long the condition must be gone before an alert resolves. If the condition returns earlier, the same incident
- * continues. If it returns after this delay plus twice Alertmanager's `group_interval`, Alertmanager is certain to page
- * again.
+ * How long the condition must be gone before an alert resolves. If the condition returns within this time, the alert
+ * stays open and the same incident continues. Alertmanager is certain to page again only if the condition was gone for
+ * this time plus twice Alertmanager's `group_interval`.
  */
 export const RESOLVE_AFTER_MS = 30_000;
 
@@ -56,16 +56,17 @@ export interface AlertSubject {
 
 type AlertPhase =
   /**
-   * The alert is not known to be open. A receiver may still have it, if a previous process sent it and was killed
-   * before it could save that.
+   * The alert is not known to be open. It may still be firing at a receiver, because a previous exporter process may
+   * have been killed after sending the alert and before saving it to the journal.
    */
   | { readonly kind: "idle" }
   /** The condition holds, but not yet for long enough. */
   | { readonly kind: "pending"; readonly since: Instant }
   | { readonly kind: "firing" }
   /**
-   * It is not known whether the condition still holds, as after a restart of corosync or the exporter. The alert stays
-   * open for receivers that have it, but is not sent to others, because the node may have recovered.
+   * It is not known whether the condition still holds, as after a restart of corosync or the exporter. The node may
+   * have recovered, so the alert stays open at the receivers that already got it, but is not sent to any other
+   * receiver.
    */
   | { readonly kind: "unconfirmed" }
   /** The condition is gone, but not yet for long enough. */
@@ -74,17 +75,21 @@ type AlertPhase =
 
 export interface Alert extends AlertSubject {
   readonly phase: AlertPhase;
-  /** The condition as last observed. An unsent "resolved" notification is held back unless this is `gone`. */
+  /**
+   * The condition as last observed. If the alert has resolved, but a receiver has not been told yet, the "resolved"
+   * notification is sent only while the condition is `gone`.
+   */
   readonly condition?: AlertCondition;
   /** How often the alert has opened in quick succession, including the latest incident. The count detects flapping. */
   readonly incidentsInARow?: number | undefined;
   /**
-   * Labels and annotations, or undefined while there is nothing to send, or the names of cluster and node are unknown.
+   * The labels and annotations. They are undefined if there is nothing to send, and also while the name of the cluster
+   * is unknown.
    */
   readonly text?: Pick<Notification, "labels" | "annotations"> | undefined;
   /**
-   * When the condition first began in this incident, on the wall clock. If an idle alert is resolved, this time is also
-   * used as its end.
+   * When the condition first began in this incident, on the wall clock. If the alert goes straight from "idle" to
+   * "resolved", no end was observed, so this time also becomes `endsAtMs`.
    */
   readonly openedAtMs: number;
   /**
@@ -126,9 +131,9 @@ export function peersStillAway({ peers, returnedIds = [] }: Alert): readonly Pee
 }
 
 export function idleAlert({ name, peers }: AlertSubject, now: Instant): Alert {
-  // An alert that resolves without having fired uses its start as its end (see `nextPhase`). Alertmanager treats an
-  // alert as firing until its end, so the start is set 30 s back. It is then in the past even if Alertmanager's clock
-  // is a bit behind.
+  // If an idle alert resolves without having fired, `nextPhase` uses `openedAtMs` as the end time. Alertmanager treats
+  // an alert as firing until the end time has passed. So date the alert 30 s back, which is in the past even for an
+  // Alertmanager whose clock is a bit behind.
   const beganAt = { realtimeMs: now.realtimeMs - RESOLVE_AFTER_MS, monotonicMs: now.monotonicMs - RESOLVE_AFTER_MS };
   return { name, peers, phase: { kind: "idle" }, openedAtMs: beganAt.realtimeMs, beganAt };
 }
@@ -152,7 +157,10 @@ export function hasResolvedRecently({ phase }: Alert, now: Instant): boolean {
   return phase.kind === "resolved" && now.realtimeMs - phase.endsAtMs < FLAP_WINDOW_MS;
 }
 
-/** The alert stays pending for `forMs`, which is like `for` in a Prometheus rule. */
+/**
+ * Returns the phase of the alert after `condition` was observed. A pending alert fires once its condition has held for
+ * `forMs`, as with `for` in a Prometheus rule.
+ */
 export function nextPhase(
   { phase, openedAtMs, incidentsInARow = 1 }: Alert,
   condition: AlertCondition,

@@ -1,5 +1,5 @@
-// Tracks whether the cluster works on this node, and for how long it has not, whatever the cause. Alerts resolve and
-// all-clears are sent only while it works.
+// Tracks whether the cluster works on this node and, during an outage of any cause, how long the outage has lasted.
+// Only while the cluster works here does this node resolve alerts or send all-clears.
 import { totemTimeoutsOrDefaults } from "../../state/cmap/cluster-config.ts";
 import { isDownSinceReset } from "../../state/health/down-reason.ts";
 import { hasEarlyFailureSigns } from "../../state/health/outages.ts";
@@ -17,8 +17,8 @@ import {
 import { conditionOf, isWorking } from "../../state/verdict/condition.ts";
 
 /**
- * An outage of any kind pages after this time. The delay is needed because every node starts without quorum, and after a
- * power failure some boot later than others.
+ * An outage that has not caused a page yet causes one after this time, whatever its reason. The delay is needed because
+ * every node starts without quorum, and after a power failure it has to wait for nodes that boot more slowly.
  */
 const LASTING_OUTAGE_MS = 120_000;
 
@@ -29,7 +29,9 @@ export interface ClusterAvailability {
    * outage.
    */
   readonly downSince: Instant | undefined;
-  /** Whether the outage has lasted longer than a normal cluster start, or corosync keeps crashing or hanging. */
+  /**
+   * True if the outage has lasted for `LASTING_OUTAGE_MS`. It is true earlier if corosync keeps crashing or hanging.
+   */
   readonly isLasting: boolean;
   /**
    * Whether corosync has declared during this outage that the node has no quorum. Each change of this flag causes an
@@ -39,8 +41,8 @@ export interface ClusterAvailability {
    */
   readonly isLossDeclared: boolean;
   /**
-   * The condition that an alert gets when its own cause is gone. It is `gone` only while the cluster works and shows no
-   * sign of another failure, so that no alert resolves before then.
+   * When a rule reports the condition of its alert as `gone`, the alert gets this value instead. This value is `gone`
+   * only while the cluster works and shows no sign of another failure, so no alert resolves before then.
    */
   readonly condition: Exclude<AlertCondition, "present">;
   readonly failures: CorosyncFailures;
@@ -78,7 +80,8 @@ export function updateAvailability(
 ): ClusterAvailability {
   const failures = updateCorosyncFailures(before.failures, state, now);
   const isLeftDown = isDownSinceReset(state);
-  // If the cluster works on other nodes, they report this one as missing, and no page is needed.
+  // This host was reset, and corosync has not been started since. If the cluster works on other nodes, they report this
+  // node as missing, so it need not page.
   if (isLeftDown && hasWorkingPeer) return { ...unknownAvailability, condition: "unclear", failures };
   if (quorum ? !isWorking(conditionOf(quorum)) : hasCorosyncFailed(state) || isLeftDown) {
     const { downSince = now } = before;
@@ -90,7 +93,9 @@ export function updateAvailability(
     const condition = hasEarlyFailureSigns(quorum) || hasJustConnected(quorum, state) ? "unclear" : "gone";
     return { ...unknownAvailability, isWorking: true, condition, failures };
   }
-  // A clean stop is planned work and ends the outage. Reconnecting to a corosync that keeps crashing does not.
+  // corosync does not answer, but is not known to have failed. If the exporter is disconnected, corosync was stopped
+  // cleanly, which is planned work and ends the outage. Otherwise the exporter is still connecting, perhaps to a
+  // corosync that keeps crashing, so an outage that had begun continues.
   return state.connection.kind === "disconnected"
     ? { ...unknownAvailability, failures }
     : { ...before, isWorking: false, condition: "unknown", failures };

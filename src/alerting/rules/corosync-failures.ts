@@ -1,12 +1,12 @@
-// Counts how often corosync has crashed or hung in a row, so that repeated short failures page. Normally the other nodes
-// report a short failure, but they cannot if corosync fails on all nodes at once.
+// Counts how often corosync has crashed or hung in a row, so that repeated short failures cause a page. Normally the
+// other nodes report a short failure, but they cannot if corosync fails on all nodes at once.
 import type { Instant } from "../../instant.ts";
 import type { State } from "../../state/quorum/state.ts";
 import { FLAP_WINDOW_MS, isFlapping } from "./flapping.ts";
 
 /**
- * A crash is recognized by a PID file without a socket. corosync briefly looks the same while it starts or exits
- * cleanly, so a failure is counted only once it has lasted this long.
+ * The exporter assumes a crash if corosync's PID file exists but its socket does not. That is also briefly the case
+ * while corosync starts or exits cleanly, so a failure is counted only once it has lasted this long.
  */
 const LONGEST_CLEAN_EXIT_MS = 10_000;
 

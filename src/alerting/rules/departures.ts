@@ -1,5 +1,5 @@
-// Tracks how nodes have left, and when one last returned. When a node fails, the token is lost, whereas a node that is
-// stopped announces that it leaves.
+// Tracks which nodes have failed, which were stopped cleanly, and when a node last joined. The token tells the first
+// two apart: it is lost when a node fails, but not in a clean stop, because the node then announces that it leaves.
 import type { Change } from "../../state/quorum/change.ts";
 import type { State } from "../../state/quorum/state.ts";
 import type { PeerNode } from "./alert.ts";
@@ -17,7 +17,10 @@ export interface NodeDepartures {
 
 interface DeparturesUpdate {
   readonly departures: NodeDepartures;
-  /** Vanished nodes are reported once, when the membership change is complete and its votes are known. */
+  /**
+   * The nodes that have left without a clean stop. They are listed only in the one update in which the membership
+   * change is complete and the new votes are known. In all other updates, the list is empty.
+   */
   readonly vanished: readonly PeerNode[];
 }
 
@@ -39,8 +42,8 @@ export function updateDepartures(
   const join = changes.findLast(({ kind }) => kind === "node-joined");
   const joinedAtMs = join?.at.monotonicMs ?? earlier.joinedAtMs;
   const departures = { life, vanished, stoppedIds, joinedAtMs };
-  // A poll can show that nodes have left before corosync has recalculated quorum. Wait for the membership change to end,
-  // or a node that is about to lose quorum would report the others as vanished.
+  // A poll can show that nodes have left before corosync has recalculated quorum. Wait for the membership change to
+  // end. Otherwise a node that is about to lose quorum would report the others as vanished.
   const isSettled = sync === "none" && !isGathering && connection.kind === "answering";
   return isSettled ? { departures: { ...departures, vanished: [] }, vanished } : { departures, vanished: [] };
 }

@@ -1,14 +1,20 @@
 // Schedules the resending of a message whose request got no answer. Such a message may or may not have arrived.
 // Resending risks a duplicate on somebody's phone, and not resending risks a lost page.
 
-/** The first repetition comes after a second, in case a connection broke once. The manual states all of these delays. */
+/**
+ * The delay after the first unanswered attempt, after the second, and so on. The first delay is short, in case only a
+ * single connection broke. The manual states all of these delays.
+ */
 const RESEND_DELAYS_MS = [1_000, 30_000, 120_000, 900_000, 7_200_000];
-/** Together with the default request timeout of 9 s, this delay starts an attempt every 10 minutes. */
+/**
+ * The longest wait before an urgent message is resent. If each request runs into the default timeout of 9 s, an attempt
+ * starts every 10 minutes.
+ */
 const LONGEST_URGENT_DELAY_MS = 591_000;
 
 /**
- * Only an urgent message has no limit on its number of attempts. The attempts still end when the problem is over,
- * because the message is then dropped.
+ * An urgent message is resent for as long as its problem lasts. Any other message is resent at most once for each entry
+ * of `RESEND_DELAYS_MS`.
  */
 export interface MessageUrgency {
   readonly isUrgent: boolean;
@@ -17,7 +23,7 @@ export interface MessageUrgency {
 export interface UnconfirmedAttempts {
   /** How many attempts were not confirmed. */
   readonly attempts: number;
-  /** When the last request ended that the receiver did not confirm. */
+  /** When the latest unconfirmed attempt ended. */
   readonly atMs: number;
 }
 

@@ -7,7 +7,10 @@ import { hasCorosyncFailed } from "./corosync-failures.ts";
 
 const WEBHOOK_REPORTER_COUNT = 2;
 
-/** Whether this node sends the alerts of its partition to webhooks. True if its ID is unknown or corosync has failed. */
+/**
+ * Whether this node is a reporter, which sends the alerts of its partition to webhooks. A node also counts as a
+ * reporter if it does not know its own ID, or if its corosync has crashed or hangs.
+ */
 export function isWebhookReporter(state: State): boolean {
   const { infos, config, known } = state;
   const ownId = infos[0]?.nodeId ?? config?.ownNodeId;

@@ -7,13 +7,16 @@ import { findPreviousAlert, isHostReset, type RuleInput } from "./rules.ts";
 import { isCriticalAlert } from "./text.ts";
 
 export interface AlertRoute {
-  /** False where Prometheus' rules already report the incident to Alertmanager. */
+  /**
+   * Whether this node sends the alert to Alertmanager. It does not if Prometheus' rules already report the incident.
+   */
   readonly toAlertmanagers: boolean;
   /** Whether this node is one of those that report the incident to webhooks. */
   readonly toWebhooks: boolean;
   /**
-   * Set if webhooks also learn of this incident from CorosyncNodeReset or from other nodes. If the alert then resolves
-   * before it could be sent, this node sends no belated "resolved" for it.
+   * Set on CorosyncQuorumLost if webhooks also learn of the incident in another way: from this node's CorosyncNodeReset
+   * ("reset"), or from other nodes ("peers"). If CorosyncQuorumLost then resolves before it could be sent, this node
+   * sends no belated "resolved" for it.
    */
   readonly coveredBy?: "reset" | "peers" | undefined;
 }
@@ -55,9 +58,11 @@ function isForAlertmanagers(alert: Alert, isInIncident: boolean, input: RuleInpu
   const { changes, quorum } = input;
   switch (alert.name) {
     case "CorosyncQuorumLost":
-      // If the node has had no quorum since its start, Prometheus' rule reports that, and the node does not. An alert
-      // that is not open always goes to Alertmanager, because an earlier exporter process may have left it firing
-      // there, and it then has to be resolved.
+      // An open alert goes to Alertmanager if quorum was really lost, membership is stuck, or corosync has failed. A
+      // node that has merely had no quorum since its start leaves the report to Prometheus' rule.
+      //
+      // An alert that is not open is always routed to Alertmanager, so that "resolved" can be sent in case an earlier
+      // exporter process left the alert firing there.
       return (
         !isInIncident ||
         changes.some(({ kind }) => kind === "quorum-lost") ||
@@ -86,8 +91,9 @@ function isStuckOrFailed({ quorum, availability }: RuleInput): boolean {
 function reportsToWebhooks({ name, phase }: Alert, hasBegun: boolean, { state }: RuleInput): boolean {
   // Each node reports its own reset, because no other node knows of it.
   if (name === "CorosyncNodeReset") return hasBegun;
-  // While a critical alert fires, check at every update whether this node has become a reporter. A reporter that
-  // recovers sends "resolved" for its own alert, so the nodes that are still down have to report theirs.
+  // While a critical alert fires, check at every update whether this node has become a reporter. For example, if node3
+  // and node4 rejoin the cluster while node5 stays cut off, they send "resolved" for their own alerts. node5 then has
+  // to send its alert, or the outage would seem to be over.
   if (isCriticalAlert(name) && phase.kind === "firing") return isWebhookReporter(state);
   return hasBegun && isWebhookReporter(state);
 }

@@ -21,19 +21,20 @@ import { anyMemberLacksQdeviceVote } from "../../state/verdict/voters.ts";
 import { describeReset, type AlertFacts } from "./text.ts";
 
 /**
- * A missing node or quorum device is reported after this time, which is longer than a reboot and the same as in
- * Prometheus' rules.
+ * A node or the quorum device is reported once it has been missing for this time. The delay is longer than a reboot
+ * takes, and equals the delay in Prometheus' rules.
  */
 export const ABSENCE_ALERT_DELAY_MS = 600_000;
 const RESET_FIRES_FOR_MS = 3_600_000;
 /**
- * The clone of a running VM looks like a host that was reset. To tell them apart, CorosyncNodeReset waits up to this long
- * for corosync to report the node ID.
+ * The clone of a running VM looks like a host that was reset, except that its node ID differs from the one in the
+ * journal. So CorosyncNodeReset waits up to this long for corosync to report the node ID before it fires.
  */
 const NODE_IDENTITY_WAIT_MS = 60_000;
 /**
- * When a host shuts down, corosync is stopped at most this long after corosync-qdevice. A poll that corosync answers
- * later therefore rules out a shutdown. Without quorum, polls are at most 1 s apart.
+ * When a host shuts down, corosync is stopped at most this long after corosync-qdevice. If corosync still answers a
+ * poll after this time, the host is therefore not shutting down. Such a poll comes soon, because a node without quorum
+ * polls at least once a second.
  */
 const QDEVICE_SHUTDOWN_GRACE_MS = 900;
 
@@ -95,7 +96,8 @@ export function observeAllRules(input: RuleInput): readonly RuleObservation[] {
 function observeQuorumLost(input: RuleInput): RuleObservation {
   const { changes, state, quorum, availability } = input;
   const lostAt = changes.findLast(({ kind }) => kind === "quorum-lost")?.at;
-  // A restarted corosync has no quorum at first, which is not a loss.
+  // A restarted corosync has no quorum at first, which is not a loss. So a lack of quorum continues an earlier loss
+  // only if the same corosync process, which `life` identifies, is still running.
   const isSameProcess = findPreviousAlert(QUORUM_LOST, input)?.life === state.life;
   const isLost = lostAt ? state.known.quorate === false : isSameProcess && quorum?.quorate === false;
   const wasOpen = isAlertOpen(QUORUM_LOST, input);
@@ -149,7 +151,9 @@ function observeNodeReset(input: RuleInput): RuleObservation {
   const ageMs = now.monotonicMs - resetAt.monotonicMs;
   const isOver = ageMs >= RESET_FIRES_FOR_MS || (boot === undefined && alert?.phase.kind === "resolved");
   const loss = findPreviousAlert(QUORUM_LOST, input);
-  // Mention only a quorum loss from before the reset. If the journal was read late, the open alert can be from this boot.
+  // If quorum was lost before the reset, the description says when. An open CorosyncQuorumLost alone does not prove
+  // such a loss: the reset is noticed only when the journal is read, and by then the node may have lost quorum in the
+  // new boot. So require that CorosyncQuorumLost began under another corosync process (`life`) than the present one.
   const wasLost = loss && isOpen(loss) && loss.life !== state.life;
   const lostAtMs = wasLost ? loss.beganAt.realtimeMs : undefined;
   const mayBeClone = state.configAt === undefined && ageMs < NODE_IDENTITY_WAIT_MS;
@@ -167,12 +171,18 @@ export function isHostReset(change: Change): boolean {
   return change.kind === "host-booted" && !change.wasStopped;
 }
 
-/** Whether the journal was written by another node, whose alerts this one must neither send nor resolve. */
+/**
+ * Whether the change shows that the journal was written by a node with another ID, as on a cloned host. The alerts in
+ * the journal then belong to the original node, and the clone must neither send nor resolve them.
+ */
 export function revealsClonedHost(change: Change): boolean {
   return change.kind === "identity-changed" && change.isFromJournal && change.previous.nodeId !== change.current.nodeId;
 }
 
-/** Nodes that vanish together are one alert. A node without quorum names them in CorosyncQuorumLost instead. */
+/**
+ * Observes one CorosyncPeerVanished for each group of nodes that vanished together. The alert begins only if this node
+ * still has quorum. Otherwise the text of CorosyncQuorumLost names the missing nodes.
+ */
 function observePeerVanished(input: RuleInput): readonly RuleObservation[] {
   const { state, quorum, vanished, alerts, now } = input;
   const name = "CorosyncPeerVanished";
@@ -212,8 +222,8 @@ function cleanlyStoppedPeerIds(subject: AlertSubject, input: RuleInput): Alert["
 }
 
 /**
- * Records which peers of the alert are back while others are still away. If such a peer leaves again, that is a new
- * incident.
+ * For a CorosyncPeerVanished about several nodes, records in `returnedIds` those that are back while others are still
+ * away. The alert no longer waits for a node in that list. If the node leaves again, that is a new incident.
  */
 function observeReturnedPeers(
   alert: Alert,
@@ -251,14 +261,17 @@ function observeNodeLost(input: RuleInput): readonly RuleObservation[] {
 }
 
 /**
- * A node that was removed from the configuration is not absent. Without quorum the result is unclear, because this node
- * may be the one that is cut off.
+ * Returns the condition of an alert about missing `peers`: "present" if at least one of them is missing, and "gone" if
+ * each is a member or was removed from the configuration. If this node has no quorum, "present" becomes "unclear",
+ * because this node may be the one that is cut off.
  */
 function peerAbsenceCondition(peers: readonly PeerNode[], quorum: CurrentQuorum | undefined): AlertCondition {
   if (quorum === undefined) return "unknown";
   const isAbsent = peers.some(({ nodeId }) => {
     const node = quorum.nodes.find((each) => each.nodeId === nodeId);
-    // Without a node list, a restarted corosync has forgotten a node that is away, but still expects its vote.
+    // corosync may not list the peer at all. Either the peer was removed, or the configuration has no node list and
+    // corosync was restarted while the peer was away. In the second case, corosync still expects the peer's vote, which
+    // shows in `unknownVotes`.
     return node === undefined ? quorum.unknownVotes > 0 : !node.isMember;
   });
   if (!isAbsent) return "gone";
@@ -273,7 +286,8 @@ function observeQdeviceNotVoting(input: RuleInput): RuleObservation {
 function qdeviceAbsenceCondition({ state, quorum }: RuleInput): AlertCondition {
   if (quorum === undefined || state.config === undefined) return "unknown";
   if (!quorum.hasQdevice) return "gone";
-  // The device is supposed to refuse its vote to the losing partition.
+  // In a split, a healthy device refuses its vote to the losing partition. So on a node without quorum, a missing vote
+  // does not show that the device has failed.
   if (!quorum.quorate) return "unclear";
   return anyMemberLacksQdeviceVote(quorum) ? "present" : "gone";
 }

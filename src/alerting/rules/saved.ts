@@ -1,4 +1,5 @@
-// Saves alerts to the journal and restores them. Version 0.1.0 knows the fields of `savedAlertSchema` up to `details`.
+// Saves alerts to the journal and restores them. In `savedAlertSchema`, the fields after `details` are unknown to
+// version 0.1.0 of the exporter.
 import * as v from "valibot";
 import { countSchema, type Parsed } from "../../api/schema.ts";
 import { type Instant, instantAt } from "../../instant.ts";
@@ -7,15 +8,16 @@ import { emptyEvaluation, type AlertEvaluation } from "./evaluation.ts";
 import { type AlertRoute, routeOfAlert } from "./routes.ts";
 
 /**
- * A resolved alert is remembered this long, because its "resolved" may not have been delivered. After four hours
- * without a renewal, the alert has expired in Alertmanager anyway.
+ * A resolved alert is restored only if it ended less than this long ago. It is restored because Alertmanager may not
+ * have got the "resolved" notification. After four hours without a renewal, Alertmanager has let the alert expire
+ * anyway.
  */
 const KEEP_RESOLVED_MS = 4 * 3_600_000;
 
 /** A time within the years that RFC 3339 can express. */
 export const epochMsSchema = v.pipe(v.number(), v.minValue(0), v.maxValue(Date.UTC(9999, 0)));
 
-/** Alertmanager refuses other label names. */
+/** Labels whose names Alertmanager accepts. */
 export const labelsSchema = v.record(v.pipe(v.string(), v.regex(/^[a-zA-Z_]\w*$/)), v.string());
 
 const savedAlertSchema = v.object({
@@ -28,8 +30,8 @@ const savedAlertSchema = v.object({
 
   isPending: v.optional(v.boolean()),
   /**
-   * When the alert became pending, by CLOCK_MONOTONIC. That stays valid while the same corosync process runs, even if the
-   * wall clock is set.
+   * When the alert became pending, by CLOCK_MONOTONIC. This timestamp is not affected by changes of the wall clock, and
+   * stays valid for as long as the same corosync process runs.
    */
   pendingSinceMs: v.optional(v.number()),
   openedAtMs: v.optional(epochMsSchema),
@@ -43,11 +45,11 @@ const savedAlertSchema = v.object({
 
 type SavedAlert = Parsed<typeof savedAlertSchema>;
 
-/** A damaged part is left out, and the others are restored. */
+/** A damaged field gets its default value, so that the other fields can still be restored. */
 const savedEvaluationSchema = v.fallback(
   v.object({
     alerts: v.fallback(v.record(v.string(), v.unknown()), {}),
-    /** The first release saved only this: an open CorosyncQuorumLost. */
+    /** An open CorosyncQuorumLost in the format of the first release, which saved no other alerts. */
     loss: v.optional(v.unknown()),
     missed: v.fallback(countSchema, 0),
   }),
@@ -60,7 +62,10 @@ export interface SavedEvaluation {
   readonly missed: number;
 }
 
-/** Empty placeholders for a downgrade: version 0.1.0 requires these fields, but computes their content again. */
+/**
+ * Saved with each alert so that version 0.1.0 can read the journal after a downgrade. That version requires these
+ * fields. They can be empty, because it writes the text of a restored alert anew.
+ */
 const emptyAlertText = { labels: {}, annotations: { summary: "", description: "" } };
 
 export function saveEvaluation({ alerts, routes, missed }: AlertEvaluation): SavedEvaluation {
@@ -120,7 +125,10 @@ export function restoreEvaluation(input: unknown, now: Instant): AlertEvaluation
   };
 }
 
-/** Adds the alerts that a previous process left open. Alerts that opened before the journal was read take precedence. */
+/**
+ * Adds the alerts from the journal (`restored`) to those that this process evaluated before it read the journal
+ * (`present`). If both have the same alert, the present one is kept if it is open or if the restored one is idle.
+ */
 export function mergeEvaluations(present: AlertEvaluation, restored: AlertEvaluation): AlertEvaluation {
   const alerts = new Map(present.alerts.map((alert) => [alertKey(alert), alert]));
   const routes = new Map(present.routes);
@@ -134,7 +142,13 @@ export function mergeEvaluations(present: AlertEvaluation, restored: AlertEvalua
   return { ...present, alerts: [...alerts.values()], routes, missed: present.missed + restored.missed };
 }
 
-/** Returns undefined for an alert of a newer version, and if key, peers and labels disagree. */
+/**
+ * Returns the name and peers of a saved alert. Returns undefined in each of these cases:
+ *
+ * - The name in `key` is unknown, as when a newer version of the exporter has saved the alert.
+ * - The node IDs in `key`, such as 4 and 5 in "CorosyncPeerVanished/4/5", are not those of `peers`.
+ * - The alert has `acceptedLabels`, and their `alertname` is not the name in `key`.
+ */
 function parseAlertSubject(key: string, { peers = [], acceptedLabels }: SavedAlert): AlertSubject | undefined {
   const name = alertNames.find((name) => alertKey({ name, peers }) === key);
   const isMislabelled = acceptedLabels !== undefined && acceptedLabels["alertname"] !== name;
@@ -146,15 +160,17 @@ function restoreAlert(subject: AlertSubject, saved: SavedAlert, now: Instant): A
   const idle = idleAlert(subject, now);
   const accepted = { ...idle, acceptedLabels };
   // Restore a resolved alert as idle, so that "resolved" is sent once more. The previous process may have fired the
-  // alert again, and been killed before it could save that.
+  // alert again, and been killed before it could update the journal.
   //
-  // An idle alert resolves with `openedAtMs` as its end, so the saved end goes there. An end taken from the present
-  // clock could lie in Alertmanager's future if this clock is ahead after a boot, and the alert would fire until then.
+  // An idle alert resolves with `openedAtMs` as its end time, so store the saved `endsAtMs` in `openedAtMs`. The
+  // present time would be unsafe: if this host's clock is ahead after a boot, the end would lie in Alertmanager's
+  // future, and the alert would fire until then.
   if (endsAtMs !== undefined) {
     return now.realtimeMs - endsAtMs < KEEP_RESOLVED_MS ? { ...accepted, openedAtMs: endsAtMs } : idle;
   }
-  // Do not reopen an alert whose condition never began. Version 0.1.0 saved such alerts too, and they look open if
-  // their `endsAtMs` is damaged.
+  // A saved alert without `endsAtMs` is normally open. But version 0.1.0 also saved alerts whose condition never began,
+  // and these look open too if damage has removed their `endsAtMs`. So reopen an alert only if it has a field that is
+  // set when the condition begins.
   const hasBegun =
     subject.name === "CorosyncNodeReset" ? details !== undefined : life !== undefined || saved.isForWebhooks === true;
   if (!hasBegun) return accepted;

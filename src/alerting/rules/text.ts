@@ -27,7 +27,7 @@ export interface AlertFacts {
   readonly explainer: CauseExplainer;
   /** These labels are added to each alert. If the alert has its own label of the same name, its own value is kept. */
   readonly externalLabels: Labels;
-  /** The URL of the status page, with a slash at its end. "" if it has none. */
+  /** The URL of this exporter's status page, ending in a slash. It is "" if there is no such URL. */
   readonly exporterUrl?: string;
   /** How often corosync has crashed or hung in a row. */
   readonly corosyncFailures?: number;
@@ -99,7 +99,8 @@ export function isCriticalAlert(name: AlertName): boolean {
 export function nodeLabels(state: State, externalLabels: Labels): Labels | undefined {
   const { config } = state;
   const { clusterName, nodeName } = ownClusterAndNodeName(state);
-  // A cluster without a name is labelled with its first node, so that two such clusters do not look like one.
+  // If the cluster has no name, `cluster_name` defaults to the name and addresses of its first node, so that two
+  // unnamed clusters get different labels.
   const [first = { name: nodeName, addresses: [] }] = config?.nodes ?? [];
   const labels = {
     ...(config && { cluster_name: [first.name, ...first.addresses].join(" ") }),
@@ -132,7 +133,10 @@ export function alertText(alert: Alert, facts: AlertFacts): Alert["text"] {
   return { labels, annotations };
 }
 
-/** The text of an alert that was over, but could not be reported as resolved before the node failed again. */
+/**
+ * Returns the text for an alert that has resolved, but is kept open in Alertmanager. That happens if "resolved" may not
+ * have been delivered yet, and the cluster is no longer known to work on this node.
+ */
 export function heldOpenAlertText(name: AlertName, labels: Labels): NonNullable<Alert["text"]> {
   const description = `${ownNodePhrase(labels)} had recovered from this, but is not known to work now. The alert resolves once it does.`;
   const annotations = { summary: alertSummary(name, labels), description, runbook_url: `${RUNBOOKS_URL}/${name}.md` };
@@ -176,7 +180,10 @@ function ownNodePhrase({ node_name: node, cluster_name: cluster }: Labels): stri
   return `${node ? `Node ${node}` : "A node"}${cluster === undefined ? "" : ` of cluster ${cluster}`}`;
 }
 
-/** Adds the addresses of nodes without a name, because nobody remembers their IDs. */
+/**
+ * Joins node names with commas. A node without a name appears in `names` as its ID. Nobody remembers IDs, so the node's
+ * addresses are added, as in "3 (10.0.0.3)".
+ */
 function nodeListText(names: readonly string[], { config }: State): string {
   return names
     .map((name) => {
@@ -207,7 +214,8 @@ function describeQuorumLoss(
   const areVotesOutdated = (state.polledAt?.monotonicMs ?? 0) < beganAt.monotonicMs;
   if (phase.kind === "firing" && areVotesOutdated) return `${self} has lost quorum.`;
   const absent = nonMemberNames(quorum);
-  // After a short loss, Alertmanager may send its first notification only when quorum is back.
+  // After a short loss, quorum can be back by the time Alertmanager sends its first notification. The text therefore
+  // has to mention the loss, and not just the present state.
   const isBack = phase.kind === "recovering" && quorum.quorate;
   const subject = isBack ? `${self} was without quorum, and has it again` : self;
   const sentences = [`${subject}: ${quorumSummaryText(quorum)}.`];

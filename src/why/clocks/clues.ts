@@ -42,7 +42,10 @@ export function isBootAfterStop({ event }: EntryWithEvent): boolean {
   return event.kind === "host-booted" && event.wasStopped;
 }
 
-/** Whether this is an exporter start without saved state. Such an exporter cannot tell whether the host has rebooted. */
+/**
+ * Whether the event is a start of the exporter without saved state. Such an exporter cannot tell whether the host has
+ * rebooted.
+ */
 export function isStartWithoutSavedState({ event }: EntryWithEvent): boolean {
   return event.kind === "exporter-started" && event.since === undefined;
 }
@@ -53,15 +56,16 @@ export function previousUptimeSeconds({ event }: EntryWithEvent): number | undef
 }
 
 /**
- * Whether the event is written later than its timestamp. A pause is read from corosync's statistics afterwards, but gets
- * the time at which it ended.
+ * Whether the event was written to the journal later than its timestamp says. The exporter learns of a pause only
+ * afterwards, from corosync's statistics, and stamps the event with the time at which the pause ended.
  */
 export function isBackdated({ event }: EntryWithEvent): boolean {
   return event.kind === "corosync-paused";
 }
 
 /**
- * Returns the event's ring ID, if any. All members record a new ring at the same moment, so it serves to compare clocks.
+ * Returns the event's ring ID, if any. All members record a new ring at the same moment, so their timestamps for one
+ * ring ID show how far their clocks were apart.
  */
 export function ringIdOf({ event }: EntryWithEvent): string | undefined {
   return "ringId" in event ? event.ringId : undefined;

@@ -1,6 +1,7 @@
-// Estimates the times of boots in which a node never shared a ring with another node. Clocks are compared by when they
-// recorded the same ring, so the clock of such a boot cannot be checked. A segment is the part of a journal from one
-// boot; see segments.ts.
+// Estimates the times of events in boots during which a node never shared a ring with another node. Clocks are normally
+// compared through the timestamps that several nodes gave to the same ring, which is impossible for such a boot. A
+// "boot" here is the whole time from one start of a host to the next, and a segment is its part of the journal; see
+// segments.ts.
 import { countStartedBy, minOf, sortByStart } from "../periods.ts";
 import { CROSS_NODE_SKEW_MS } from "../tolerances.ts";
 import {
@@ -34,10 +35,10 @@ export function dateBootsWithoutSharedRing(
 }
 
 /**
- * Guesses the clock error in each of a node's earlier boots, and shifts the events accordingly. There are three
- * candidates: the clock had the same error as in the next boot, it was correct at the end of this boot, or it was
- * correct at its beginning. The one is chosen with which this node's failures best coincide with those that other nodes
- * recorded.
+ * Guesses how wrong the wall clock was in each earlier boot of a node whose offset is not known yet, and shifts the
+ * events of that boot accordingly. There are three guesses: the clock had the same error as in the following boot, it
+ * was right at the end of the segment, or it was right at the beginning of the segment. The guess that best lines up
+ * this node's failures with those recorded by other nodes wins.
  */
 export function guessEarlierClockOffsets(segments: readonly JournalSegment[], all: readonly JournalSegment[]): void {
   let others: readonly FailureMoment[] | undefined;
@@ -65,14 +66,15 @@ interface FailureMoment {
 
 function failureMomentsIn({ entries, endMs }: JournalSegment): readonly FailureMoment[] {
   const troubles = entries.filter(isFailureEvent).map(({ atMs, sinceMs }) => ({ startMs: sinceMs ?? atMs }));
-  // The end of the segment normally counts as a failure too, because peers lose the token when this node goes down. If
-  // the token was already lost, they record nothing new to which the end could be matched.
+  // The end of the segment normally counts as a failure too, because the peers record a lost token when this node goes
+  // down. But if the token was already lost before, the peers record nothing at that moment, so the end is not used.
   return endsWithoutToken(entries) ? troubles : [...troubles, { startMs: endMs }];
 }
 
 /**
- * Picks the clock offset that best lines up this node's failures with those of the others. `guesses` is sorted by
- * likelihood, so the first one that fits almost as well as the best wins.
+ * Picks the clock offset that best lines up this node's failures with those of the other nodes. `guesses` has the most
+ * likely offset first. An earlier guess is therefore preferred to the best-fitting one if its mean error is at most
+ * `CROSS_NODE_SKEW_MS` larger.
  */
 function bestFittingOffsetMs(
   guesses: readonly number[],
@@ -98,8 +100,8 @@ function keepBeforeLaterBoots(segments: readonly JournalSegment[], nowMs: number
   let next: JournalSegment | undefined;
   for (const segment of [...segments].reverse()) {
     const { first, isPlaced, endMs } = segment;
-    // If the next segment belongs to the same boot, it begins where the clock was set back. The clock was therefore
-    // ahead during this segment, which has to end before the next one begins.
+    // If `next` does not begin with a boot event, the journal was split within one boot, where the clock was set back.
+    // The clock was therefore ahead during `segment`, so make `segment` end before `next` begins.
     if (next && isBootEntry(first) && !isBootEntry(next.first)) limitMs = Math.min(limitMs, next.first.atMs);
     if (next && !isPlaced && endMs >= limitMs) {
       shiftSegmentTimes(segment, limitMs - endMs - 1);
@@ -112,8 +114,10 @@ function keepBeforeLaterBoots(segments: readonly JournalSegment[], nowMs: number
 }
 
 /**
- * Corrects boots that would begin before the previous boot had ended. Each is moved to the time at which other nodes
- * saw this node join, unless it would then overlap the next boot.
+ * Corrects the boots that seem to begin before the previous boot ended, and those in `misplaced`, which
+ * `keepBeforeLaterBoots` has moved. Each boot is shifted so that the node joins the cluster at the time at which a peer
+ * recorded the join. If there is no such record, or the boot would then overlap the next one, it is only kept after the
+ * previous boot. If another boot follows, the times are then marked as undated.
  */
 function keepAfterEarlierBoots(
   segments: readonly JournalSegment[],
@@ -133,8 +137,8 @@ function keepAfterEarlierBoots(
       shiftSegmentTimes(segment, waitMs < roomMs ? waitMs : guessMs);
       if (next && waitMs >= roomMs) markUndated([...entries.slice(1), next]);
     }
-    // Reset each `since` that refers to the previous boot to the end of that boot. It was read from the previous boot's
-    // clock, so correcting this boot's clock has shifted it wrongly.
+    // The `sinceMs` of an entry can point into the previous boot, and then comes from that boot's clock. Shifting this
+    // segment has moved such a value too, which was wrong. So set it to the end of the previous boot.
     for (const entry of entries) {
       const { sinceMs, atMs } = entry;
       if (sinceMs !== undefined && (sinceMs < first.atMs || sinceMs > atMs)) entry.sinceMs = Math.min(lastSignMs, atMs);

@@ -37,8 +37,8 @@ export function mergeJournals(cluster: ClusterRecords): MergedJournals {
   const timersAt = createTimersLookup(entries, cluster);
   const clockPauses = correctForClockPauses(offsetChanges, journals, timersAt);
   for (const segments of journals) {
-    // Guess again, because each guess starts from the clock error of the next boot, which has just been corrected for
-    // pauses.
+    // Guess the offsets of the earlier boots again. The guess for a boot depends on the clock error of the following
+    // boot, and `correctForClockPauses` may just have changed that error.
     if (offsetChanges.length > 0) guessEarlierClockOffsets(segments, all);
     dateBootsWithoutSharedRing(segments, all, nowMs);
   }

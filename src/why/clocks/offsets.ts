@@ -1,4 +1,4 @@
-// Computes how far the clocks of the nodes are apart at the time of the call.
+// Computes how far the clocks of the nodes are apart now, while `why` runs. rings.ts does that for the past.
 
 /** How far a node's clock is ahead of the clock of the host that runs `why`. */
 interface MeasuredClock {

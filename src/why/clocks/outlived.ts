@@ -1,6 +1,6 @@
-// Finds shutdowns whose recorded time must be wrong, because other journals show the node running while its own says
-// that it was off. Either its clock stood still before the shutdown, or corosync was started again without the
-// exporter.
+// Finds shutdowns whose recorded time must be wrong, because peers saw the node running at a time when, by its own
+// journal, it was off. Either the node's clock stood still before the shutdown, or corosync was started again while the
+// exporter was not running.
 import { indexPeriods } from "../periods.ts";
 import { RECORDING_LAG_MS } from "../tolerances.ts";
 import { endsWithCorosyncExit, isBootAfterStop, ringIdOf } from "./clues.ts";
@@ -8,8 +8,8 @@ import { periodsWithLinkUp } from "./sightings.ts";
 import { type AdjustableEntry, type JournalSegment, markUndated } from "./segments.ts";
 
 /**
- * Marks the time of a shutdown as unknown if other nodes saw the node running after it. The same goes for the events that
- * the node recorded since its last membership change.
+ * Marks a shutdown as undated if other nodes saw the node running after the recorded time. The events between the
+ * node's last membership change and that shutdown are marked as undated too.
  */
 export function markMisdatedShutdowns(journals: readonly (readonly JournalSegment[])[]): void {
   const shutdowns = journals.flatMap(shutdownsIn);

@@ -21,7 +21,7 @@ import { pingTimeoutMs, maxRejoinDelayMs, type TotemTimers, type TotemTimersLook
 
 export interface ClockPause extends Period {
   readonly node: NodeId;
-  /** Whether the time of the pause is known. If not, the node was paused for some part of this period. */
+  /** Whether it is known when the pause began. If not, the pause lies somewhere between `startMs` and `endMs`. */
   readonly isDated: boolean;
   /** Whether the pause is certain. If not, somebody may just have set the clock forward. */
   readonly isProven: boolean;
@@ -33,17 +33,18 @@ export interface ClockPause extends Period {
 
 type ClockPauseEstimate = Omit<ClockPause, "lostMs" | "assumedAtMs">;
 
-/** A clock without NTP drifts by less than this share of the time. */
+/** A clock without NTP drifts by less than this fraction of the elapsed time, which is 1.8 s per hour. */
 const MAX_CLOCK_DRIFT_RATIO = 0.0005;
 
 /**
- * A node rejoins just after a pause. Events that it records at most this long before the new ring are dated after the
- * pause.
+ * The time that is allowed between the end of a pause and the ring in which the node rejoins. Events that the node
+ * recorded within this time before that ring are taken to have happened after the pause.
  */
 const RESUME_TO_REJOIN_MS = 500;
 
 /**
- * Finds the pauses that explain why clocks fell behind, and moves the entries from before each pause to their true times.
+ * Finds the pauses that explain why clocks fell behind, and moves the entries from before each pause to their true
+ * times.
  */
 export function correctForClockPauses(
   offsetChanges: readonly ClockOffsetChange[],
@@ -98,8 +99,9 @@ function findClockPause(
   const { startMs: fromMs, endMs: untilMs } = periodBetweenComparisons(offsetChange);
   const isProven = isCertainlyPause(offsetChange) || isPauseProvenByPeers(offsetChange, unseen);
   if (wasClockWrongSinceBoot(offsetChange, unseen, isProven)) return undefined;
-  // The clock fell behind by `lostMs`. A pause explains that only if no other node saw this one for about `lostMs` or
-  // more. At the end of a boot, require a longer absence, because the others also stop seeing a node that goes down.
+  // The clock fell behind by `lostMs`. A pause explains that only if no peer saw this node for about `lostMs` or more.
+  // If the pause would lie between the last shared ring and the end of the boot (`assumes` is "end"), require a
+  // slightly longer absence, because the peers also stop seeing a node that simply goes down.
   const shortestMs = assumes === "end" ? lostMs + tokenHoldMs(timers) : lostMs - RECORDING_LAG_MS;
   const longEnough = unseen
     .during(fromMs, untilMs)
@@ -118,8 +120,9 @@ function findClockPause(
     const startMs = Math.min(only.startMs, latestMs);
     return { ...ofNode, startMs, endMs: startMs + lostMs, isDated: true };
   }
-  // If no other journal proves a pause, assume one only if the clock was right at first and later had to be stepped
-  // forward.
+  // No absence fits the pause, or several do, so its start is unknown. Report an undated pause if some absence is long
+  // enough and there is further evidence. Either the pause is proven, or the clock was right at the last shared ring
+  // and had to be stepped forward afterwards (`assumes` is "end").
   if (longEnough.length === 0 || (!isProven && assumes !== "end")) return undefined;
   const possible = fitting.length > 0 ? fitting : longEnough;
   return { ...ofNode, startMs: earliestStartMs(possible), endMs: latestEndMs(possible), isDated: false };
@@ -154,7 +157,7 @@ function wasClockWrongSinceBoot(
 ): boolean {
   if (assumes !== "beginning" || !isBootEntry(first)) return false;
   if (previous?.isPlaced === true && first.wallMs <= previous.endMs + RING_TIMESTAMP_TOLERANCE_MS) return true;
-  // The check below uses the same records of the other nodes that have proven the pause, so it could add nothing.
+  // The check below looks in `unseen` for evidence against a pause. Skip it if `unseen` has already proven the pause.
   if (isPauseProven) return false;
   const { atMs, sinceMs = atMs } = first;
   const lastSignMs = Math.min(sinceMs, atMs) - lostMs;
@@ -162,8 +165,9 @@ function wasClockWrongSinceBoot(
 }
 
 /**
- * Whether the node recorded nothing while the others could not see it. This evidence of a pause is required when drift or
- * a wrong setting could also explain why the clock is behind.
+ * Whether the node recorded no sign of life during a supposed pause, which begins when the peers stopped seeing the
+ * node and lasts for `lostMs`. The caller requires this evidence if the pause is not proven, because the clock could
+ * also have drifted or been set wrongly.
  */
 function recordedNothingWhileUnseen(
   { startMs }: Period,
@@ -171,7 +175,8 @@ function recordedNothingWhileUnseen(
   { tokenMs }: TotemTimers,
 ): boolean {
   const untilMs = startMs + offsetChange.lostMs - RECORDING_LAG_MS;
-  // A running node that is cut off records nothing either until its token times out, so a shorter silence proves nothing.
+  // A node that is running but cut off also records nothing until its token times out. So silence is evidence of a
+  // pause only if it lasts longer than the token timeout.
   const wouldHaveNoticed = untilMs > startMs + tokenMs + RECORDING_LAG_MS;
   return (
     startMs > periodBetweenComparisons(offsetChange).startMs &&
@@ -186,8 +191,9 @@ function recordedNothingWhileUnseen(
  */
 function doesPauseCoverAbsence(offsetChange: ClockOffsetChange, time: Period, timers: TotemTimers): boolean {
   const restMs = periodLengthMs(time) - offsetChange.lostMs;
-  // After a pause, the node stays unseen until it has rejoined. If it recorded failures meanwhile, it was running but cut
-  // off, so allow only the time that links need to come up.
+  // `restMs` is the part of the absence that the pause does not explain. It may normally be as long as a node needs to
+  // rejoin. But if the node recorded a sign of life in that part, it was running but cut off, so allow only the time
+  // that links need to come up.
   const limitMs = hasNoSignOfLifeBetween(offsetChange, time.endMs - restMs, time.endMs)
     ? maxRejoinDelayMs(timers)
     : pingTimeoutMs(timers) + CROSS_NODE_SKEW_MS;
@@ -212,9 +218,9 @@ function entriesBeforeClockPause(
   if (!clockPause && assumes !== "nothing") return assumes === "end" ? entries : [];
   const surely = entries.filter(({ atMs }) => clockPause && atMs - lostMs < clockPause.startMs);
   if (clockPause?.isDated === true) return surely;
-  // The entries on either side of a pause are moved apart by its length, which would separate related events. Related
-  // events follow each other closely, so assume that a pause of unknown time fell into the longest interval between two
-  // events.
+  // It is not known between which two entries the clock fell behind. The two that are chosen end up `lostMs` further
+  // apart, so they should not be related events. Related events follow each other closely, so choose the longest
+  // interval between two entries.
   const silences = entries.map(({ atMs }, index) =>
     index < surely.length - 1 ? 0 : (entries[index + 1]?.atMs ?? untilMs) - atMs,
   );

@@ -5,18 +5,22 @@ import { ringIdOf } from "./clues.ts";
 import { type AdjustableEntry, shiftEntryTime, shiftSegmentTimes, type JournalSegment } from "./segments.ts";
 
 /**
- * A node's clock fell behind the others between two points at which the clocks could be compared, as in a paused virtual
- * machine. All of `entries` are dated with the offset from the later point.
+ * A node's clock fell behind the others between two points at which the clocks could be compared, as in a paused
+ * virtual machine. All of `entries` are dated with the offset from the later point.
  */
 export interface ClockOffsetChange {
-  /** The journal entries between the two clock comparisons, including the earlier one and excluding the later one. */
+  /**
+   * The node's journal entries between the two clock comparisons. The entry at which the earlier comparison was made is
+   * included, and the entry of the later comparison is not.
+   */
   readonly entries: readonly AdjustableEntry[];
   readonly untilMs: number;
   /** How far the clock fell behind; negative if it ran ahead. */
   readonly lostMs: number;
   /**
-   * Whether the wall clock was merely assumed to be right at the beginning or the end of the journal segment, for lack of
-   * another clock to compare with. "nothing" means that both comparisons are real.
+   * Which of the two comparisons is only an assumption. With "nothing", both were made against other nodes' clocks.
+   * With "beginning", the earlier one is the assumption that the node's wall clock was right at the beginning of the
+   * segment. With "end", the later one is the same assumption for the end of the segment.
    */
   readonly assumes: "nothing" | "beginning" | "end";
   readonly segment: JournalSegment;
@@ -74,7 +78,9 @@ export function alignClocksByRingIds(
       if (offsetChange) offsetChanges.push(offsetChange);
     }
   }
-  // Before a node first shares a ring with another, only its own wall clock can date its events.
+  // The entries before a segment's first shared ring are still uncorrected. Give them the offset that was found at that
+  // ring. If the first entry then lies later than the wall time recorded in it, the node may have been paused before
+  // the ring, so report an offset change.
   for (const cursor of cursors) {
     const entries = correctEntriesBackTo(cursor, 0);
     const { first, isPlaced } = cursor.segment;
@@ -139,8 +145,8 @@ function sharedRings(cursors: readonly AlignmentCursor[]): readonly (readonly Ri
       getOrAdd(rings, ringId, () => []).push({ cursor, index, entry });
     });
   }
-  // Skip ring IDs that one node recorded twice. IDs repeat if all nodes lose the file in which corosync keeps
-  // the last one.
+  // Skip a ring ID that one node recorded on two separate occasions, because it then stands for two different rings.
+  // That happens if all nodes lose the file in which corosync stores its latest ring ID.
   const isUnique = (ring: readonly RingEntry[]) =>
     ring.every(({ entry }, index) => entry.by !== ring[index + 1]?.entry.by);
   return [...rings]
@@ -206,13 +212,17 @@ function ringTimesFromEarlierBoots(
   onceRight: ReadonlySet<JournalSegment>,
 ): readonly number[] {
   const trusted = members.filter(({ cursor }) => onceRight.has(cursor.segment));
-  // Prefer the latest time: a clock that once agreed with another can have fallen behind in a pause, but not run ahead.
+  // Prefer the latest time. A clock that once agreed with another node's clock may have fallen behind in a pause, and
+  // then gives too early a time, but no pause can put it ahead.
   if (trusted.length > 0) return trusted.map(correctedTimeMs).sort((a, b) => b - a);
   const inOrder = members.filter(({ cursor }) => !hasBootedWithClockBehind(cursor.segment));
   return ringTimesEarliestFirst(inOrder.length > 0 ? inOrder : members);
 }
 
-/** Whether the clock showed a time before the last sign of life of the previous boot. */
+/**
+ * Whether the wall clock was evidently behind when the host booted: the boot event has an earlier time than the last
+ * sign of life of the previous boot.
+ */
 function hasBootedWithClockBehind({ first: { atMs, sinceMs = atMs } }: JournalSegment): boolean {
   return atMs < sinceMs;
 }

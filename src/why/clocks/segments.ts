@@ -49,10 +49,16 @@ export interface JournalSegment {
   isPlaced: boolean;
 }
 
-/** Events are recorded out of order by at most this time, unless the clock was set back. */
+/**
+ * An event's timestamp can be up to this much earlier than that of the event before it in the journal. A larger
+ * difference means that the clock was set back.
+ */
 const MAX_OUT_OF_ORDER_MS = 10_000;
 
-/** Splits a node's journal into segments, usually one per boot, and undoes wall clock steps within each. Oldest first. */
+/**
+ * Splits a node's journal into segments, usually one per boot, and undoes the steps of the wall clock within each.
+ * Returns the oldest segment first.
+ */
 export function findJournalSegments(by: NodeId, record: NodeRecord): readonly JournalSegment[] {
   const segments = splitIntoSegments(by, record.journal.map(createEventUpgrader()).filter(isAnalyzedEvent));
   segments.forEach((segment, index) => {

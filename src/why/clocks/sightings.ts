@@ -1,4 +1,4 @@
-// Finds the times at which other nodes saw a node running. It can have been paused only between them.
+// Finds the times at which a node was seen running by its peers. A pause of the node must lie between such sightings.
 import { getOrAdd, type Period, type PeriodIndex, subtractPeriods } from "../periods.ts";
 import type { NodeId } from "../records.ts";
 import { RECORDING_LAG_MS } from "../tolerances.ts";
@@ -16,8 +16,8 @@ type SeenRunningPeriod = Period;
 /** After a peer has recorded a node's join, the node records its own events about that join within this time. */
 const JOIN_RECORD_LAG_MS = 1000;
 /**
- * After a peer has recorded a node's clean departure, the node records corosync's exit within this time. libqb can take 2
- * s to fail a poll that was pending at the exit.
+ * After a peer has recorded that a node left cleanly, the node itself records the exit of its corosync within this
+ * time. If a poll was pending at the exit, libqb can take 2 s to report that the poll has failed.
  */
 const EXIT_RECORD_LAG_MS = 2500;
 
@@ -89,7 +89,10 @@ function sightingFromEvent(
   }
 }
 
-/** The times in which the node was a member, and the token circulated. */
+/**
+ * Returns the periods in which, by the `entries` of a peer, `node` was a member and the token circulated. The token
+ * passes through every member, so `node` was running then.
+ */
 function periodsAsRingMember(
   entries: readonly JournalEntry[],
   lastSignMs: number,
@@ -100,13 +103,15 @@ function periodsAsRingMember(
   let isMember = false;
   let startMs: number | undefined;
   function end(endMs: number): void {
-    // Ignore very short periods: after a token stall or a gap in the journal, the member list can be briefly out of date.
+    // Ignore very short periods: after a token stall or a gap in the journal, the member list can be briefly out of
+    // date.
     if (startMs !== undefined && endMs > startMs + RECORDING_LAG_MS) sightings.push({ nodes: [node], startMs, endMs });
     startMs = undefined;
   }
   /**
-   * Ends the current period when the peer's journal stops showing the node as a member at `atMs`. The token may have
-   * stopped up to token + consensus earlier without a record, so the period ends that long before `atMs`.
+   * Ends the current period because, from `atMs` on, the peer's journal no longer shows `node` as a member. `node` may
+   * have stopped earlier without any record, by up to `detectionMs` (the token timeout plus the consensus timeout). So
+   * the period ends `detectionMs` before `atMs`.
    */
   function loseSight(atMs: number): void {
     end(atMs - timersAt(atMs).detectionMs);

@@ -7,13 +7,13 @@ import { CROSS_NODE_SKEW_MS } from "../tolerances.ts";
 import type { JournalEntry } from "./segments.ts";
 
 /**
- * Allow at least this long for a dead link to be recorded as down. Even with a short token timeout, the exporter reads
- * the links only at intervals.
+ * The lower limit of `linkDownDetectionMs`. With a short token timeout, knet notices a dead link quickly, but the
+ * journal still shows it late, because the exporter reads the link states only at intervals.
  */
 const MIN_LINK_DOWN_DETECTION_MS = 20_000;
 
 export interface TotemTimers {
-  /** False if no exporter reports the timeouts. Then these are corosync's defaults. */
+  /** False if no exporter reports the timeouts. `tokenMs` and `detectionMs` then come from corosync's defaults. */
   readonly areKnown: boolean;
   readonly tokenMs: number;
   /** The time from a failure until the others drop the node: token + consensus. */
@@ -29,7 +29,8 @@ export interface TotemTimers {
 export type TotemTimersLookup = (atMs: number) => TotemTimers;
 
 /**
- * Returns a lookup for the timeouts in force at any time. The oldest recorded settings also apply before their record.
+ * Returns a function that gives the timeouts in force at a time. For a time before the first "totem-configured" event,
+ * it gives the timeouts of that first event.
  */
 export function createTimersLookup(entries: readonly JournalEntry[], cluster: ClusterRecords): TotemTimersLookup {
   const recorded: { startMs: number; timers: TotemTimers }[] = [];
@@ -47,27 +48,43 @@ export function qdeviceWaitMs({ syncTimeoutMs = qdeviceSyncTimeoutMs() }: Cluste
   return syncTimeoutMs + CROSS_NODE_SKEW_MS;
 }
 
-/** How long a working link can take to be read as up: knet waits for a few pings. */
+/**
+ * Returns how long it can take from when a link starts to work until the exporter sees it as up. knet declares a link
+ * up only after a few pings were answered.
+ */
 export function linkUpDetectionMs({ tokenMs }: TotemTimers): number {
   return tokenMs + CROSS_NODE_SKEW_MS;
 }
 
-/** How long knet takes to use a working link: up to three pings, with corosync's default `knet_ping_interval`. */
+/**
+ * Returns how long it can take from when a link starts to work until knet uses it. That is three ping intervals, and
+ * `knet_ping_interval` defaults to a quarter of the token timeout.
+ */
 export function knetLinkStartupMs({ tokenMs }: TotemTimers): number {
   return (3 * tokenMs) / 4;
 }
 
-/** How long a dead link is still read as up, with corosync's default `knet_ping_timeout`. */
+/**
+ * Returns how long knet still reports a link as up after it has failed. That is `knet_ping_timeout`, which defaults to
+ * half the token timeout.
+ */
 export function pingTimeoutMs({ tokenMs }: TotemTimers): number {
   return tokenMs / 2;
 }
 
-/** How long the links to a node that is gone can still be read as up: knet's ping timeout, and the exporter's next reading. */
+/**
+ * Returns how long it can take from the failure of a node or link until a peer records the link as down. The time
+ * allows for two steps: knet waits for its ping timeout, and the exporter sees the change only when it next reads the
+ * link states.
+ */
 export function linkDownDetectionMs({ tokenMs }: TotemTimers): number {
   return Math.max(MIN_LINK_DOWN_DETECTION_MS, tokenMs);
 }
 
-/** How long running nodes can take to find each other: links come up, and a membership change may have to end first. */
+/**
+ * Returns how long two nodes can take to form one membership once both run and can reach each other. Their links have
+ * to come up, and a membership change that is already under way may have to end first.
+ */
 export function maxRejoinDelayMs({ detectionMs }: TotemTimers): number {
   return detectionMs + CROSS_NODE_SKEW_MS;
 }
