@@ -90,7 +90,8 @@ export async function sendMail(
 
   async function submit(signal: AbortSignal): Promise<MailReceipt> {
     const tls = await withDeadline(client.timeoutMs, signal, tlsOptions);
-    // Open the connection here, because nodemailer asks DNS before /etc/hosts and would not use the last known addresses.
+    // Do not let nodemailer open the connection. It asks DNS before /etc/hosts, and it would bypass the exporter's
+    // DNS cache (net/names.ts), which supplies the mail server's last known addresses when DNS is slow or down.
     const connection = await withDeadline(client.timeoutMs, signal, (stop) => connect(server, stop));
     onSent?.();
     stage = "greeting";

@@ -37,8 +37,8 @@ type ClockPauseEstimate = Omit<ClockPause, "lostMs" | "assumedAtMs">;
 const MAX_CLOCK_DRIFT_RATIO = 0.0005;
 
 /**
- * The time that is allowed between the end of a pause and the ring in which the node rejoins. Events that the node
- * recorded within this time before that ring are taken to have happened after the pause.
+ * A node is assumed to need at least this long to rejoin the ring after a pause. So the events that it recorded this
+ * shortly before rejoining are dated after the pause.
  */
 const RESUME_TO_REJOIN_MS = 500;
 
