@@ -75,8 +75,9 @@ rpmbuild -bb --quiet packaging/$name.spec --define "_topdir $PWD/build/rpm" --de
   --define "tree $tree" --define "packaging $PWD/packaging" --define "homepage $homepage" \
   --define "version $version" --define "revision $revision"
 
+# postinst copies this file to /etc/default.
+install -m 644 packaging/$name.default "$lib/packaging/"
 # molly-guard is a Debian package.
-install -D -m 644 packaging/$name.default "$tree/etc/default/$name"
 install -D packaging/molly-guard "$tree/etc/molly-guard/run.d/40-$name"
 # Debian's policy requires this file of every package.
 gzip -9n >"$tree/usr/share/doc/$name/changelog.Debian.gz" <<END
@@ -87,7 +88,7 @@ $name ($version-$revision) stable; urgency=medium
  -- $(sed -n 's/^Maintainer: //p' packaging/deb/control)  $(date -R)
 END
 mkdir "$tree/DEBIAN"
-printf '%s\n' /etc/default/$name /etc/molly-guard/run.d/40-$name >"$tree/DEBIAN/conffiles"
+echo /etc/molly-guard/run.d/40-$name >"$tree/DEBIAN/conffiles"
 install packaging/deb/p* "$tree/DEBIAN/"
 sed -e "s/@VERSION@/$version-$revision/" -e "s|@HOMEPAGE@|$homepage|" -e "s/@ARCHITECTURE@/$architecture/" \
   -e "s/@SIZE@/$(du -sk "$tree" | cut -f 1)/" -e "s/@LIBRARIES@/$libraries/" \

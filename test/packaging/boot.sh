@@ -33,6 +33,8 @@ mount -t tmpfs memory run
 mount -t tmpfs memory tmp
 # Only what a test starts: no services of the host, no login on its terminals, no packages from elsewhere.
 rm -rf usr/sbin/policy-rc.d etc/systemd/system/*.wants etc/apt/sources.list etc/apt/sources.list.d/*
+# A setting of the host, such as force-confold, could hide a question that dpkg asks our users.
+rm -f etc/dpkg/dpkg.cfg.d/*
 ln -sf /dev/null etc/systemd/system/getty.target
 # A container's /etc/hosts is a mount, which the overlay does not show, and debootstrap writes none.
 grep -qsw localhost etc/hosts || echo '127.0.0.1 localhost' >>etc/hosts

@@ -109,6 +109,7 @@ test("apt installs the package from the signed repository, and the service then 
     apt-get update
     apt-get install -y votequorum-exporter`);
   await showsQuorum();
+  assert.match(await debian.run(`cat ${FLAGS}`), /^ARGS=""$/m);
   // systemd ignores unknown settings.
   const verify = `systemd-analyze verify votequorum-exporter.service \\
     votequorum-exporter-qnetd.service 2>&1`;
@@ -537,4 +538,17 @@ test("an installation with ARGS and its own config.yml is upgraded without a que
   await debian.run("systemctl reload votequorum-exporter");
   const said = await debian.run("votequorum-exporter test-alert");
   assert.equal(said, `ok    notify ${url} accepted the test alert\n`);
+});
+
+test("an upgrade does not bring back a deleted file of flags", async () => {
+  await debian.run(`rm ${FLAGS}`);
+  await install("new", "build/packages");
+  assert.doesNotMatch(await debian.run("ls /etc/default"), /votequorum/);
+});
+
+test("flags that were written before the first installation are kept, without a question", async () => {
+  const flags = 'ARGS="--log.level=debug"';
+  await debian.run(`dpkg --purge votequorum-exporter; echo '${flags}' >${FLAGS}`);
+  await install("new", "build/packages");
+  assert.equal(await debian.run(`cat ${FLAGS}`), `${flags}\n`);
 });
