@@ -1,4 +1,5 @@
-// The command reference, docs/reference/commands.md.
+// The command reference, docs/reference/commands.md. It has lists instead of tables, because it is also read in a terminal,
+// where the long rows of a table do not fit.
 import type { Flag } from "../../config/flags/command-line.ts";
 import { commandNames, flagTable, type ProgramMode } from "../../config/flags/flag-table.ts";
 import { flagDescription, flagSyntax, generalFlags, PROGRAM, synopsis, topics } from "./topics.ts";
@@ -7,14 +8,12 @@ export function referencePage(): string {
   return [
     "# Commands and flags",
     "",
-    "| Command | Purpose |",
-    "| --- | --- |",
-    "| none | Run [the exporter](#the-exporter) |",
-    ...commandNames.map((name) => `| [\`${name}\`](#${name}) | ${topics[name].summary} |`),
+    "- No command: Run [the exporter](#the-exporter)",
+    ...commandNames.map((name) => `- [\`${name}\`](#${name}): ${topics[name].summary}`),
     "",
     "Write a flag as `--name=value` or `--name value`. Unless it is repeatable, the last value wins. These work with every command:",
     "",
-    ...flagRows(generalFlags, flagDescription),
+    ...flagItems(generalFlags, flagDescription),
     ...commandSection("The exporter", "exporter"),
     ...commandNames.flatMap((name) => commandSection(name, name)),
   ].join("\n");
@@ -32,11 +31,11 @@ function commandSection(title: string, mode: ProgramMode): readonly string[] {
     "",
     `${description} See [${page}](../${page}).`,
     "",
-    ...flagRows(flagTable[mode].flags, (flag) => descriptionOrLink(flag, mode)),
+    ...flagItems(flagTable[mode].flags, (flag) => descriptionOrLink(flag, mode)),
     "",
-    "| Exit code | Meaning |",
-    "| --- | --- |",
-    ...Object.entries(exitCodes).map(([code, meaning]) => `| ${code} | ${meaning} |`),
+    "Exit codes:",
+    "",
+    ...Object.entries(exitCodes).map(([code, meaning]) => `- \`${code}\`: ${meaning}`),
     "",
     `${example.purpose}:`,
     "",
@@ -55,11 +54,6 @@ function descriptionOrLink(flag: Flag, mode: ProgramMode): string {
   return first === "exporter" ? "See [the exporter](#the-exporter)." : `See [\`${first}\`](#${first}).`;
 }
 
-function flagRows(flags: readonly Flag[], describe: (flag: Flag) => string): readonly string[] {
-  if (flags.length === 0) return [];
-  return [
-    "| Flag | Meaning |",
-    "| --- | --- |",
-    ...flags.map((flag) => `| \`${flagSyntax(flag)}\` | ${describe(flag)} |`),
-  ];
+function flagItems(flags: readonly Flag[], describe: (flag: Flag) => string): readonly string[] {
+  return flags.map((flag) => `- \`${flagSyntax(flag)}\`: ${describe(flag)}`);
 }

@@ -77,7 +77,7 @@ test("--help, command reference and man page list the same flags for each comman
     for (const flag of releasedFlags[mode]) assert.ok(inHelp.includes(flag), `${mode} ${flag}`);
 
     const ofReference = sectionOf(reference, /^## /m, isExporter ? "The exporter" : mode);
-    assert.deepEqual(flagsIn(ofReference, /^\| `(--[\w.-]+)/gm), inHelp, mode);
+    assert.deepEqual(flagsIn(ofReference, /^- `(--[\w.-]+)/gm), inHelp, mode);
     const ofMan = sectionOf(man, /^\.S[HS] /m, isExporter ? "DESCRIPTION" : mode);
     assert.deepEqual(flagsIn(ofMan, /^\.B (--[\w.-]+)/gm), inHelp, mode);
   }
