@@ -55,7 +55,7 @@ export const quorumSection: MetricSection = {
       read: ({ quorum }) => quorum?.nodeFailuresTolerated,
     },
     votequorum_missing_voters: {
-      help: "Nodes that are not members of this partition, plus 1 if a quorum device is configured and does not vote; without a node list, each expected vote of an unknown node counts as one (votequorum_info.node_state, VOTEQUORUM_INFO_QDEVICE_CAST_VOTE).",
+      help: "Voting nodes that are not members of this partition, plus 1 if a quorum device is configured and does not vote; without a node list, each expected vote of an unknown node counts as one (votequorum_info.node_state, VOTEQUORUM_INFO_QDEVICE_CAST_VOTE).",
       read: ({ quorum }) => quorum && countMissingVoters(quorum),
     },
     votequorum_flag: {
