@@ -33,12 +33,14 @@ ${circumstances}
 }
 
 export function manualSection({ title, text, table }: Section): string {
-  const [head = []] = table;
-  const kept = table
-    .filter(
-      (row) => row === head || !row.some((cell) => DETAILS.includes(cell) || String(cell).endsWith("other version")),
-    )
-    .map((row) => row.filter((_, column) => !DETAILS.includes(head[column])));
+  const [head = [], ...allRows] = table;
+  const rows = allRows.filter(
+    (row) => !row.some((cell) => DETAILS.includes(cell) || String(cell).endsWith("other version")),
+  );
+  // The column that names the program says nothing once only this exporter is left in it.
+  const isKept = (column: number) =>
+    !DETAILS.includes(head[column]) && rows.some((row) => row[column] !== "this exporter");
+  const kept = [head, ...rows].map((row) => row.filter((_, column) => isKept(column)));
   return fullSection({ title, text, table: kept });
 }
 
