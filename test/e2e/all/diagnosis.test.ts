@@ -28,6 +28,20 @@ test("the commands report a full /dev/shm, both before and after the exporter ha
   await says(other, "status --cluster", /- On node1: .*\/dev\/shm.* 1$/);
 });
 
+test("the commands lead to the runbook of a journal that cannot be written, and not while it can", async () => {
+  await using cluster = await startCluster({ nodes: 2, quorum: { two_node: 1 }, resolveNames: true });
+  const [broken, other] = [cluster.node(1), cluster.node(2)];
+  // This disk has free space, so that only the exporter's own error can lead to the runbook.
+  await broken.run("mkdir /run/disk && mount -t tmpfs -o ro tmpfs /run/disk");
+  await startExporter(broken, ["--journal.path=/run/disk/journal.jsonl"]);
+  await startExporter(other);
+  const runbook = /Cannot write the journal.* runbook VotequorumJournalFailing\.md \d$/;
+  await says(broken, "doctor", runbook);
+  await says(broken, "status", runbook);
+  await says(other, "status --cluster", runbook);
+  await says(other, "doctor", /^(?!.*VotequorumJournalFailing).* can query node1 /);
+});
+
 test("a corosync-qdevice that is not running is told apart from one that is not connected", async () => {
   await using cluster = await startCluster({ nodes: 2, qdevice: true, start: false });
   await cluster.qnetd.stop();
