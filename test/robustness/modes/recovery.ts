@@ -213,7 +213,7 @@ export const recoveryRows: readonly Row[] = [
       }
       assert.match(steps, /replace `\/etc\/corosync\/corosync\.conf`/);
       await first.writeFile(CONF, await member.run(`cat ${CONF}`));
-      await runPrinted(stage, first, commandIn(steps, "systemctl"));
+      await runPrinted(stage, first, commandIn(steps, "systemctl stop"));
       await says(member, "status", /^VOTEQUORUM WARNING: quorate, 3 of 4 votes/);
       await stage.start([first], listed().length);
       await untilComplete(stage);
