@@ -35,6 +35,8 @@ interface Turn {
   readonly view: ClusterView;
   /** How many attempts of all nodes at this message have got no answer. */
   readonly unconfirmedCount: number;
+  /** When the latest of those attempts ended, on the monotonic clock. */
+  readonly lastUnconfirmedMs: number;
   readonly failed: FailedAttempt | undefined;
 }
 
@@ -59,14 +61,16 @@ export function firstAttemptDelayMs(topic: MessageTopic, view: ClusterView, fail
 
 /** The earliest time at which this node may try to send the message. */
 export function turnStartMs({ notBeforeMs, version }: DueMessage, turn: Turn): number {
-  const { topic, view, unconfirmedCount, failed } = turn;
+  const { topic, view, unconfirmedCount, lastUnconfirmedMs, failed } = turn;
   const isRepetition = unconfirmedCount > 0;
   if (failed === undefined) return isRepetition ? notBeforeMs - HEAD_START_MS : notBeforeMs;
   if (!failed.hasStandIn) return notBeforeMs;
   const waitMs = handoverMs(topic, view);
   if (!isRepetition) return version === failed.version ? Math.max(notBeforeMs, failed.atMs + waitMs) : notBeforeMs;
   // This node waits less with each attempt that another node has made since its own. If all nodes fail, the one whose
-  // attempt was longest ago therefore goes next.
-  const attemptsSince = Math.max(0, unconfirmedCount - failed.unconfirmedCount);
+  // attempt was longest ago therefore goes next. The counts miss such attempts if this node failed at an earlier
+  // message, because each message is counted from 0. The times then still show that there was at least one.
+  const minAttemptsSince = lastUnconfirmedMs > failed.atMs ? 1 : 0;
+  const attemptsSince = Math.max(minAttemptsSince, unconfirmedCount - failed.unconfirmedCount);
   return Math.max(notBeforeMs, failed.atMs) + waitMs / (1 + attemptsSince);
 }

@@ -93,6 +93,11 @@ export function countUnconfirmed({ unconfirmed }: MessageLog, entries: readonly 
   return Math.max(0, ...entries.map(({ subject, topic }) => findLogEntry(unconfirmed, subject, topic)?.attempts ?? 0));
 }
 
+/** When the latest of those attempts ended, or -Infinity if there was none. */
+export function lastUnconfirmedTimeMs({ unconfirmed }: MessageLog, entries: readonly SentMessage[]): number {
+  return Math.max(...entries.map(({ subject, topic }) => findLogEntry(unconfirmed, subject, topic)?.atMs ?? -Infinity));
+}
+
 export function findLogEntry<Entry extends LogEntry>(
   entries: readonly Entry[],
   subject: string,

@@ -69,3 +69,27 @@ test("a node that loses quorum while another's urgent message hangs sends next",
   );
   assert.deepEqual(senders, { lost: [1], arrived: [2] });
 });
+
+test("a node that failed at a message about something else goes before the node that has just failed", async () => {
+  const senders = await sendersOf(
+    (message) => isUrgent(message) && message.ms > 107_000,
+    2,
+    ["requests hang", [1], 1, 200],
+    ["refuses", [1], 46, 76],
+    ["hang in sync", [1], 47, 71],
+    ["cut", [1], 107, 200],
+  );
+  assert.deepEqual(senders, { lost: [1], arrived: [2] });
+});
+
+test("a node that failed in an earlier incident goes before the node that has just failed", async () => {
+  const senders = await sendersOf(
+    (message) => isUrgent(message) && message.ms > 1_000_000,
+    2,
+    ["requests hang", [1, 2], 5, 120],
+    ["cut", [1], 10, 110],
+    ["requests hang", [1], 990, 1_200],
+    ["cut", [1], 1_000, 1_200],
+  );
+  assert.deepEqual(senders, { lost: [1], arrived: [2] });
+});
