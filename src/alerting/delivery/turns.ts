@@ -15,6 +15,8 @@ import { firstSendDelayMs, handoverMs, lastSendDelayMs, staggeredSendDelayMs } f
  * otherwise take every turn.
  */
 const HEAD_START_MS = 500;
+/** When a peer with a slower clock reports this node's own attempt back, that attempt seems a little more recent. */
+const CLOCK_DRIFT_MS = 500;
 
 /**
  * This node's last failed attempt at a message of one topic. It is forgotten when this node delivers a message of any
@@ -70,7 +72,7 @@ export function turnStartMs({ notBeforeMs, version }: DueMessage, turn: Turn): n
   // This node waits less with each attempt that another node has made since its own. If all nodes fail, the one whose
   // attempt was longest ago therefore goes next. The counts miss such attempts if this node failed at an earlier
   // message, because each message is counted from 0. The times then still show that there was at least one.
-  const minAttemptsSince = lastUnconfirmedMs > failed.atMs ? 1 : 0;
+  const minAttemptsSince = lastUnconfirmedMs > failed.atMs + CLOCK_DRIFT_MS ? 1 : 0;
   const attemptsSince = Math.max(minAttemptsSince, unconfirmedCount - failed.unconfirmedCount);
   return Math.max(notBeforeMs, failed.atMs) + waitMs / (1 + attemptsSince);
 }

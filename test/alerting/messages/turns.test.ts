@@ -1,6 +1,9 @@
 // A node whose last attempt failed lets the others go first.
 import assert from "node:assert/strict";
 import { test } from "node:test";
+import { turnStartMs } from "../../../src/alerting/delivery/turns.ts";
+import type { DueMessage } from "../../../src/alerting/messages/due.ts";
+import type { ClusterView } from "../../../src/alerting/messages/view.ts";
 import { historyOf, type Row } from "../../robustness/histories/rows.ts";
 import { judgeMessages } from "./judge.ts";
 import { isAllClear, URGENT } from "./reading.ts";
@@ -92,4 +95,15 @@ test("a node that failed in an earlier incident goes before the node that has ju
     ["cut", [1], 1_000, 1_200],
   );
   assert.deepEqual(senders, { lost: [1], arrived: [2] });
+});
+
+test("a node does not take its own attempt for another's if a peer with a slower clock reports it back", () => {
+  const view = { nodes: [{}, {}] } as unknown as ClusterView;
+  const failed = { atMs: 10_000, version: undefined, unconfirmedCount: 1, hasStandIn: true };
+  const message = { notBeforeMs: 600_000 } as DueMessage;
+  const startMs = (lastUnconfirmedMs: number) =>
+    turnStartMs(message, { topic: "outage", view, unconfirmedCount: 1, lastUnconfirmedMs, failed });
+  // A drift of 50 ppm makes 30 ms in 10 minutes.
+  assert.equal(startMs(10_030), startMs(10_000));
+  assert.ok(startMs(19_000) < startMs(10_000));
 });
