@@ -2,7 +2,8 @@
 import * as v from "valibot";
 import { editActions, editSubjects } from "../state/cmap/config-edits.ts";
 import { degradationSigns } from "../state/ring/degradation.ts";
-import { type ChangeKind, isChangeKind, type KnownEvent, type RecordedEvent } from "../state/quorum/change.ts";
+import { type ChangeKind, isChangeKind } from "../state/quorum/change.ts";
+import type { KnownEvent, RecordedEvent } from "../state/quorum/recorded-event.ts";
 import {
   measurementSchema,
   countSchema,

@@ -1,6 +1,6 @@
 // Fills in what older versions did not record, as far as their other events show it. Whoever interprets a journal reads
 // it through this function, and needs to know only today's events.
-import type { KnownEvent } from "../state/quorum/change.ts";
+import type { KnownEvent } from "../state/quorum/recorded-event.ts";
 
 /** A new membership is reported at most this long after the token is back. */
 const MEMBERSHIP_DELAY_MS = 1_000;

@@ -1,7 +1,7 @@
 // Parses the lines of a journal file. Any of them can be damaged, or come from another version.
 import * as v from "valibot";
 import { parseEvent } from "../api/events.ts";
-import type { RecordedEvent } from "../state/quorum/change.ts";
+import type { RecordedEvent } from "../state/quorum/recorded-event.ts";
 import { evictExcessEvents } from "../state/history/eviction.ts";
 import { applyPatch } from "./patch.ts";
 import {

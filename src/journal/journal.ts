@@ -5,13 +5,8 @@ import { setTimeout as delay } from "node:timers/promises";
 import { createSerialTask } from "../runtime/background.ts";
 import { UsageError } from "../config/usage-error.ts";
 import type { Log } from "../runtime/log.ts";
-import {
-  type Change,
-  isKnownEvent,
-  toJournalEvent,
-  type KnownEvent,
-  type RecordedEvent,
-} from "../state/quorum/change.ts";
+import type { Change } from "../state/quorum/change.ts";
+import { isKnownEvent, toJournalEvent, type KnownEvent, type RecordedEvent } from "../state/quorum/recorded-event.ts";
 import { DISK_TIMEOUT_MS } from "../state/quorum/state.ts";
 import type { Instant } from "../instant.ts";
 import { errorText } from "../text.ts";

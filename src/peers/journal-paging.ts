@@ -4,7 +4,7 @@ import { eventListSchema, parseEvent } from "../api/events.ts";
 import { wereOldestEventsEvicted } from "../state/history/eviction.ts";
 import { eventsOfCurrentIdentity } from "../state/history/identity.ts";
 import { MAX_JOURNAL_EVENTS } from "../journal/size.ts";
-import { isKnownEvent, type RecordedEvent } from "../state/quorum/change.ts";
+import { isKnownEvent, type RecordedEvent } from "../state/quorum/recorded-event.ts";
 import type { NodeJournal } from "../why/records.ts";
 import { type QueryResult, queryExporter } from "./ask.ts";
 import type { ReachedExporter } from "./exporter.ts";

@@ -1,7 +1,8 @@
 // pino on standard error. A stuck journald or terminal must not block the process or fill its memory.
 import { pino } from "pino";
 import type { ServerConfig } from "../config/flags/server-flags.ts";
-import { type Change, logFormatByKind } from "../state/quorum/change.ts";
+import type { Change } from "../state/quorum/change.ts";
+import { logFormatByKind } from "../state/quorum/change-text.ts";
 import { errorText, printable } from "../text.ts";
 import { isConnectedToJournald, priorityPrefix } from "./system-log.ts";
 

@@ -1,7 +1,8 @@
 // The kinds of events that `why` reads. Events of other kinds are filtered out before the analysis. The analysis takes
 // any event as evidence that its node was running, so without the filter, adding a kind of event to the exporter could
 // change the results of `why`.
-import type { ChangeKind, KnownEvent } from "../state/quorum/change.ts";
+import type { ChangeKind } from "../state/quorum/change.ts";
+import type { KnownEvent } from "../state/quorum/recorded-event.ts";
 
 const analyzedEventKinds = [
   "quorum-lost",

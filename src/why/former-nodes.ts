@@ -1,7 +1,7 @@
 // A new node can get the ID of a node that was removed earlier, because Proxmox VE assigns the lowest free ID. This
 // file gives the removed node an artificial ID, so that `why` keeps the two nodes apart, and treats the removed one
 // like any other node that is no longer configured.
-import type { KnownEvent } from "../state/quorum/change.ts";
+import type { KnownEvent } from "../state/quorum/recorded-event.ts";
 import { isAnalyzedEvent } from "./events.ts";
 import type { ClusterRecords, NodeId, NodeJournal } from "./records.ts";
 

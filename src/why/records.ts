@@ -1,6 +1,6 @@
 // The input of `why`: what the exporters of a cluster have recorded, and what they see now.
 import type { CmapValues, TotemSettings } from "../state/cmap/cluster-config.ts";
-import type { KnownEvent } from "../state/quorum/change.ts";
+import type { KnownEvent } from "../state/quorum/recorded-event.ts";
 
 export type NodeId = number;
 

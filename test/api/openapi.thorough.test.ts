@@ -4,7 +4,7 @@ import { readFileSync } from "node:fs";
 import { test } from "node:test";
 import { parse } from "yaml";
 import { statusDocument } from "../../src/service/status-document.ts";
-import { logFormatByKind } from "../../src/state/quorum/change.ts";
+import { logFormatByKind } from "../../src/state/quorum/change-text.ts";
 import { at, healthy } from "../helpers/events.ts";
 import { serve } from "../helpers/serve.ts";
 import { noCorosync, partition, quorate } from "../helpers/statuses.ts";

@@ -2,7 +2,8 @@
 import assert from "node:assert/strict";
 import { parseEvent } from "../../src/api/events.ts";
 import type { TotemSettings } from "../../src/state/cmap/cluster-config.ts";
-import { type ChangeKind, isKnownEvent } from "../../src/state/quorum/change.ts";
+import type { ChangeKind } from "../../src/state/quorum/change.ts";
+import { isKnownEvent } from "../../src/state/quorum/recorded-event.ts";
 import { nodesBootedAfterFault } from "../../src/why/causes/fault.ts";
 import type { Incident } from "../../src/why/incidents/incidents.ts";
 import type { ClusterRecords, NodeJournal, NodeNameLookup, NodeRecord } from "../../src/why/records.ts";

@@ -3,7 +3,7 @@ import type { StatusDocument, StatusQuorum } from "../../src/api/status.ts";
 import { downReasonText } from "../../src/state/health/down-text.ts";
 import { noQuorumFinding } from "../../src/state/health/outages.ts";
 import { toFindings } from "../../src/state/health/table.ts";
-import type { KnownEvent } from "../../src/state/quorum/change.ts";
+import type { KnownEvent } from "../../src/state/quorum/recorded-event.ts";
 
 const names = ["pve1", "pve2", "pve3", "pve4", "pve5"];
 

@@ -6,7 +6,8 @@ import type { StatusDocument } from "../../src/api/status.ts";
 import { command } from "../../src/commands/why.ts";
 import { readCommandLine } from "../../src/config/flags/command-line.ts";
 import type { TotemSettings } from "../../src/state/cmap/cluster-config.ts";
-import { changeKinds, type RecordedEvent } from "../../src/state/quorum/change.ts";
+import { changeKinds } from "../../src/state/quorum/change.ts";
+import type { RecordedEvent } from "../../src/state/quorum/recorded-event.ts";
 import { timeOf } from "../helpers/journals.ts";
 
 export interface StandIn {

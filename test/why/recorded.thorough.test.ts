@@ -6,7 +6,7 @@ import { parse } from "yaml";
 import type { FaultDocument } from "../../src/api/incidents.ts";
 import type { TotemSettings } from "../../src/state/cmap/cluster-config.ts";
 import { evictExcessEvents } from "../../src/state/history/eviction.ts";
-import type { RecordedEvent } from "../../src/state/quorum/change.ts";
+import type { RecordedEvent } from "../../src/state/quorum/recorded-event.ts";
 import { incidentDocument } from "../../src/why/text/document.ts";
 import { findIncidents } from "../../src/why/incidents/incidents.ts";
 import { judge } from "../robustness/chains/judge.ts";

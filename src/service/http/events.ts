@@ -2,7 +2,8 @@
 import type { Request, RequestHandler, Response } from "express";
 import { defaultEventKinds } from "../../api/events.ts";
 import type { WebConfig } from "../../config/web/web-config.ts";
-import { changeKinds, isChangeKind, type RecordedEvent } from "../../state/quorum/change.ts";
+import { changeKinds, isChangeKind } from "../../state/quorum/change.ts";
+import type { RecordedEvent } from "../../state/quorum/recorded-event.ts";
 import { HttpError } from "./http-error.ts";
 
 export interface EventFeed {

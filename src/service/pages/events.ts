@@ -1,13 +1,9 @@
 // The journal as a table: its newest events on the status page, and older ones on pages of their own.
 import { configEditText } from "../../state/cmap/config-edits.ts";
 import { sidesText } from "../../state/health/split-brain.ts";
-import {
-  logFormatByKind,
-  type DegradedLink,
-  isKnownEvent,
-  type KnownEvent,
-  type RecordedEvent,
-} from "../../state/quorum/change.ts";
+import { logFormatByKind } from "../../state/quorum/change-text.ts";
+import type { DegradedLink } from "../../state/quorum/change.ts";
+import { isKnownEvent, type KnownEvent, type RecordedEvent } from "../../state/quorum/recorded-event.ts";
 import { type Html, html } from "./html.ts";
 import { renderLayout } from "./layout.ts";
 import type { ShownNode } from "./nodes.ts";

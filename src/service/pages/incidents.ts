@@ -2,7 +2,7 @@
 import type { StatusDocument } from "../../api/status.ts";
 import { evictExcessEvents } from "../../state/history/eviction.ts";
 import { eventsOfCurrentIdentity } from "../../state/history/identity.ts";
-import { isKnownEvent, type KnownEvent, type RecordedEvent } from "../../state/quorum/change.ts";
+import { isKnownEvent, type KnownEvent, type RecordedEvent } from "../../state/quorum/recorded-event.ts";
 import type { State } from "../../state/quorum/state.ts";
 import { MAX_EVENTS_FOR_STATUS_PAGE, incidentsInLocalJournal } from "../../why/own-journal.ts";
 import { isAnalyzedEvent } from "../../why/events.ts";

@@ -4,7 +4,7 @@ import { hasFinding } from "../../api/health.ts";
 import type { StatusDocument } from "../../api/status.ts";
 import { createEventUpgrader } from "../../api/upgrade-journal.ts";
 import { eventsOfCurrentIdentity } from "../../state/history/identity.ts";
-import { isKnownEvent, type KnownEvent, type RecordedEvent } from "../../state/quorum/change.ts";
+import { isKnownEvent, type KnownEvent, type RecordedEvent } from "../../state/quorum/recorded-event.ts";
 import { inYieldingBatches } from "./steps.ts";
 
 /** "votes" is down while they are forced. */

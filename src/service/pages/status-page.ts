@@ -1,7 +1,7 @@
 // GET /: the status page. page.js fetches it every 2 seconds and updates what changed. Without JavaScript the browser
 // reloads it.
 import type { StatusDocument } from "../../api/status.ts";
-import type { RecordedEvent } from "../../state/quorum/change.ts";
+import type { RecordedEvent } from "../../state/quorum/recorded-event.ts";
 import type { ExplainedIncident } from "../../why/text/text.ts";
 import { renderRecentEvents } from "./events.ts";
 import { renderFindings } from "./findings.ts";

@@ -1,6 +1,6 @@
 // The timeline chart: one bar each for quorum, near misses (late tokens), the quorum device and every node.
 import type { StatusDocument } from "../../api/status.ts";
-import type { RecordedEvent } from "../../state/quorum/change.ts";
+import type { RecordedEvent } from "../../state/quorum/recorded-event.ts";
 import { type BarLayer, renderBar } from "./bar.ts";
 import { type Html, html } from "./html.ts";
 import type { ShownNode } from "./nodes.ts";

@@ -6,13 +6,8 @@
 //   3. everything else
 //
 // The last event that step 1 or 2 has removed is replaced by `events-evicted`, so that readers know what is missing.
-import {
-  type ChangeKind,
-  type EvictionScope,
-  isKnownEvent,
-  type KnownEvent,
-  type RecordedEvent,
-} from "../quorum/change.ts";
+import type { ChangeKind, EvictionScope } from "../quorum/change.ts";
+import { isKnownEvent, type KnownEvent, type RecordedEvent } from "../quorum/recorded-event.ts";
 
 interface EvictionLimits {
   /** How many events may remain. */

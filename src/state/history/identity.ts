@@ -1,7 +1,7 @@
 // Filters out the events that a host recorded under another cluster name or node ID, for example with the distribution's
 // default corosync.conf, or before it was cloned. They stay in the journal, but must not be used to explain incidents.
 import { isDeepStrictEqual } from "node:util";
-import type { KnownEvent } from "../quorum/change.ts";
+import type { KnownEvent } from "../quorum/recorded-event.ts";
 
 /** The positions from `start` to just before `end`. */
 interface EventIndexRange {

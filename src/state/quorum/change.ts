@@ -1,7 +1,7 @@
 // Changes, which the journal, the log and the API report. The API calls them events.
 import type { TotemSettings } from "../cmap/cluster-config.ts";
 import type { ConfigEdit } from "../cmap/config-edits.ts";
-import type { Instant, ObservationTime } from "../../instant.ts";
+import type { ObservationTime } from "../../instant.ts";
 import type { DegradationSign } from "../ring/degradation.ts";
 import type { TokenChangePayload } from "../ring/token-change.ts";
 import type { ConnectionFailure } from "./corosync-event.ts";
@@ -138,91 +138,42 @@ interface MemberEventFields extends PeerEventFields {
 /** The members of a new ring record it at most this far apart, even on a busy host. */
 export const RING_TIMESTAMP_TOLERANCE_MS = 2_000;
 
-/** How the log and the status page show a change. */
-interface ChangeLogFormat {
-  readonly level: "debug" | "info" | "warn" | "error";
-  readonly message: string;
-}
-
-export const logFormatByKind: Readonly<Record<ChangeKind, ChangeLogFormat>> = {
-  "quorum-lost": { level: "error", message: "Quorum lost" },
-  "quorum-gained": { level: "info", message: "Quorum gained" },
-  "expected-votes-changed": { level: "warn", message: "Expected votes changed" },
-  "total-votes-changed": { level: "info", message: "Total votes changed" },
-  "votes-forced": { level: "warn", message: "Votes forced" },
-  "votes-restored": { level: "info", message: "Votes no longer forced" },
-  "split-brain-seen": { level: "error", message: "Split brain" },
-  "node-joined": { level: "info", message: "Node joined" },
-  "node-left": { level: "warn", message: "Node left" },
-  "node-added": { level: "info", message: "Node added to corosync.conf" },
-  "config-changed": { level: "info", message: "Configuration changed" },
-  "ring-renewed": { level: "debug", message: "New ring, same members" },
-  "qdevice-vote-gained": { level: "info", message: "The quorum device votes" },
-  "qdevice-vote-lost": { level: "warn", message: "The quorum device does not vote" },
-  "link-up": { level: "info", message: "Link up" },
-  "link-down": { level: "warn", message: "Link down" },
-  // This is only "info", because src/corosync/ logs a warning with the reason.
-  "corosync-lost": { level: "info", message: "corosync stopped answering" },
-  "corosync-exited": { level: "info", message: "corosync has exited" },
-  "corosync-back": { level: "info", message: "corosync answers again" },
-  "corosync-paused": { level: "warn", message: "corosync got no CPU time" },
-  "host-booted": { level: "info", message: "The host has booted" },
-  "exporter-started": { level: "debug", message: "Exporter started" },
-  "observation-started": { level: "debug", message: "Observing corosync" },
-  "totem-configured": { level: "debug", message: "Totem settings" },
-  "identity-changed": { level: "warn", message: "Cluster name or node ID changed" },
-  "events-evicted": { level: "debug", message: "Older events were evicted" },
-  "token-late": { level: "warn", message: "Token late" },
-  "token-lost": { level: "warn", message: "Token lost" },
-  "token-back": { level: "info", message: "Token back" },
-  "ring-degraded": { level: "warn", message: "Network degraded" },
+/** The kinds are the keys of a record, so that the compiler finds one that is missing. */
+const knownKinds: Readonly<Record<ChangeKind, true>> = {
+  "quorum-lost": true,
+  "quorum-gained": true,
+  "expected-votes-changed": true,
+  "total-votes-changed": true,
+  "votes-forced": true,
+  "votes-restored": true,
+  "split-brain-seen": true,
+  "node-joined": true,
+  "node-left": true,
+  "node-added": true,
+  "config-changed": true,
+  "ring-renewed": true,
+  "qdevice-vote-gained": true,
+  "qdevice-vote-lost": true,
+  "link-up": true,
+  "link-down": true,
+  "corosync-lost": true,
+  "corosync-exited": true,
+  "corosync-back": true,
+  "corosync-paused": true,
+  "host-booted": true,
+  "exporter-started": true,
+  "observation-started": true,
+  "totem-configured": true,
+  "identity-changed": true,
+  "events-evicted": true,
+  "token-late": true,
+  "token-lost": true,
+  "token-back": true,
+  "ring-degraded": true,
 };
 
-export const changeKinds: readonly ChangeKind[] = Object.keys(logFormatByKind).filter(isChangeKind);
+export const changeKinds: readonly ChangeKind[] = Object.keys(knownKinds).filter(isChangeKind);
 
 export function isChangeKind(kind: string): kind is ChangeKind {
-  return Object.hasOwn(logFormatByKind, kind);
-}
-
-/** What all recorded changes have, including those of a newer version. */
-export interface RecordedEvent {
-  /** The ID increases, also across restarts. */
-  readonly id: number;
-  /** RFC 3339 in UTC. */
-  readonly time: string;
-  /** Set only if the event was not observed directly: it happened between `since` and `time`. */
-  readonly since?: string;
-  /** CLOCK_MONOTONIC at `time`. Nobody can set it, and it starts anew with each boot. */
-  readonly monotonicSeconds?: number;
-  readonly kind: string;
-}
-
-/** A change with an ID and readable times. */
-export type KnownEvent = RecordedEvent & ChangePayload;
-
-/**
- * Returns false for an event kind of a newer version. Checking the kind is enough, because parsing validated the fields.
- */
-export function isKnownEvent(event: RecordedEvent): event is KnownEvent {
-  return isChangeKind(event.kind);
-}
-
-export function toJournalEvent({ at, since, ...facts }: Change, id: number): KnownEvent {
-  return {
-    id,
-    time: new Date(at.realtimeMs).toISOString(),
-    ...(since && { since: new Date(stepCorrectedRealtimeMs(at, since)).toISOString() }),
-    monotonicSeconds: Math.max(0, Math.round(at.monotonicMs)) / 1e3,
-    ...facts,
-  };
-}
-
-/** If the two clocks drift apart by more than this, CLOCK_REALTIME was set. */
-export const CLOCK_STEP_THRESHOLD_MS = 250;
-
-/** Returns `since` as CLOCK_REALTIME, corrected for any step of that clock until `at`. */
-function stepCorrectedRealtimeMs(at: Instant, since: Instant): number {
-  const countedMs = at.realtimeMs - (at.monotonicMs - since.monotonicMs);
-  const isStepped = Math.abs(countedMs - since.realtimeMs) > CLOCK_STEP_THRESHOLD_MS;
-  return isStepped ? countedMs : since.realtimeMs;
+  return Object.hasOwn(knownKinds, kind);
 }

@@ -1,6 +1,6 @@
 // Cuts a journal into segments in which the time between events is known: usually one for each boot.
 import { createEventUpgrader } from "../../api/upgrade-journal.ts";
-import { CLOCK_STEP_THRESHOLD_MS } from "../../state/quorum/change.ts";
+import { CLOCK_STEP_THRESHOLD_MS } from "../../state/quorum/recorded-event.ts";
 import { isAnalyzedEvent, type AnalyzedEvent } from "../events.ts";
 import type { NodeId, NodeRecord } from "../records.ts";
 import {

@@ -6,7 +6,7 @@ import { alertmanagerFromUrl } from "../../../src/config/receivers/receivers-fil
 import type { HttpResponse, HttpSender } from "../../../src/net/client.ts";
 import type { SavedPager } from "../../../src/alerting/delivery/saved.ts";
 import { createPager, type Pager } from "../../../src/alerting/delivery/pager.ts";
-import { toJournalEvent, type KnownEvent } from "../../../src/state/quorum/change.ts";
+import { toJournalEvent, type KnownEvent } from "../../../src/state/quorum/recorded-event.ts";
 import type { CorosyncEvent } from "../../../src/state/quorum/corosync-event.ts";
 import { SAVE_INTERVAL_MS, toSavedState, type SavedState } from "../../../src/state/quorum/state.ts";
 import { createNetwork } from "../../../src/net/network.ts";

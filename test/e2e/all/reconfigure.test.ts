@@ -10,7 +10,7 @@ import { createService, type Service } from "../../../lab/service.ts";
 import { until } from "../../../lab/until.ts";
 import type { Cause, IncidentDocument } from "../../../src/api/incidents.ts";
 import type { StatusDocument } from "../../../src/api/status.ts";
-import type { RecordedEvent } from "../../../src/state/quorum/change.ts";
+import type { RecordedEvent } from "../../../src/state/quorum/recorded-event.ts";
 import { replayIncidents } from "../../robustness/chains/replay.ts";
 
 interface Settings extends CorosyncOptions {

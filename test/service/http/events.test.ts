@@ -3,7 +3,7 @@ import { once } from "node:events";
 import { writeFileSync } from "node:fs";
 import { type IncomingMessage, request } from "node:http";
 import { test } from "node:test";
-import type { KnownEvent } from "../../../src/state/quorum/change.ts";
+import type { KnownEvent } from "../../../src/state/quorum/recorded-event.ts";
 import { folderOf } from "../../helpers/folder.ts";
 import { serve, until } from "../../helpers/serve.ts";
 import { events } from "../../helpers/statuses.ts";

@@ -2,7 +2,8 @@
 import type { StatusDocument, StatusQuorum } from "../../../src/api/status.ts";
 import { upgradeStatus } from "../../../src/api/upgrade-status.ts";
 import type { RouteDeps } from "../../../src/service/http/routes.ts";
-import type { ChangePayload, KnownEvent, RecordedEvent } from "../../../src/state/quorum/change.ts";
+import type { ChangePayload } from "../../../src/state/quorum/change.ts";
+import type { KnownEvent, RecordedEvent } from "../../../src/state/quorum/recorded-event.ts";
 import { quorate } from "../../helpers/statuses.ts";
 import { config, healthy } from "../../helpers/events.ts";
 

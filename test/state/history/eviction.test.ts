@@ -1,7 +1,7 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import { evictExcessEvents, wereOldestEventsEvicted } from "../../../src/state/history/eviction.ts";
-import type { KnownEvent } from "../../../src/state/quorum/change.ts";
+import type { KnownEvent } from "../../../src/state/quorum/recorded-event.ts";
 import { cutOff, type Lines, merged, recorded, timeOf } from "../../helpers/journals.ts";
 
 const start: Lines = [[0, "exporter-started"]];

@@ -2,7 +2,7 @@ import assert from "node:assert/strict";
 import { test } from "node:test";
 import type { ClusterConfig } from "../../../src/state/cmap/cluster-config.ts";
 import { eventsOfCurrentIdentity } from "../../../src/state/history/identity.ts";
-import { toJournalEvent } from "../../../src/state/quorum/change.ts";
+import { toJournalEvent } from "../../../src/state/quorum/recorded-event.ts";
 import type { CorosyncEvent } from "../../../src/state/quorum/corosync-event.ts";
 import { ownClusterAndNodeName } from "../../../src/state/quorum/names.ts";
 import { recorded } from "../../helpers/journals.ts";

@@ -3,7 +3,7 @@ import assert from "node:assert/strict";
 import { test } from "node:test";
 import fc from "fast-check";
 import { parseEvent } from "../../../src/api/events.ts";
-import { toJournalEvent } from "../../../src/state/quorum/change.ts";
+import { toJournalEvent } from "../../../src/state/quorum/recorded-event.ts";
 import { applyCorosyncEvent } from "../../../src/state/quorum/apply.ts";
 import { currentQuorumState, unobservedMs } from "../../../src/state/quorum/current.ts";
 import type { CorosyncEvent } from "../../../src/state/quorum/corosync-event.ts";

@@ -1,7 +1,7 @@
 // It misses nothing: events carry what cannot be worked out later.
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { toJournalEvent } from "../../../src/state/quorum/change.ts";
+import { toJournalEvent } from "../../../src/state/quorum/recorded-event.ts";
 import type { CorosyncEvent } from "../../../src/state/quorum/corosync-event.ts";
 import {
   at,
