@@ -8,7 +8,7 @@ import {
   type MessageUrgency,
 } from "../rules/repeats.ts";
 import { type AlertRoutes, routeOfAlert } from "../rules/routes.ts";
-import { isCriticalAlert } from "../rules/text.ts";
+import { isCriticalAlert } from "../rules/labels.ts";
 import { webhookFormatWarning } from "../../config/receivers/services.ts";
 import type { WebhookConfig } from "../../config/receivers/webhook-config.ts";
 import { statusText } from "./answer.ts";

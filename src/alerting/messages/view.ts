@@ -7,7 +7,7 @@ import { isCorosyncFlapping } from "../rules/corosync-failures.ts";
 import type { NodeDepartures } from "../rules/departures.ts";
 import { FLAP_WINDOW_MS } from "../rules/flapping.ts";
 import { isHostReset, revealsClonedHost } from "../rules/rules.ts";
-import { nodeLabels } from "../rules/text.ts";
+import { nodeLabels } from "../rules/labels.ts";
 import type { TrackedProblem, ProblemKind, Ring } from "../../api/messages.ts";
 import type { Instant } from "../../instant.ts";
 import { totemTimeoutsOrDefaults } from "../../state/cmap/cluster-config.ts";

@@ -4,7 +4,7 @@ import { hasFlag } from "../../state/quorum/flags.ts";
 import { type Alert, isOpen, alertKey } from "./alert.ts";
 import { haveReportersVanished, isWebhookReporter } from "./reporters.ts";
 import { findPreviousAlert, isHostReset, type RuleInput } from "./rules.ts";
-import { isCriticalAlert } from "./text.ts";
+import { isCriticalAlert } from "./labels.ts";
 
 export interface AlertRoute {
   /**

@@ -1,5 +1,5 @@
-// Writes the labels and annotations of the alerts. An alert may be read long after the situation has changed, so its
-// text never tells the reader to do something that can stop a service.
+// Writes the annotations of the alerts. An alert may be read long after the situation has changed, so its text never
+// tells the reader to do something that can stop a service.
 import type { Change } from "../../state/quorum/change.ts";
 import type { Instant } from "../../instant.ts";
 import { type CurrentQuorum, lastExit } from "../../state/quorum/current.ts";
@@ -7,13 +7,14 @@ import { isDownSinceReset } from "../../state/health/down-reason.ts";
 import { findingsAboutQuorum, nonMemberNames, quorumSummaryText } from "../../state/health/explain.ts";
 import type { Severity } from "../../state/health/finding.ts";
 import { hasFlag } from "../../state/quorum/flags.ts";
-import { nodeName, ownClusterAndNodeName } from "../../state/quorum/names.ts";
+import { nodeName } from "../../state/quorum/names.ts";
 import type { State } from "../../state/quorum/state.ts";
 import { dateText } from "../../text.ts";
 import { type Alert, type AlertName, peersStillAway, type Labels } from "./alert.ts";
 import type { CauseExplainer } from "./explainer.ts";
 import { hasCorosyncFailed } from "./corosync-failures.ts";
 import { isFlapping } from "./flapping.ts";
+import { alertLabels } from "./labels.ts";
 import { clusterHasQdevice } from "../../state/quorum/qdevice.ts";
 import { memberIdsWithoutQdeviceVote, missingNodeIds } from "../../state/verdict/voters.ts";
 import { RUNBOOKS_URL } from "./runbooks-url.ts";
@@ -34,7 +35,6 @@ export interface AlertFacts {
 }
 
 interface AlertTemplate {
-  readonly severity: Severity;
   /**
    * Writes the summary, which has to be the same on all nodes: many notification templates for Alertmanager show only
    * the annotations that all alerts of a group have in common. So the summary names the cluster but no node, and is
@@ -53,32 +53,26 @@ interface DescriptionNames {
 
 const alertTemplates: Readonly<Record<AlertName, AlertTemplate>> = {
   CorosyncQuorumLost: {
-    severity: "critical",
     summarize: (cluster) => `A node of cluster ${cluster} has no quorum.`,
     describe: describeQuorumLoss,
   },
   CorosyncMembershipStuck: {
-    severity: "critical",
     summarize: (cluster) => `The membership of cluster ${cluster} is stuck.`,
     describe: describeStuckMembership,
   },
   CorosyncNodeReset: {
-    severity: "warning",
     summarize: (cluster) => `A node of cluster ${cluster} was reset.`,
     describe: ({ details = "was reset." }, { self }) => `${self} ${details}`,
   },
   CorosyncPeerVanished: {
-    severity: "warning",
     summarize: (cluster) => `A node left cluster ${cluster} without a clean stop.`,
     describe: describeVanishedPeers,
   },
   CorosyncNodeLost: {
-    severity: "warning",
     summarize: (cluster) => `A node of cluster ${cluster} is down.`,
     describe: describeAbsentPeers,
   },
   CorosyncQdeviceNotVoting: {
-    severity: "warning",
     summarize: (cluster) => `The quorum device of cluster ${cluster} is not voting.`,
     describe: describeQdevice,
   },
@@ -91,31 +85,10 @@ export const FENCING_CHECK_ADVICE =
 /** The rest of a sentence that starts with the name of a node. */
 export const DOWN_SINCE_RESET_TEXT = "was reset, and corosync is not running there.";
 
-export function isCriticalAlert(name: AlertName): boolean {
-  return alertTemplates[name].severity === "critical";
-}
-
-/** The labels of all alerts of this node. Returns undefined until the name of the cluster is known. */
-export function nodeLabels(state: State, externalLabels: Labels): Labels | undefined {
-  const { config } = state;
-  const { clusterName, nodeName } = ownClusterAndNodeName(state);
-  // If the cluster has no name, `cluster_name` defaults to the name and addresses of its first node, so that two
-  // unnamed clusters get different labels.
-  const [first = { name: nodeName, addresses: [] }] = config?.nodes ?? [];
-  const labels = {
-    ...(config && { cluster_name: [first.name, ...first.addresses].join(" ") }),
-    ...externalLabels,
-    ...(clusterName !== "" && { cluster_name: clusterName }),
-    node_name: nodeName,
-    source: "node",
-  };
-  return "cluster_name" in labels ? labels : undefined;
-}
-
 export function alertText(alert: Alert, facts: AlertFacts): Alert["text"] {
   const { name, phase } = alert;
   if (phase.kind === "idle" || phase.kind === "pending") return undefined;
-  const labels = alert.acceptedLabels ?? alertLabels(alert, facts);
+  const labels = alert.acceptedLabels ?? alertLabels(alert, facts.state, facts.externalLabels);
   if (labels === undefined) return undefined;
   const names = {
     self: ownNodePhrase(labels),
@@ -158,18 +131,6 @@ export function testAlertText(labels: Labels, severity: Severity): NonNullable<A
 /** One sentence if corosync is flapping, and otherwise none. */
 export function corosyncFlappingSentences(inARow = 0): readonly string[] {
   return isFlapping(inARow) ? [`corosync keeps failing: it has crashed or hung ${inARow} times in a row.`] : [];
-}
-
-function alertLabels({ name, peers }: Alert, { state, externalLabels }: AlertFacts): Labels | undefined {
-  const labels = nodeLabels(state, externalLabels);
-  if (labels === undefined) return undefined;
-  const peerNames = peers.map(({ nodeName }) => nodeName).join(", ");
-  return {
-    ...labels,
-    alertname: name,
-    severity: alertTemplates[name].severity,
-    ...(peers.length > 0 && { peer_name: peerNames }),
-  };
 }
 
 function alertSummary(name: AlertName, labels: Labels): string {

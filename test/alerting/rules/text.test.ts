@@ -2,7 +2,8 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import { idleAlert } from "../../../src/alerting/rules/alert.ts";
-import { nodeLabels, corosyncFlappingSentences, testAlertText, alertText } from "../../../src/alerting/rules/text.ts";
+import { nodeLabels } from "../../../src/alerting/rules/labels.ts";
+import { corosyncFlappingSentences, testAlertText, alertText } from "../../../src/alerting/rules/text.ts";
 import { currentQuorumState } from "../../../src/state/quorum/current.ts";
 import { at, cmap, healthy, membership, quorum, run } from "../../helpers/events.ts";
 import { flagBits } from "../../../src/state/quorum/flags.ts";
