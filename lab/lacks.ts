@@ -46,6 +46,8 @@ const probes: Readonly<Record<Need, () => string | undefined>> = {
   openssl: () => missingProgram("openssl"),
 };
 
+export const allNeeds = Object.keys(probes) as readonly Need[];
+
 const probed = new Map<Need, string | undefined>();
 
 /** The first thing that this machine lacks, in words such as "root". */

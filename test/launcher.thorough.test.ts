@@ -1,4 +1,5 @@
 // The program in shell scripts, started through packaging/start.sh.
+// @needs addon
 import assert from "node:assert/strict";
 import { spawn } from "node:child_process";
 import { join } from "node:path";

@@ -1,4 +1,5 @@
 // Exit codes, signals and standard error of the program.
+// @needs addon
 import assert from "node:assert/strict";
 import { type ChildProcess, spawn } from "node:child_process";
 import { once } from "node:events";

@@ -1,4 +1,5 @@
 // One fault is one ticket, and what only resembles a fault is none. The cluster has three nodes, and faults are at n3.
+// @needs prometheus
 import { test } from "node:test";
 import { assertRuleTests, type InputSeries } from "./promtool.ts";
 

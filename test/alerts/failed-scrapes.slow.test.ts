@@ -1,5 +1,6 @@
 // Every alert goes on through a failed scrape. Each is played from the case that fires it in rules.test.yml or
 // qnetd.test.yml, so a new alert is covered as well.
+// @needs prometheus
 import assert from "node:assert/strict";
 import { readFileSync } from "node:fs";
 import { test } from "node:test";

@@ -1,4 +1,5 @@
 // Simulates incidents with the real metrics and rules in promtool.
+// @needs prometheus
 import { readFileSync } from "node:fs";
 import { test } from "node:test";
 import { DEAD, MEMBER, type NodeInfo } from "../../src/state/quorum/corosync-event.ts";

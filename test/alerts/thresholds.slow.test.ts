@@ -1,4 +1,5 @@
 // The node and Prometheus' rules judge the same trace of a link alike. The rules get the node's real scrapes.
+// @needs prometheus
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import { parseSamples } from "../../lab/samples.ts";

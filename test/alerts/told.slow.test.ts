@@ -1,4 +1,5 @@
 // An alert that has fired may have told nobody: it can end within its group_wait, be silenced, or be about an older fault.
+// @needs prometheus
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import { RESOLVE_AFTER_MS } from "../../src/alerting/rules/alert.ts";

@@ -1,4 +1,5 @@
 // `status --cluster` and `doctor` on real clusters.
+// @needs lab
 import { readFile, writeFile } from "node:fs/promises";
 import { test } from "node:test";
 import { startCluster } from "../../lab/cluster.ts";

@@ -1,4 +1,5 @@
 // Starts, stops, kills and access errors of a real corosync.
+// @needs lab
 import assert from "node:assert/strict";
 import { readdirSync } from "node:fs";
 import { after, before, test } from "node:test";

@@ -1,3 +1,4 @@
+// @needs addon
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import { CS_ERR_NOT_EXIST, CS_OK, startStandin } from "../native/standin.ts";

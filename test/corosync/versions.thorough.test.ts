@@ -1,4 +1,6 @@
 // What differs between versions of corosync, with the stand-in.
+// @needs addon
+// @instruments sanitizers
 import assert from "node:assert/strict";
 import { execFileSync } from "node:child_process";
 import { test } from "node:test";

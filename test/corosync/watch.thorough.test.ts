@@ -1,4 +1,6 @@
 // Cases that cannot be triggered with a real corosync.
+// @needs addon
+// @instruments sanitizers
 import assert from "node:assert/strict";
 import { mkdtempSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";

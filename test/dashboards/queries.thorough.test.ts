@@ -1,4 +1,5 @@
 // The queries that depend on rules or on history, in promtool.
+// @needs prometheus
 import { test } from "node:test";
 import { assertRuleTests, WITH_PUSH_RULES, WITHOUT_PUSH_RULES } from "../alerts/promtool.ts";
 import { RULES } from "../alerts/shipped.ts";

@@ -1,5 +1,6 @@
 // Timelines and charts show a short fault at any range and scrape interval. Each test plays an hour of three nodes, with a
 // fault that lies between two points of the longer ranges.
+// @needs prometheus
 import { test } from "node:test";
 import { colours } from "../../dashboards/fields.ts";
 import { assertRuleTests, type InputSeries, type QueryTest } from "../alerts/promtool.ts";

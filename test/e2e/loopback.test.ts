@@ -1,4 +1,5 @@
 // The one test on a real corosync that also runs in a plain container.
+// @group loopback
 import assert from "node:assert/strict";
 import { readdirSync } from "node:fs";
 import { test, type TestContext } from "node:test";

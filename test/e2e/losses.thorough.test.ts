@@ -1,4 +1,5 @@
 // Every quorum loss is counted, and nothing else is counted as one.
+// @needs lab
 import assert from "node:assert/strict";
 import { rmSync } from "node:fs";
 import { after, before, test } from "node:test";

@@ -1,4 +1,5 @@
 // Paging with a real Alertmanager and Prometheus, and the shipped files.
+// @needs lab prometheus
 import assert from "node:assert/strict";
 import { after, before, test } from "node:test";
 import { type Cluster, startCluster } from "../../lab/cluster.ts";

@@ -1,3 +1,4 @@
+// @needs lab
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import { startCluster } from "../../lab/cluster.ts";

@@ -1,4 +1,5 @@
 // Values in /metrics are either current or absent, never stale.
+// @needs lab
 import assert from "node:assert/strict";
 import { readFile, writeFile } from "node:fs/promises";
 import { after, before, test } from "node:test";

@@ -1,9 +1,11 @@
-// For a single test that needs more than its file does. test/runner/selection.ts has the needs of whole files.
+// For a single test that needs more than its file does. The tag `@needs` states the needs of a whole file.
 import type { TestOptions } from "node:test";
 import { lacks, type Need } from "../../lab/lacks.ts";
+import { allowLongWaits } from "../../lab/until.ts";
 
 /** Options that skip a test where it cannot run: `test("title", needs("lab"), …)`. */
 export function needs(...all: readonly Need[]): TestOptions {
+  allowLongWaits();
   return { skip: skipReason(all) ?? false };
 }
 

@@ -1,4 +1,5 @@
 // No size of the journal, or of anything in it, ends a service that runs with the launcher's heap limit.
+// @needs lab
 import assert from "node:assert/strict";
 import { readFileSync } from "node:fs";
 import { after, before, test } from "node:test";

@@ -1,4 +1,5 @@
 // The prompt of `npm start`.
+// @needs lab
 import assert from "node:assert/strict";
 import { after, test } from "node:test";
 import { startCluster } from "../../lab/cluster.ts";

@@ -1,4 +1,6 @@
 // The process can end at any time, without a crash and without waiting for corosync.
+// @needs addon
+// @instruments sanitizers valgrind
 import assert from "node:assert/strict";
 import { resolve } from "node:path";
 import { describe, test } from "node:test";

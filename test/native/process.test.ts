@@ -1,3 +1,5 @@
+// @needs addon
+// @instruments sanitizers
 import assert from "node:assert/strict";
 import { execFileSync, spawn, spawnSync } from "node:child_process";
 import { once } from "node:events";

@@ -1,4 +1,6 @@
 // What wakes JavaScript while the cluster is quiet. The child has no timer, so it prints only what an addon notifies of.
+// @needs addon
+// @instruments sanitizers
 import assert from "node:assert/strict";
 import { resolve } from "node:path";
 import { test } from "node:test";

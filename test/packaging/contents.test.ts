@@ -1,4 +1,5 @@
 // What `npm run package` says about its packages is true of what is in them.
+// @needs lab
 import assert from "node:assert/strict";
 import { mkdtempSync, readdirSync, rmSync } from "node:fs";
 import { tmpdir } from "node:os";

@@ -1,5 +1,6 @@
 // Builds the last stage of the Dockerfile with Podman, and starts it on a node with the commands of docs/platforms.md.
 // It needs no registry: debootstrap makes the base, and the packages of this host stand in for the stage `build`.
+// @needs lab
 import assert from "node:assert/strict";
 import { mkdtempSync, rmSync } from "node:fs";
 import { tmpdir } from "node:os";

@@ -1,5 +1,7 @@
 // Installs the packages with apt from the signed repository on a node with systemd. With DEBIAN=bookworm or
 // DEBIAN=trixie on a fresh Debian instead of a copy of this host, which takes some minutes the first time.
+// @needs lab
+// @group builds
 import assert from "node:assert/strict";
 import { execFileSync } from "node:child_process";
 import { once } from "node:events";

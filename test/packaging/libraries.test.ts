@@ -1,4 +1,5 @@
 // The packages are built on Debian 12, and have to load on RHEL 9, whose libstdc++ is older.
+// @needs lab
 import assert from "node:assert/strict";
 import { execFileSync, spawnSync } from "node:child_process";
 import { mkdtempSync, readFileSync, rmSync } from "node:fs";

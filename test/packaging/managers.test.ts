@@ -1,5 +1,6 @@
 // What rpm and dpkg make of the packages, on a node with systemd. install.test.ts has the details of the service.
 // rpm runs on Debian, where it knows of no other package, so the dependencies of the .rpm are not checked.
+// @needs lab
 import assert from "node:assert/strict";
 import { readFileSync } from "node:fs";
 import { test } from "node:test";

@@ -1,4 +1,6 @@
 // Installs the project with npm, from an empty folder, and monitors a real corosync with it.
+// @needs lab
+// @group builds
 import assert from "node:assert/strict";
 import { mkdirSync, mkdtempSync, readdirSync, rmSync } from "node:fs";
 import { tmpdir } from "node:os";

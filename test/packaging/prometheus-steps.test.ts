@@ -1,5 +1,6 @@
 // The steps of docs/alerting/prometheus.md under systemd, with a Prometheus and an Alertmanager that already have a job
 // and a route. Both run on node1. The commands are taken from the page, and run as root.
+// @needs lab
 import assert from "node:assert/strict";
 import { readFileSync } from "node:fs";
 import { test } from "node:test";

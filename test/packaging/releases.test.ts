@@ -1,4 +1,6 @@
 // Whatever was written against a release keeps working: each is built from its commit and runs beside this checkout.
+// @needs lab
+// @group builds
 import assert from "node:assert/strict";
 import { spawnSync } from "node:child_process";
 import { describe, test } from "node:test";

@@ -2,6 +2,7 @@
 // Some libraries declare a newer Node.js than the package does, so the test uses each of them: mail needs nodemailer, the
 // login bcryptjs, relabelling re2js, and the log pino, which loads thread-stream.
 // OTHER_NODE adds the path of another Node.js, and PACKAGE names a .deb to test instead of this checkout.
+// @needs lab
 import assert from "node:assert/strict";
 import { execFileSync } from "node:child_process";
 import { mkdtempSync, realpathSync, rmSync } from "node:fs";

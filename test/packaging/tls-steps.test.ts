@@ -1,6 +1,7 @@
 // The steps for TLS and a password in docs/web-config.md, as they are printed, on three nodes with systemd and the
 // package. Prometheus runs as its own user. Only `ssh`, `scp` and the `sudo` and `systemctl` of Prometheus' host are
 // replaced.
+// @needs lab
 import assert from "node:assert/strict";
 import { readFileSync } from "node:fs";
 import { appendFile, chmod, readFile } from "node:fs/promises";

@@ -2,7 +2,11 @@ import assert from "node:assert/strict";
 import { execFileSync } from "node:child_process";
 import { resolve } from "node:path";
 import { test } from "node:test";
-import { fileNeeds, groupPatterns, hasShortWaits, isBundled, stagesOfChosen, suites, testFiles } from "./selection.ts";
+import { until } from "../../lab/until.ts";
+import { folderOf } from "../helpers/folder.ts";
+import { needs } from "../helpers/needs.ts";
+import { groupPatterns, hasShortWaits, isBundled, stagesOfChosen, suites, testFiles } from "./selection.ts";
+import { readTags } from "./tags.ts";
 
 test("`npm run test:all` runs each test file once, apart from the sanitizers, and so do `npm test` and `npm run test:long` together", () => {
   const found = execFileSync("find", ["test", "-name", "*.test.ts"], { encoding: "utf8" });
@@ -27,15 +31,35 @@ test("a file runs in one way, as a bundle or through tsx, in each suite and howe
   }
 });
 
-test("unit test files get short timeouts, but files with a test that needs a cluster do not", () => {
+test("unit test files get short timeouts, but files that need a cluster do not", () => {
   assert.ok(hasShortWaits("test/runner/selection.test.ts"));
   assert.ok(!hasShortWaits("test/corosync/cluster.thorough.test.ts"));
-  assert.ok(!hasShortWaits("test/dashboards/dashboards.thorough.test.ts"));
+});
+
+test("a file of unit tests gets the long timeout once one of its tests needs another program", async (t) => {
+  let nowMs = 0;
+  t.mock.method(performance, "now", () => (nowMs += 100_000));
+  needs("openssl");
+  await assert.rejects(
+    until("nothing", () => false),
+    /Not within 120 s/,
+  );
+});
+
+test("a file states its own needs, and a misspelt tag or need is refused with the name of the file", (t) => {
+  const folder = folderOf(t, {
+    right: "// A test.\n// @needs lab prometheus\n// @needs openssl\n// @group alone\n",
+    need: "// @needs labs\n",
+    tag: "// @need lab\n",
+  });
+  const tagsOf = (name: string) => readTags(resolve(folder, name));
+  assert.deepEqual(tagsOf("right"), { needs: ["lab", "prometheus", "openssl"], group: ["alone"], instruments: [] });
+  assert.throws(() => tagsOf("need"), /\/need has an invalid tag.*"lab".*"labs"/);
+  assert.throws(() => tagsOf("tag"), /\/tag has an invalid tag.*@needs.*"need"/);
 });
 
 test("every pattern and every stage of the runner matches some test file", () => {
-  const patterns = [...Object.values(groupPatterns), ...fileNeeds.map(({ files }) => files)];
-  for (const pattern of patterns) {
+  for (const pattern of Object.values(groupPatterns)) {
     assert.ok(
       testFiles.some((path) => pattern.test(path)),
       String(pattern),

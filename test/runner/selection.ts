@@ -1,45 +1,22 @@
-// Which test files each command runs, in which order, and what they need. Nothing else selects tests.
-import { readdirSync, readFileSync, statSync } from "node:fs";
+// Which test files each command runs, and in which order. Only the path and the tags of a file decide that.
+import { readdirSync, statSync } from "node:fs";
 import { relative } from "node:path";
 import type { Need } from "../../lab/lacks.ts";
 import { type Environment, sanitizers, valgrind } from "./instruments.ts";
+import { readTags, type Tags } from "./tags.ts";
 
-/** Each file is in the first group that matches its path. */
+/** A file without the tag `@group` is in the first group that matches its path. */
 export const groupPatterns = {
-  /** These do not share the packages of packages.ts: they build what they install. */
-  builds: /^test\/packaging\/(install|npm|releases)\./,
   packaging: /^test\/packaging\//,
-  incidents: /^test\/e2e\/all\/incidents\.test/,
   longClusters: /^test\/e2e\/all\//,
   slow: /\.(slow|browser)\.test/,
-  loopback: /^test\/e2e\/loopback\.test/,
   clusters: /^test\/e2e\//,
   /** These use real disks, sockets and processes, and wait for their timeouts. */
-  realTime: /^test\/(commands\/[^/]+$|journal\/|net\/|runtime\/|service\/(http\/|systemd)|[^/]+$)|-failures\./,
+  realTime: /^test\/(commands\/[^/]+$|journal\/|net\/|runtime\/|service\/http\/|[^/]+$)/,
   unit: /^test\//,
 } as const;
 
-type Group = keyof typeof groupPatterns;
-
-/** A file is skipped where the machine lacks the need of a row that matches it. */
-export const fileNeeds: readonly { files: RegExp; need: Need }[] = [
-  { need: "lab", files: /^test\/e2e\/(?!loopback|recording)/ },
-  { need: "lab", files: /^test\/(lab|packaging)\// },
-  { need: "lab", files: /^test\/(commands|corosync)\/cluster\./ },
-  { need: "lab", files: /^test\/alerting\/delivery\/(alertmanager|relabelling|webhook)\./ },
-  { need: "lab", files: /^test\/journal\/size\./ },
-  { need: "addon", files: /^test\/native\// },
-  { need: "addon", files: /^test\/corosync\/(cmap|versions|watch)\./ },
-  { need: "addon", files: /^test\/(launcher|main)\./ },
-  { need: "prometheus", files: /^test\/e2e\/(all\/|paging)/ },
-  { need: "prometheus", files: /^test\/alerting\/delivery\/(alertmanager|relabelling|webhook)\./ },
-  { need: "prometheus", files: /^test\/alerts\/.*\.slow\./ },
-  { need: "prometheus", files: /^test\/dashboards\/(queries|steps)\./ },
-  { need: "aiosmtpd", files: /^test\/alerting\/delivery\/smtp\./ },
-  { need: "openssl", files: /^test\/e2e\/messages\./ },
-  { need: "openssl", files: /^test\/alerting\/delivery\/smtp\./ },
-  { need: "openssl", files: /^test\/service\/http\/tls\./ },
-];
+type Group = keyof typeof groupPatterns | NonNullable<Tags["group"]>[0];
 
 /** Files that run side by side. They get the same flags of Node.js, so either all of them are bundled or none is. */
 export interface Stage {
@@ -67,6 +44,8 @@ export const testFiles = readdirSync("test", { recursive: true, encoding: "utf8"
   .map((path) => `test/${path}`)
   .sort();
 
+const tagsByFile: ReadonlyMap<string, Tags> = new Map(testFiles.map((path) => [path, readTags(path)]));
+
 // Those that mostly wait come first, so that the others compute meanwhile.
 const platformFiles = filesOf("clusters", "realTime", "unit");
 
@@ -88,11 +67,10 @@ const quickStages: readonly Stage[] = [
 const longStages: readonly Stage[] = [
   { files: platformFiles.filter(isThorough), concurrency: 4 },
   { files: filesOf("slow"), concurrency: 3 },
-  { files: matching(/^test\/(native\/|corosync\/(watch|versions)\.)/), concurrency: 2, prepare: sanitizers },
+  { files: filesUnder("sanitizers"), concurrency: 2, prepare: sanitizers },
   // Apart from the tests that keep the processors busy, because a late token changes what a cluster reports.
   { files: largestFirst(filesOf("longClusters")), concurrency: 3 },
-  // Alone, because its rules allow a node only four seconds to boot.
-  { files: filesOf("incidents"), concurrency: 1 },
+  { files: filesOf("alone"), concurrency: 1 },
   // Apart from the next stage, because install.test.ts replaces the packages.
   { files: largestFirst(filesOf("builds")), concurrency: 2 },
   { files: filesOf("packaging"), concurrency: 2 },
@@ -111,7 +89,7 @@ export const suites: Readonly<Record<string, Suite>> = {
   all: { timeoutMs: LONG_TIMEOUT_MS, hasChecks: true, stages: [...quickStages, ...longStages] },
   valgrind: {
     timeoutMs: 60 * MINUTE_MS,
-    stages: [{ files: matching(/^test\/native\/lifecycle\./), concurrency: 1, prepare: valgrind }],
+    stages: [{ files: filesUnder("valgrind"), concurrency: 1, prepare: valgrind }],
   },
 };
 
@@ -133,14 +111,12 @@ export function stagesOfChosen(paths: readonly string[]): readonly Stage[] {
 }
 
 export function needsOfFile(path: string): readonly Need[] {
-  return fileNeeds.filter(({ files }) => files.test(path)).map(({ need }) => need);
+  return tagsByFile.get(path)?.needs ?? [];
 }
 
-/** Whether this is a unit test that needs only Node.js, and so waits for nothing slow. */
+/** Whether this is a unit test that needs only Node.js, and so waits for nothing slow unless it calls `needs()`. */
 export function hasShortWaits(path: string): boolean {
-  return (
-    filesOf("unit").includes(path) && needsOfFile(path).length === 0 && !/\bneeds\(/.test(readFileSync(path, "utf8"))
-  );
+  return groupOf(path) === "unit" && needsOfFile(path).length === 0;
 }
 
 function filesOf(...groups: readonly Group[]): readonly string[] {
@@ -149,11 +125,11 @@ function filesOf(...groups: readonly Group[]): readonly string[] {
 
 function groupOf(path: string): string | undefined {
   const patterns = Object.entries(groupPatterns);
-  return patterns.find(([, pattern]) => pattern.test(path))?.[0];
+  return tagsByFile.get(path)?.group?.[0] ?? patterns.find(([, pattern]) => pattern.test(path))?.[0];
 }
 
-function matching(pattern: RegExp): readonly string[] {
-  return testFiles.filter((path) => pattern.test(path));
+function filesUnder(instrument: Tags["instruments"][number]): readonly string[] {
+  return testFiles.filter((path) => tagsByFile.get(path)?.instruments.includes(instrument));
 }
 
 /** A large file tends to take long, and should not run alone at the end. */

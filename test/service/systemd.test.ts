@@ -1,3 +1,4 @@
+// @group realTime
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import { notifySystemd } from "../../src/service/systemd.ts";

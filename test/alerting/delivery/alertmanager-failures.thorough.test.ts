@@ -1,4 +1,5 @@
 // Failures of one Alertmanager are logged and retried, and do not delay others.
+// @group realTime
 import assert from "node:assert/strict";
 import dns from "node:dns";
 import { once } from "node:events";

@@ -1,4 +1,5 @@
 // Notifications of a real Alertmanager, while the exporter is killed and restarted.
+// @needs lab prometheus
 import assert from "node:assert/strict";
 import { after, test } from "node:test";
 import { startAlertmanager, startWebhook } from "../../../lab/monitoring.ts";

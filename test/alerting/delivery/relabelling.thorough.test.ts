@@ -1,4 +1,5 @@
 // `alert_relabel_configs` beside a real Prometheus, and with a real Alertmanager.
+// @needs lab prometheus
 import assert from "node:assert/strict";
 import { writeFile } from "node:fs/promises";
 import { after, test, type TestContext } from "node:test";

@@ -1,4 +1,5 @@
 // Mail through a real SMTP server.
+// @needs aiosmtpd openssl
 import assert from "node:assert/strict";
 import { once } from "node:events";
 import { type AddressInfo, connect, createServer, type Socket } from "node:net";

@@ -1,4 +1,5 @@
 // Webhooks over real connections: their format, their settings and their secrets.
+// @needs lab prometheus
 import assert from "node:assert/strict";
 import { writeFileSync } from "node:fs";
 import { join } from "node:path";

@@ -1,4 +1,5 @@
 // What doctor and the manual advise, followed on a real cluster.
+// @needs lab prometheus
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import { startCluster } from "../../../lab/cluster.ts";

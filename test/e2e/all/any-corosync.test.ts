@@ -1,4 +1,5 @@
 // What holds with every corosync. COROSYNC_PREFIX names another one than this host's: see docs/contribute/testing.md.
+// @needs lab prometheus
 import { test } from "node:test";
 import { startCluster } from "../../../lab/cluster.ts";
 import { isCorosync2 } from "../../../lab/corosync.ts";

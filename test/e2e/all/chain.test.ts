@@ -1,3 +1,4 @@
+// @needs lab prometheus
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import { compileClock } from "../../../lab/clock.ts";

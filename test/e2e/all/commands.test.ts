@@ -1,3 +1,4 @@
+// @needs lab prometheus
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import { type ClusterNode, startCluster } from "../../../lab/cluster.ts";

@@ -1,3 +1,4 @@
+// @needs lab prometheus
 import assert from "node:assert/strict";
 import { once } from "node:events";
 import { writeFileSync } from "node:fs";

@@ -1,4 +1,5 @@
 // `status` and `doctor` name the reason when a real cluster does not form or does not work.
+// @needs lab prometheus
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import { startCluster } from "../../../lab/cluster.ts";

@@ -1,4 +1,5 @@
 // Faults that a real cluster survives, and what the exporter measures of them.
+// @needs lab prometheus
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import { startCluster } from "../../../lab/cluster.ts";

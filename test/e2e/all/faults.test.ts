@@ -1,4 +1,5 @@
 // Failures around the exporter.
+// @needs lab prometheus
 import assert from "node:assert/strict";
 import { readdir, readFile, writeFile } from "node:fs/promises";
 import { test } from "node:test";

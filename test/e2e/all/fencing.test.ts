@@ -1,4 +1,5 @@
 // `why` beside a real Pacemaker and a real journald.
+// @needs lab prometheus
 import assert from "node:assert/strict";
 import { test, type TestContext } from "node:test";
 import { type ClusterNode, startCluster } from "../../../lab/cluster.ts";

@@ -1,4 +1,5 @@
 // Forced quorum on a real cluster, from corosync to the receiver of tickets.
+// @needs lab prometheus
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import { startCluster } from "../../../lab/cluster.ts";

@@ -1,4 +1,5 @@
 // corosync behaves the same with the exporter, on node 1, as without it, on node 2.
+// @needs lab prometheus
 import assert from "node:assert/strict";
 import { readdirSync, readFileSync } from "node:fs";
 import { test, type TestContext } from "node:test";

@@ -1,4 +1,5 @@
 // What docs/install.md tells a new user to expect of a healthy cluster.
+// @needs lab prometheus
 import { test } from "node:test";
 import { startCluster } from "../../../lab/cluster.ts";
 import { startExporters, untilConfigured } from "../../../lab/exporter.ts";

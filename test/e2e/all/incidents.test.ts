@@ -1,4 +1,7 @@
 // Incidents of `npm run incidents`, with shorter intervals of Prometheus and Alertmanager.
+// This file runs alone, because its rules allow a node only four seconds to boot.
+// @needs lab prometheus
+// @group alone
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import { flappingLink, type Incident } from "../../robustness/incidents/incidents.ts";

@@ -1,4 +1,5 @@
 // No content of the journal and no full disk ends the service or raises a false alert.
+// @needs lab prometheus
 import assert from "node:assert/strict";
 import { readFileSync } from "node:fs";
 import { after, before, test } from "node:test";

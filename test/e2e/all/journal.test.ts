@@ -1,4 +1,5 @@
 // Counters survive kill -9, and a full disk delays nothing.
+// @needs lab prometheus
 import assert from "node:assert/strict";
 import { readFileSync } from "node:fs";
 import { after, before, test } from "node:test";

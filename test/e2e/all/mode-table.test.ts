@@ -1,4 +1,5 @@
 // A sample of `npm run modes`. Another one: SEED=2 node --import tsx --test test/e2e/all/mode-table.test.ts
+// @needs lab prometheus
 import { describe, test } from "node:test";
 import fc from "fast-check";
 import { recoveryRows } from "../../robustness/modes/recovery.ts";

@@ -1,4 +1,5 @@
 // With each option of votequorum(5), /metrics agrees with corosync-quorumtool.
+// @needs lab prometheus
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import { startCluster } from "../../../lab/cluster.ts";

@@ -1,4 +1,5 @@
 // A page needs neither the name server nor the disk, with the system's own resolver.
+// @needs lab prometheus
 import assert from "node:assert/strict";
 import { once } from "node:events";
 import { readFileSync } from "node:fs";

@@ -1,4 +1,5 @@
 // What the commands say while administrators edit corosync.conf, switch nodes off and force quorum on a real cluster.
+// @needs lab prometheus
 import assert from "node:assert/strict";
 import { readFile, writeFile } from "node:fs/promises";
 import { test } from "node:test";

@@ -1,4 +1,5 @@
 // Every command and the page give the same reason why corosync does not answer on a node, and its next step works.
+// @needs lab prometheus
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import { type ClusterNode, startCluster } from "../../../lab/cluster.ts";

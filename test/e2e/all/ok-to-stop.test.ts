@@ -1,5 +1,6 @@
 // corosync is the judge. Compares every node's view of every node with corosync-quorumtool, reads the margin and asks
 // `ok-to-stop`. Then it stops the nodes of a real cluster whatever the answer was, and compares. Prints a table.
+// @needs lab prometheus
 import assert from "node:assert/strict";
 import { readFile, writeFile } from "node:fs/promises";
 import { describe, test } from "node:test";

@@ -1,4 +1,5 @@
 // It cannot hurt the cluster: /dev/shm belongs to all programs of the host, including Pacemaker and Proxmox VE.
+// @needs lab prometheus
 import assert from "node:assert/strict";
 import { execFileSync } from "node:child_process";
 import { existsSync } from "node:fs";

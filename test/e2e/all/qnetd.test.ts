@@ -1,4 +1,5 @@
 // The exporter beside a real corosync-qnetd with three clusters, and which tickets people get.
+// @needs lab prometheus
 import assert from "node:assert/strict";
 import { once } from "node:events";
 import { connect } from "node:net";

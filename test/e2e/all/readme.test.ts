@@ -1,4 +1,5 @@
 // The tour in the README, typed at the prompt of the demo while watching its status page.
+// @needs lab prometheus
 import assert from "node:assert/strict";
 import { readFileSync } from "node:fs";
 import { test } from "node:test";

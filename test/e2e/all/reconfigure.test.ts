@@ -1,5 +1,6 @@
 // What an administrator changes by a reload, in the order of steps that pcs, crmsh and pvecm use. The rows build on each
 // other.
+// @needs lab prometheus
 import assert from "node:assert/strict";
 import { writeFile } from "node:fs/promises";
 import { after, before, test } from "node:test";

@@ -1,4 +1,5 @@
 // Reloads of the configuration file during one open incident. The tests build on each other.
+// @needs lab prometheus
 import assert from "node:assert/strict";
 import { after, before, test } from "node:test";
 import { type Cluster, startCluster } from "../../../lab/cluster.ts";

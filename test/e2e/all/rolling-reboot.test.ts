@@ -1,4 +1,5 @@
 // The script of docs/operate/maintenance.md, on a real cluster. Only `ssh`, `apt-get`, `systemctl`, `sleep` and `date` are replaced.
+// @needs lab prometheus
 import assert from "node:assert/strict";
 import { execFile } from "node:child_process";
 import { existsSync, mkdtempSync, readFileSync, rmSync } from "node:fs";

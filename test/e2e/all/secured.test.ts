@@ -1,5 +1,6 @@
 // Secures three real nodes step by step, with the files of docs/web-config.md. At each step, every command first names
 // what is missing, and then works without flags.
+// @needs lab prometheus
 import assert from "node:assert/strict";
 import { readFileSync } from "node:fs";
 import { test } from "node:test";

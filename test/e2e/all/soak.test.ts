@@ -1,4 +1,5 @@
 // The first rounds of `npm run soak`.
+// @needs lab prometheus
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import { soak } from "../../robustness/soak/soak.ts";

@@ -1,4 +1,5 @@
 // From a cut through forced quorum to the repair by the runbook: what the phone gets, and what each command says.
+// @needs lab prometheus
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import { startCluster } from "../../../lab/cluster.ts";

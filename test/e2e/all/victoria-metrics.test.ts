@@ -1,4 +1,5 @@
 // VictoriaMetrics takes the first value of a new series for an increase. Prometheus does not.
+// @needs lab prometheus
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import * as v from "valibot";

@@ -1,4 +1,5 @@
 // Webhooks and heartbeats of real clusters. `npm run incidents` plays the longer incidents.
+// @needs lab prometheus
 import assert from "node:assert/strict";
 import { readFileSync } from "node:fs";
 import { test } from "node:test";

@@ -1,4 +1,5 @@
 // `why` after an incident on a real cluster: the journals have what its rules need.
+// @needs lab prometheus
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import * as v from "valibot";

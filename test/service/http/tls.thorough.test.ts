@@ -1,4 +1,5 @@
 // The cases of exporter-toolkit's tests (web/tls_config_test.go), and more.
+// @needs openssl
 import assert from "node:assert/strict";
 import { cpSync, mkdtempSync, readFileSync, renameSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
