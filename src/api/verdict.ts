@@ -1,5 +1,6 @@
 // Puts the questions of state/verdict/ to the answers of exporters.
 import { findingDefinitionOf } from "../state/health/table.ts";
+import { mayHaveEnoughVotes } from "../state/quorum/flags.ts";
 import { conditionOf, type NodeCondition } from "../state/verdict/condition.ts";
 import { type PartitionIds, workingSideOf } from "../state/verdict/sides.ts";
 import type { PartitionView } from "../state/verdict/view.ts";
@@ -30,6 +31,14 @@ export function partitionViewOf(quorum: StatusQuorum, findings: StatusDocument["
 /** The votes that a node has, or would bring back if it is missing. null if they are not known. */
 export function votesOfNode({ configuredVotes, votes }: StatusNode): number | null {
   return configuredVotes ?? votes;
+}
+
+/** The votes that the node needs. corosync goes on reporting a majority while auto_tie_breaker gives quorum to one half. */
+export function neededVotesOf(quorum: StatusQuorum): number {
+  const { quorate, totalVotes, quorumVotes, flags, syncInProgress } = quorum;
+  // During a membership change, the node still shows its old quorum, although it may be about to lose the tie.
+  const hasEnough = quorate && !syncInProgress && mayHaveEnoughVotes(quorum, flags.includes("auto_tie_breaker"));
+  return hasEnough ? Math.min(totalVotes, quorumVotes) : quorumVotes;
 }
 
 export function viewOfAnswer(answer: Answer): PartitionView | undefined {

@@ -2,7 +2,7 @@
 import { problemsNotInFindings } from "../api/health.ts";
 import { namedNodes, ownNodeId } from "../api/node-names.ts";
 import type { StatusDocument, StatusQuorum } from "../api/status.ts";
-import { votesOfNode } from "../api/verdict.ts";
+import { neededVotesOf, votesOfNode } from "../api/verdict.ts";
 import { formatBullets, type Row, formatTable } from "./help/layout.ts";
 import { findingText } from "../state/health/finding.ts";
 import { dateText } from "../text.ts";
@@ -31,9 +31,9 @@ function summaryRows(status: StatusDocument): readonly Row[] {
     ["Seen from", reportingNodeName(status)],
   ];
   if (quorum !== null) {
-    const { totalVotes, expectedVotes, quorumVotes, qdevice, flags } = quorum;
+    const { totalVotes, expectedVotes, qdevice, flags } = quorum;
     rows.push(
-      ["Votes", `${totalVotes} of ${expectedVotes}, ${quorumVotes} needed`],
+      ["Votes", `${totalVotes} of ${expectedVotes}, ${neededVotesOf(quorum)} needed`],
       ["Flags", flags.join(" ") || "none"],
     );
     if (qdevice !== null) {

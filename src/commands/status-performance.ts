@@ -1,5 +1,6 @@
 // The performance data of `status`, as the Monitoring Plugins Development Guidelines define it.
 import type { StatusDocument } from "../api/status.ts";
+import { neededVotesOf } from "../api/verdict.ts";
 
 /**
  * Returns the performance data with its separator, or nothing while corosync does not answer. A value that is not
@@ -8,10 +9,10 @@ import type { StatusDocument } from "../api/status.ts";
  */
 export function performanceData({ quorum, links }: StatusDocument): string {
   if (quorum === null) return "";
-  const { totalVotes, expectedVotes, quorumVotes, nodeFailuresTolerated, missing, unknownVotes = 0 } = quorum;
+  const { totalVotes, expectedVotes, nodeFailuresTolerated, missing, unknownVotes = 0 } = quorum;
   const values = [
     `votes=${totalVotes};;;0;${expectedVotes}`,
-    `votes_needed=${quorumVotes}`,
+    `votes_needed=${neededVotesOf(quorum)}`,
     `failures_tolerated=${nodeFailuresTolerated}`,
     ...(unknownVotes > 0 ? [] : [`nodes_missing=${missing.length}`]),
     ...(links.length === 0 ? [] : [`links_down=${links.filter(({ connected }) => !connected).length}`]),

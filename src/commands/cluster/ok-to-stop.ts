@@ -356,7 +356,10 @@ function remainingVotesText({ quorum }: Partition, count: RemainingVotes): strin
   const { confirmedVotes, possibleVotes, neededVotes, leastNeededVotes } = count;
   const range = (low: number, high: number) => (low === high ? `${low}` : `${low} to ${high}`);
   const remain = `${range(confirmedVotes, possibleVotes)} of ${quorum.expectedVotes} votes would remain`;
-  return `${remain}, and ${range(leastNeededVotes, neededVotes)} ${neededVotes === 1 ? "is" : "are"} needed`;
+  const needed = `${range(leastNeededVotes, neededVotes)} ${neededVotes === 1 ? "is" : "are"} needed`;
+  // Until the nodes have stopped, `status` shows a higher number, so say where this one comes from.
+  const winsTie = quorum.flags.includes("auto_tie_breaker") && neededVotes < quorum.quorumVotes;
+  return `${remain}, and ${needed}${winsTie ? " with the tie breaker" : ""}`;
 }
 
 function explainUncertainVotes(reports: readonly NodeReport[], partition: Partition, count: RemainingVotes): string {

@@ -403,3 +403,10 @@ test("a refused reload rules out a YES for that node only, and does not change a
   assert.match(ask("2", {}, refused), /^yes:/);
   assert.match(ask("1", { size: 2 }, refused), /^no:/);
 });
+
+test("the answer names the tie breaker only if the remaining nodes need it", () => {
+  const config = { quorum: { "runtime.votequorum.atb_type": 1 } };
+  const seen: Seen = { size: 4, quorum: { flags: ["auto_tie_breaker"] }, config };
+  assert.match(ask("3 4", seen), /^yes: .*and 2 are needed with the tie breaker\./);
+  assert.match(ask("4", seen), /^yes: .*and 3 are needed\./);
+});
