@@ -3,9 +3,9 @@
 // the node with the lowest ID. Unanswered attempts are counted for all nodes together, so that node could use up the
 // repetitions of a message. A node whose last attempt failed therefore waits a moment, to let another node go first. If
 // no other node does, it tries again itself.
-import type { MessageTopic } from "../../api/messages.ts";
+import type { MessageLog, MessageTopic } from "../../api/messages.ts";
 import type { DueMessage } from "../messages/due.ts";
-import { isOutageOrFaultTopic } from "../messages/log.ts";
+import { countUnconfirmed, findLogEntry, isOutageOrFaultTopic } from "../messages/log.ts";
 import type { ClusterView } from "../messages/view.ts";
 import { firstSendDelayMs, handoverMs, lastSendDelayMs, staggeredSendDelayMs } from "./send-lock.ts";
 
@@ -15,8 +15,6 @@ import { firstSendDelayMs, handoverMs, lastSendDelayMs, staggeredSendDelayMs } f
  * otherwise take every turn.
  */
 const HEAD_START_MS = 500;
-/** When a peer with a slower clock reports this node's own attempt back, that attempt seems a little more recent. */
-const CLOCK_DRIFT_MS = 500;
 
 /**
  * This node's last failed attempt at a message of one topic. It is forgotten when this node delivers a message of any
@@ -26,8 +24,10 @@ export interface FailedAttempt {
   /** When it ended, on the monotonic clock. */
   readonly atMs: number;
   readonly version: DueMessage["version"];
-  /** How many attempts of all nodes had got no answer by then. */
-  readonly unconfirmedCount: number;
+  /** Whether an attempt of any node at that message had got no answer by then. */
+  readonly isUnanswered: boolean;
+  /** The counts of unanswered attempts at that time. By how much they have grown shows how often others tried since. */
+  readonly unconfirmed: MessageLog["unconfirmed"];
   /** Whether some peer, according to its last answer, could send a message of this topic in place of this node. */
   readonly hasStandIn: boolean;
 }
@@ -35,10 +35,7 @@ export interface FailedAttempt {
 interface Turn {
   readonly topic: MessageTopic;
   readonly view: ClusterView;
-  /** How many attempts of all nodes at this message have got no answer. */
-  readonly unconfirmedCount: number;
-  /** When the latest of those attempts ended, on the monotonic clock. */
-  readonly lastUnconfirmedMs: number;
+  readonly log: MessageLog;
   readonly failed: FailedAttempt | undefined;
 }
 
@@ -55,24 +52,32 @@ interface Turn {
  * everything, and it would never learn that it can deliver again.
  */
 export function firstAttemptDelayMs(topic: MessageTopic, view: ClusterView, failed: readonly FailedAttempt[]): number {
-  const isUnanswered = ({ unconfirmedCount }: FailedAttempt) => unconfirmedCount > 0;
-  if (!isOutageOrFaultTopic(topic) && failed.some(isUnanswered)) return firstSendDelayMs(topic);
-  const goesLast = failed.some((attempt) => attempt.hasStandIn && (topic === "outage" || isUnanswered(attempt)));
+  if (!isOutageOrFaultTopic(topic) && failed.some(({ isUnanswered }) => isUnanswered)) return firstSendDelayMs(topic);
+  const goesLast = failed.some((attempt) => attempt.hasStandIn && (topic === "outage" || attempt.isUnanswered));
   return goesLast ? lastSendDelayMs(topic, view) : staggeredSendDelayMs(topic, view);
 }
 
 /** The earliest time at which this node may try to send the message. */
-export function turnStartMs({ notBeforeMs, version }: DueMessage, turn: Turn): number {
-  const { topic, view, unconfirmedCount, lastUnconfirmedMs, failed } = turn;
+export function turnStartMs({ notBeforeMs, version, entries }: DueMessage, { topic, view, log, failed }: Turn): number {
+  const unconfirmedCount = countUnconfirmed(log, entries);
   const isRepetition = unconfirmedCount > 0;
   if (failed === undefined) return isRepetition ? notBeforeMs - HEAD_START_MS : notBeforeMs;
   if (!failed.hasStandIn) return notBeforeMs;
   const waitMs = handoverMs(topic, view);
   if (!isRepetition) return version === failed.version ? Math.max(notBeforeMs, failed.atMs + waitMs) : notBeforeMs;
   // This node waits less with each attempt that another node has made since its own. If all nodes fail, the one whose
-  // attempt was longest ago therefore goes next. The counts miss such attempts if this node failed at an earlier
-  // message, because each message is counted from 0. The times then still show that there was at least one.
-  const minAttemptsSince = lastUnconfirmedMs > failed.atMs + CLOCK_DRIFT_MS ? 1 : 0;
-  const attemptsSince = Math.max(minAttemptsSince, unconfirmedCount - failed.unconfirmedCount);
+  // attempt was longest ago therefore goes next.
+  const attemptsSince = Math.max(0, unconfirmedCount - countUnconfirmed(failed, entries));
   return Math.max(notBeforeMs, failed.atMs) + waitMs / (1 + attemptsSince);
+}
+
+/**
+ * Drops the counts that have ended in the log, as they do when their message is delivered. The next message about the
+ * same subject is counted from 0, and all attempts at it come after the failed one.
+ */
+export function forgetEndedCounts(failed: FailedAttempt, log: MessageLog): FailedAttempt {
+  const unconfirmed = failed.unconfirmed.filter(
+    ({ subject, topic, attempts }) => (findLogEntry(log.unconfirmed, subject, topic)?.attempts ?? 0) >= attempts,
+  );
+  return { ...failed, unconfirmed };
 }

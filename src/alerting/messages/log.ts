@@ -89,13 +89,11 @@ export function attemptsAtFiringProblems(log: MessageLog): MessageLog["unconfirm
 }
 
 /** How many attempts at a message with these entries have got no answer. */
-export function countUnconfirmed({ unconfirmed }: MessageLog, entries: readonly SentMessage[]): number {
+export function countUnconfirmed(
+  { unconfirmed }: Pick<MessageLog, "unconfirmed">,
+  entries: readonly SentMessage[],
+): number {
   return Math.max(0, ...entries.map(({ subject, topic }) => findLogEntry(unconfirmed, subject, topic)?.attempts ?? 0));
-}
-
-/** When the latest of those attempts ended, or -Infinity if there was none. */
-export function lastUnconfirmedTimeMs({ unconfirmed }: MessageLog, entries: readonly SentMessage[]): number {
-  return Math.max(...entries.map(({ subject, topic }) => findLogEntry(unconfirmed, subject, topic)?.atMs ?? -Infinity));
 }
 
 export function findLogEntry<Entry extends LogEntry>(

@@ -70,8 +70,10 @@ function sharedFloods({ route, recording }: Played, phone: Told): readonly strin
 function missedTurns({ recording }: Played, phone: Told, nodeId: number): readonly string[] {
   const isPage = ({ id, isOpen }: Word) => id === lossOf(nodeId) && isOpen;
   return lossesOf(recording, nodeId).flatMap(({ lostMs }) => {
-    const [first, second] = phone.lost.filter((word) => isPage(word) && word.ms >= lostMs);
-    if (second === undefined || second.sender !== first?.sender) return [];
+    const second = phone.lost
+      .filter((word) => isPage(word) && word.ms >= lostMs)
+      .find(({ sender }, index, all) => all.slice(0, index).some((earlier) => earlier.sender === sender));
+    if (second === undefined) return [];
     const couldSend = during(recording, lostMs, second.ms).every((moment) => {
       const node = factsOf(moment, nodeId);
       return node.corosync === "no quorum" && canTell(moment, node, phone);
@@ -83,7 +85,10 @@ function missedTurns({ recording }: Played, phone: Told, nodeId: number): readon
   });
 }
 
-/** A message that says nothing new, although its sender knows or can find out that the first was delivered. */
+/**
+ * Finds messages that only repeat an earlier one. That is a fault if the sender of the repetition knew that the earlier
+ * message was delivered, or could have asked the node that delivered it.
+ */
 function repeatedNews({ route, recording, messages }: Played): readonly string[] {
   function isKnown(first: Received, { sender, ms }: Received): boolean {
     const process = (moment: Moment) => factsOf(moment, first.sender).exporter;

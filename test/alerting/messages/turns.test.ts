@@ -1,9 +1,6 @@
 // A node whose last attempt failed lets the others go first.
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { turnStartMs } from "../../../src/alerting/delivery/turns.ts";
-import type { DueMessage } from "../../../src/alerting/messages/due.ts";
-import type { ClusterView } from "../../../src/alerting/messages/view.ts";
 import { historyOf, type Row } from "../../robustness/histories/rows.ts";
 import { judgeMessages } from "./judge.ts";
 import { isAllClear, URGENT } from "./reading.ts";
@@ -97,13 +94,19 @@ test("a node that failed in an earlier incident goes before the node that has ju
   assert.deepEqual(senders, { lost: [1], arrived: [2] });
 });
 
-test("a node does not take its own attempt for another's if a peer with a slower clock reports it back", () => {
-  const view = { nodes: [{}, {}] } as unknown as ClusterView;
-  const failed = { atMs: 10_000, version: undefined, unconfirmedCount: 1, hasStandIn: true };
-  const message = { notBeforeMs: 600_000 } as DueMessage;
-  const startMs = (lastUnconfirmedMs: number) =>
-    turnStartMs(message, { topic: "outage", view, unconfirmedCount: 1, lastUnconfirmedMs, failed });
-  // A drift of 50 ppm makes 30 ms in 10 minutes.
-  assert.equal(startMs(10_030), startMs(10_000));
-  assert.ok(startMs(19_000) < startMs(10_000));
-});
+for (const working of [1, 2, 3]) {
+  test(`of three nodes that failed in an earlier incident, none tries twice before node${working} has tried`, async () => {
+    const hanging = [1, 2, 3].filter((nodeId) => nodeId !== working);
+    for (const cutAt of [400, 5_000]) {
+      const { lost, arrived } = await sendersOf(
+        (message) => isUrgent(message) && message.ms > cutAt * 1_000,
+        3,
+        ["requests hang", [1, 2, 3], 5, 120],
+        deadSwitch,
+        ["requests hang", hanging, cutAt - 10, cutAt + 1_500],
+        ["cut", [1, 2, 3], cutAt, cutAt + 1_500],
+      );
+      assert.deepEqual({ lost, arrived }, { lost: [...new Set(lost)], arrived: [working] });
+    }
+  });
+}
