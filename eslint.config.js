@@ -1,11 +1,16 @@
-// Strict types, and the borders between the parts of src/.
+// Strict types, the borders between the parts of src/, and what the oldest Node.js lacks.
 import { readdirSync } from "node:fs";
 import { fileURLToPath } from "node:url";
 import js from "@eslint/js";
 import { defineConfig } from "eslint/config";
+import { importX } from "eslint-plugin-import-x";
+import n from "eslint-plugin-n";
+import globals from "globals";
 import tseslint from "typescript-eslint";
-import { importBorders } from "./scripts/import-borders.js";
-import { noImportCycles } from "./scripts/no-import-cycles.js";
+
+/** The packages accept the Node.js of Debian 12, although the build needs a newer one. */
+const SUPPORTED_NODE = "^18.19 || >=20";
+const BROWSER_SCRIPTS = "src/service/pages/*.js";
 
 const root = fileURLToPath(new URL("src", import.meta.url));
 
@@ -64,18 +69,39 @@ for (const name of readdirSync(root)) {
   }
 }
 
-const projectRules = {
-  "no-import-cycles": noImportCycles,
-  "import-borders": importBorders({
-    root,
-    rankings: [roles, borderOfExporter, ...stepsOfRoles],
-    pureParts,
-    pureLibraries: ["valibot", "node:util"],
-  }),
+const sources = readdirSync(root, { recursive: true }).filter((path) => /\.[jt]s$/.test(path));
+
+/** Forbids each part to import from its own row and those above. A file belongs to the first part that contains it. */
+function zonesOfRanking(rows) {
+  const filesOf = (part) => sources.filter((path) => rows.flat().find((each) => path.startsWith(each)) === part);
+  return rows.flatMap((row, index) =>
+    row.flatMap((part) => {
+      const others = rows
+        .slice(0, index + 1)
+        .flat()
+        .filter((other) => other !== part);
+      return others.map((other) => ({
+        target: filesOf(part),
+        from: other,
+        message: `${part} cannot import ${other}, which is not below it.`,
+      }));
+    }),
+  );
+}
+
+const zones = [
+  ...[roles, borderOfExporter, ...stepsOfRoles].flatMap(zonesOfRanking),
+  { target: pureParts, from: ".", except: pureParts, message: "A pure part can import only pure parts." },
+  { target: ".", from: "..", except: ["src", "node_modules"], message: "It is not in src/." },
+];
+
+const inferredTypeAlias = {
+  selector: "TSTypeAliasDeclaration TSTypeReference[typeName.name=ReturnType]",
+  message: "Declare the type, so that a reader finds it.",
 };
 
 export default defineConfig(
-  { ignores: ["dist/", "**/build/", "src/**/*.js", "test/**/*.js", "*.js"] },
+  { ignores: ["dist/", "**/build/"] },
   js.configs.recommended,
   tseslint.configs.strictTypeChecked,
   tseslint.configs.stylisticTypeChecked,
@@ -90,31 +116,53 @@ export default defineConfig(
     },
   },
   {
-    files: ["src/**/*.ts"],
-    plugins: { project: { rules: projectRules } },
+    files: ["src/**/*.{js,ts}"],
+    plugins: { "import-x": importX },
+    settings: { "import-x/extensions": [".js", ".ts"] },
     rules: {
-      "project/import-borders": "error",
-      "project/no-import-cycles": "error",
+      "import-x/no-restricted-paths": ["error", { basePath: root, zones }],
+      "import-x/no-cycle": ["error", { includeTypes: true, ignoreExternal: true }],
+      "import-x/no-self-import": "error",
+    },
+  },
+  {
+    files: ["src/**/*.{js,ts}"],
+    ignores: [BROWSER_SCRIPTS],
+    plugins: { n },
+    settings: { node: { version: SUPPORTED_NODE } },
+    rules: {
+      "n/no-unsupported-features/es-builtins": "error",
+      "n/no-unsupported-features/es-syntax": "error",
+      // Node.js has URL.canParse since 18.17, which the plugin does not know.
+      "n/no-unsupported-features/node-builtins": ["error", { allowExperimental: true, ignores: ["URL.canParse"] }],
+    },
+  },
+  {
+    files: ["src/**/*.ts"],
+    rules: {
       "@typescript-eslint/explicit-module-boundary-types": "error",
       // A value that may be missing would reach a person as the word "undefined".
       "@typescript-eslint/restrict-template-expressions": ["error", { allowNumber: true, allowNullish: false }],
+      "no-restricted-syntax": ["error", inferredTypeAlias],
+    },
+  },
+  { files: ["**/*.js"], extends: [tseslint.configs.disableTypeChecked] },
+  { ignores: [BROWSER_SCRIPTS], languageOptions: { globals: globals.nodeBuiltin } },
+  { files: [BROWSER_SCRIPTS], languageOptions: { globals: globals.browser } },
+  {
+    files: pureParts.map((part) => (part.endsWith("/") ? `src/${part}**/*.ts` : `src/${part}`)),
+    rules: {
+      "no-restricted-globals": ["error", "process", "setTimeout", "setInterval", "setImmediate", "fetch"],
       "no-restricted-syntax": [
         "error",
+        inferredTypeAlias,
+        // Unlike the rule no-restricted-imports, a selector also finds `import()`.
         {
-          selector: "TSTypeAliasDeclaration TSTypeReference[typeName.name=ReturnType]",
-          message: "Declare the type, so that a reader finds it.",
-        },
-        {
-          selector: "MemberExpression[property.name=/^to(Sorted|Reversed|Spliced)$/]",
-          message: "Node.js 18 lacks it, which Debian 12 has.",
+          selector: "Literal.source:not([value=/^[.]/], [value='valibot'], [value='node:util'])",
+          message: "A pure part can import no library except valibot and node:util.",
         },
       ],
     },
-  },
-  { files: ["demo/*.js", "scripts/*.js"], extends: [tseslint.configs.disableTypeChecked] },
-  {
-    files: pureParts.map((part) => (part.endsWith("/") ? `src/${part}**/*.ts` : `src/${part}`)),
-    rules: { "no-restricted-globals": ["error", ...["process", "setTimeout", "setInterval", "fetch"]] },
   },
   {
     // node:test's functions return promises that the runner awaits.

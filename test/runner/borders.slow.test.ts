@@ -3,10 +3,8 @@ import assert from "node:assert/strict";
 import { test } from "node:test";
 import { ESLint } from "eslint";
 
-// These rules need no types, which would take half a minute to load.
 const eslint = new ESLint({
-  overrideConfig: { languageOptions: { parserOptions: { projectService: false } } },
-  ruleFilter: ({ ruleId }) => /^(project\/|no-restricted-globals)/.test(ruleId),
+  ruleFilter: ({ ruleId }) => /^(import-x\/|n\/|no-restricted-|no-undef$)/.test(ruleId),
 });
 
 const refused = [
@@ -40,13 +38,13 @@ const refused = [
     what: "node:fs in a pure part",
     filePath: "src/alerting/rules/text.ts",
     code: 'import "node:fs";',
-    message: /is pure, and cannot import node:fs/,
+    message: /pure part can import no library/,
   },
   {
     what: "an import of an impure module in a pure one",
     filePath: "src/alerting/rules/text.ts",
     code: 'import "../../runtime/clock.ts";',
-    message: /is pure, and runtime\/clock\.ts is not/,
+    message: /runtime\/clock\.ts.*only pure parts/,
   },
   {
     what: "a timer in a pure part",
@@ -54,7 +52,67 @@ const refused = [
     code: "setTimeout(() => undefined);",
     message: /setTimeout/,
   },
-  { what: "a cycle", filePath: "src/state/quorum/state.ts", code: 'import "./apply.ts";', message: /Import cycle/ },
+  { what: "a cycle", filePath: "src/state/quorum/state.ts", code: 'import "./apply.ts";', message: /Dependency cycle/ },
+  {
+    what: "a dynamic import of node:fs in a pure part",
+    filePath: "src/why/names.ts",
+    code: 'await import("node:fs");',
+    message: /pure part can import no library/,
+  },
+  {
+    what: "an import from outside of src/",
+    filePath: "src/service/web.ts",
+    code: 'import "../../lab/until.ts";',
+    message: /not in src/,
+  },
+  {
+    what: "a cycle of types",
+    filePath: "src/state/quorum/corosync-event.ts",
+    code: 'export type { Change } from "./change.ts";',
+    message: /Dependency cycle/,
+  },
+  {
+    what: "a cycle through a dynamic import",
+    filePath: "src/state/quorum/state.ts",
+    code: 'await import("./apply.ts");',
+    message: /Dependency cycle/,
+  },
+  {
+    what: "a file that imports itself",
+    filePath: "src/state/quorum/state.ts",
+    code: 'import "./state.ts";',
+    message: /imports itself/,
+  },
+  {
+    what: "a method of arrays that Node.js 18 lacks",
+    filePath: "src/why/names.ts",
+    code: "export const sorted = (ids: readonly number[]) => ids.toSorted();",
+    message: /tosorted.*until Node/,
+  },
+  {
+    what: "such a method on a list that may be missing",
+    filePath: "src/why/names.ts",
+    code: "export const reversed = (ids?: readonly number[]) => ids?.toReversed();",
+    message: /toreversed.*until Node/,
+  },
+  {
+    what: "a function of a module that Node.js 18 lacks",
+    filePath: "src/runtime/log.ts",
+    code: 'export { styleText } from "node:util";',
+    message: /styleText.*until Node/,
+  },
+  {
+    what: "a global function that Node.js 18 lacks, in JavaScript",
+    filePath: "src/service/http/bcrypt-worker.js",
+    code: "process.loadEnvFile();",
+    message: /loadEnvFile.*until Node/,
+  },
+  {
+    what: "a global of Node.js in a script for the browser",
+    filePath: "src/service/pages/page.js",
+    code: "process.exit();",
+    message: /'process' is not defined/,
+  },
 ];
 
 for (const { what, filePath, code, message } of refused) {
