@@ -25,7 +25,7 @@ test("the documented example of a cut-off node matches the output of why", async
   assertExample("why-isolated", text);
 });
 
-test("the example in the architecture page matches the output of why --debug", async () => {
+test("the example in src/why/README.md matches the output of why --debug", async () => {
   const recording = readRecording(new URL("recorded/chains/power-with-clock-ahead.jsonl", import.meta.url));
   assertExample("why-debug", await replay(recording, ["--debug"]));
 });

@@ -98,7 +98,8 @@ export function startAlertmanager(config: AlertmanagerConfig, deps: Alertmanager
       const { processName } = accepted;
       if (processName !== undefined && processName === (await api.processName())) return false;
     }
-    // While other nodes have this alert open, sending "resolved" would make Alertmanager repeat their notification.
+    // Alertmanager groups the alerts of all nodes, and notifies again when a group changes. While another node has this
+    // alert open, a "resolved" from this node would therefore repeat the page about the other node.
     return !(await api.hasAlert(labels, "node_name"));
   }
 

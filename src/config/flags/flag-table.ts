@@ -203,7 +203,7 @@ export const flagTable = {
       {
         ...configCheckFlag,
         details:
-          "Alone, it checks what the service would load: `ARGS` and all files. Otherwise it checks the flags beside it, and the files that they name.",
+          "If you give no other flag, it checks what the service would load: the flags in `ARGS`, and all configuration files. If you give other flags, it checks only those, and the files that they name.",
       },
     ],
   },
