@@ -14,19 +14,22 @@ import { until } from "../../lab/until.ts";
 import type { StatusDocument } from "../../src/api/status.ts";
 import { buildRelease } from "./release.ts";
 
+const COMMANDS = ["status", "status --cluster", "ok-to-stop", "why"];
+
 const releases = [
-  { commit: "003fa38", commands: ["status", "status --cluster"] },
-  { commit: "4376adc", commands: ["status", "status --cluster", "ok-to-stop", "why"] },
-  { commit: "5f84993", commands: ["status", "status --cluster", "ok-to-stop", "why"] },
-  { commit: "1b4f3fc", commands: ["status", "status --cluster", "ok-to-stop", "why"] },
-  { commit: "6c0f976", commands: ["status", "status --cluster", "ok-to-stop", "why"] },
-  { commit: "6d8e3d2", commands: ["status", "status --cluster", "ok-to-stop", "why"] },
-  { commit: "2544a51", commands: ["status", "status --cluster", "ok-to-stop", "why"] },
-  { commit: "89bac01", commands: ["status", "status --cluster", "ok-to-stop", "why"] },
-  { commit: "b9c3999a", commands: ["status", "status --cluster", "ok-to-stop", "why"] },
-  { commit: "14de2238", commands: ["status", "status --cluster", "ok-to-stop", "why"] },
-  { commit: "dbd92583", commands: ["status", "status --cluster", "ok-to-stop", "why"] },
-  { commit: "a4cfb03f", commands: ["status", "status --cluster", "ok-to-stop", "why"] },
+  { version: "0.1.0", commit: "003fa38", commands: ["status", "status --cluster"] },
+  { version: "0.1.0", commit: "4376adc" },
+  { version: "0.2.0", commit: "5f84993" },
+  { version: "0.3.0", commit: "1b4f3fc" },
+  { version: "0.4.0", commit: "6c0f976" },
+  { version: "0.5.0", commit: "6d8e3d2" },
+  { version: "0.6.0", commit: "2544a51" },
+  { version: "0.7.0", commit: "89bac01" },
+  { version: "0.8.0", commit: "b9c3999a" },
+  { version: "0.9.0", commit: "14de2238" },
+  { version: "0.10.0", commit: "dbd92583" },
+  { version: "0.11.0", commit: "a4cfb03f" },
+  { version: "0.12.0", commit: "868d9d48" },
 ];
 
 /**
@@ -46,10 +49,10 @@ const MEASURED_FIELDS = /\.(lossRatio|recentLatencySeconds)$/;
 
 // Several at a time, because one can be built while the cluster of another waits for its timeouts.
 describe("releases", { concurrency: 3 }, () => {
-  for (const { commit, commands } of tested) {
+  for (const { version, commit, commands = COMMANDS } of tested) {
     const isMissing = spawnSync("git", ["cat-file", "-e", commit]).status !== 0;
     test(
-      `release ${commit} works beside this version, and an upgrade during an incident keeps metrics, events and the alert`,
+      `release ${version} (${commit}) works beside this version, and an upgrade during an incident keeps metrics, events and the alert`,
       { skip: isMissing && "this is not a full Git clone" },
       () => assertCompatible(commit, commands),
     );
