@@ -21,15 +21,9 @@ const RUN_SECONDS = 240;
 const PAST = "build/past.txt";
 
 const DURATION = "prometheus_rule_group_last_duration_seconds";
-const PAGES = `${DURATION}{rule_group=~".*;corosync"}[3m]`;
-const OTHERS = `${DURATION}{rule_group!~".*;corosync"}[3m]`;
 
 /** Metrics of Prometheus itself. */
 const figures = {
-  "group of the pages, median s": `quantile_over_time(0.5, ${PAGES})`,
-  "group of the pages, longest s": `max_over_time(${PAGES})`,
-  "all other groups, median s": `sum(quantile_over_time(0.5, ${OTHERS}))`,
-  "all other groups, longest s": `sum(max_over_time(${OTHERS}))`,
   "all evaluations of a minute, s": `60 * sum(quantile_over_time(0.5, ${DURATION}[3m]) / prometheus_rule_group_interval_seconds)`,
   "missed evaluations": "round(sum(increase(prometheus_rule_group_iterations_missed_total[3m])))",
   "failed evaluations": "sum(prometheus_rule_evaluation_failures_total)",
@@ -73,10 +67,20 @@ export async function measureFleet(): Promise<Section> {
   const rows = Object.entries(figures).map(async ([what, expression]) => {
     return [what, await ask(expression)] as const;
   });
+  const groups = await prometheus.query("sort(prometheus_rule_group_interval_seconds)");
+  const groupRows = groups.map(async ({ metric: { rule_group: group = "" }, value: [, intervalSeconds] }) => {
+    const durations = `${DURATION}{rule_group=${JSON.stringify(group)}}[3m]`;
+    const median = await ask(`quantile_over_time(0.5, ${durations})`);
+    const longest = await ask(`max_over_time(${durations})`);
+    return [
+      `\`${group.replace(/.*;/, "")}\`, every ${intervalSeconds} s`,
+      `${median.toFixed(1)} s, at most ${longest.toFixed(1)} s`,
+    ] as const;
+  });
   return {
     title: `${CLUSTERS} clusters of ${NODES} nodes`,
-    text: `In one Prometheus with the shipped rules, scraped every ${INTERVAL_SECONDS} s. Times are for one evaluation of a rule group, with the history that the rules read.`,
-    table: [["", ""], ...(await Promise.all(rows))],
+    text: `In one Prometheus with the shipped rules, scraped every ${INTERVAL_SECONDS} s. Each rule group is listed with its interval, and the median and longest time of an evaluation in 3 minutes, with the history that the rules read. The pages are in the group \`corosync\`. If an evaluation takes longer than the interval, the next one is late or missed, and so are its alerts.`,
+    table: [["", ""], ...(await Promise.all([...groupRows, ...rows]))],
   };
 }
 

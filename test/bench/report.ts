@@ -16,8 +16,6 @@ const DETAILS: readonly (string | number | undefined)[] = [
   "resident memory, MiB",
   "Relative",
   "private memory before, MiB",
-  "group of the pages, median s",
-  "all other groups, median s",
   "all evaluations of a minute, s",
   "failed evaluations",
   "firing alerts",
