@@ -153,3 +153,20 @@ test("rewriting the journal changes neither the temporary file of another export
   assert.equal(readFileSync(`${folder}/locked.tmp`, "utf8"), "of another exporter");
   assert.equal(readFileSync(`${folder}/other`, "utf8"), "of another program");
 });
+
+test("a refresh adds nothing to a new file that already has that state", async (t) => {
+  const path = emptyFile(t);
+  const journal = await opened(t, path);
+  journal.write([lost], { second: 1 });
+  await journal.flushed();
+  // The first write notices that the file is gone, and the second one makes a new file.
+  rmSync(path);
+  for (const second of [2, 3]) {
+    journal.write([], { second });
+    await journal.flushed();
+  }
+  const { size } = statSync(path);
+  journal.refresh({ second: 3 });
+  await journal.flushed();
+  assert.equal(statSync(path).size, size);
+});

@@ -168,3 +168,10 @@ test("expected votes above the configured ones are reported, unless a new node o
   assert.equal(after(raised, readWith({ nodes: [] })), undefined);
   assert.equal(after(raised, readWith({}), poll(2250, [1, 2, 3])), undefined, "they were set back");
 });
+
+test("no node counts as removed or added if corosync runs without a node list before or after", () => {
+  const withList = run([read(1000, [one, two, three])], healthy).state;
+  assert.deepEqual(editsOf([read(2000, [], { ownNodeId: undefined })], withList), []);
+  const withoutList = run([read(2000, [], { ownNodeId: undefined })], withList).state;
+  assert.deepEqual(editsOf([read(3000, [one, two, three])], withoutList), []);
+});
