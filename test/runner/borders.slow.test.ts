@@ -4,6 +4,8 @@ import { test } from "node:test";
 import { ESLint } from "eslint";
 
 const eslint = new ESLint({
+  // With CI=true, the parser would otherwise assume that it sees each file only once.
+  overrideConfig: { languageOptions: { parserOptions: { disallowAutomaticSingleRunInference: true } } },
   ruleFilter: ({ ruleId }) => /^(import-x\/|n\/|no-restricted-|no-undef$)/.test(ruleId),
 });
 
