@@ -10,7 +10,8 @@
       '-fstack-protector-strong',
       # Other people's headers are not held to our warnings.
       '-isystem <(node_root_dir)/include/node',
-      '-isystem <!(node -p "require(\'path\').resolve(require(\'node-addon-api\').include_dir)")',
+      # make runs in build/. The path is relative to that, because the shell would split an absolute one at a space.
+      '-isystem ../<!(node -p "require(\'node-addon-api\').include_dir")',
     ],
     'ldflags': [
       # A thread that a frozen corosync holds must not return into code that was unloaded with its worker.

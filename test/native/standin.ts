@@ -1,7 +1,7 @@
 // Starts processes for which the test plays corosync: it answers each call of libvotequorum and libcmap.
 import { type ChildProcess, execFileSync, spawn } from "node:child_process";
 import { once } from "node:events";
-import { mkdirSync, mkdtempSync, readdirSync, readFileSync, renameSync, rmSync, statSync } from "node:fs";
+import { mkdirSync, mkdtempSync, readdirSync, readFileSync, renameSync, rmSync, statSync, symlinkSync } from "node:fs";
 import { createServer, type Socket } from "node:net";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
@@ -48,8 +48,10 @@ export interface Child {
 }
 
 export async function startStandin(): Promise<Standin> {
-  const library = buildLibrary();
   const folder = mkdtempSync(join(tmpdir(), "standin-"));
+  // LD_PRELOAD cannot hold a path with a space, which that of the checkout may have.
+  const library = join(folder, "standin.so");
+  symlinkSync(buildLibrary(), library);
   const path = join(folder, "socket");
   const calls: string[] = [];
   const clients = new Set<Socket>();
