@@ -2134,7 +2134,7 @@ components:
               const: corosync-exited
             hasCrashed:
               type: boolean
-              description: Whether it left its PID file behind. Missing if that has become doubtful
+              description: Whether it left its PID file or shared memory behind. Missing if that has become doubtful
           required:
             - id
             - time

@@ -257,8 +257,8 @@ inline std::set<std::string> ShmFiles(const std::string& service) {
   return files;
 }
 
-// libqb does not remove them, with several MiB, if corosync was killed. /dev/shm belongs to all programs of the host, so
-// nothing is removed recursively, and a connection's folder goes only once it is empty.
+// Removes the files that ShmFiles() has listed. If corosync is killed, libqb can leave them behind, which wastes about
+// 3 MiB for each connection. Other programs use /dev/shm too, so a connection's folder is removed only if it is empty.
 inline void RemoveShmFiles(const std::set<std::string>& files) {
   for (const auto& file : files) {
     unlink(file.c_str());

@@ -10,6 +10,7 @@
 #include <vector>
 
 #include "client.h"
+#include "listener.h"
 #include "thread.h"
 
 namespace {
@@ -28,6 +29,10 @@ constexpr double kOthersIntervalMs = 60'000;
 constexpr std::uint32_t kThisNode = VOTEQUORUM_QDEVICE_NODEID;
 // More than one for each node of the largest cluster.
 constexpr int kMaxUnknownMessages = 1'000;
+// A corosync that exits stops listening right after it has closed its connections. If it still listens after this time,
+// it may only have dropped ours.
+constexpr double kExitWaitMs = 1'000;
+constexpr double kExitCheckIntervalMs = 20;
 
 // After 3.1.10, libvotequorum does not accept a null pointer instead.
 votequorum_callbacks_t no_callbacks{};
@@ -90,6 +95,7 @@ class Connection {
   Connection(const Connection&) = delete;
   Connection& operator=(const Connection&) = delete;
 
+  bool IsOpen() const { return is_open_; }
   bool HasAnswered() const { return has_answered_; }
 
   // Returns why the connection ended, or nothing if the thread was asked to stop.
@@ -111,6 +117,21 @@ class Connection {
     }
   }
 
+  // Call it after corosync has hung up. Returns nothing unless corosync is seen to exit.
+  //
+  // In a clean stop, qb_ipcs_destroy() hangs up, removes the files of the connection, and only then closes the listening
+  // socket. So files that outlast that socket mean a crash, however slow a stop is. The handle must still be open, because
+  // votequorum_finalize() can remove them too.
+  std::optional<bool> HasLeftSharedMemory() {
+    if (!listener_inode_ || shm_file_.empty()) return std::nullopt;
+    const double deadline_ms = Now().monotonic_ms + kExitWaitMs;
+    while (ListenerInode() == listener_inode_) {
+      if (thread_.IsStopping() || Now().monotonic_ms >= deadline_ms) return std::nullopt;
+      thread_.Wait(-1, 0, kExitCheckIntervalMs);
+    }
+    return access(shm_file_.c_str(), F_OK) == 0;
+  }
+
  private:
   std::optional<Failure> Open() {
     callbacks_.votequorum_quorum_notify_fn = OnQuorum;
@@ -119,6 +140,9 @@ class Connection {
     cs_error_t code = votequorum_initialize(&handle_, &callbacks_);
     if (code != CS_OK) return Failure{"votequorum_initialize", code};
     is_open_ = true;
+    // Look before the handle for polls is opened, because its files are replaced whenever a poll is withdrawn.
+    if (const auto files = ShmFiles("votequorum"); !files.empty()) shm_file_ = *files.begin();
+    listener_inode_ = ListenerInode();
     code = votequorum_fd_get(handle_, &fd_);
     if (code != CS_OK) return Failure{"votequorum_fd_get", code};
     code = votequorum_trackstart(handle_, 0, CS_TRACK_CURRENT | CS_TRACK_CHANGES);
@@ -126,16 +150,18 @@ class Connection {
     if (const auto failure = polls_.Connect()) return failure;
     // The first callbacks are already queued. Poll after them.
     next_poll_ms_ = Now().monotonic_ms + options_.poll_interval_ms;
-    thread_.Push({"connected", Now(), [life = Life()](Napi::Object& event) { event["life"] = life; }}, true);
+    const auto fill = [life = Life(), inode = listener_inode_](Napi::Object& event) {
+      event["life"] = life;
+      if (inode) event["socketInode"] = *inode;
+    };
+    thread_.Push({"connected", Now(), fill}, true);
     return std::nullopt;
   }
 
   // Boot ID and process ID of corosync. Also works in a container, which cannot see the process.
   std::string Life() const {
-    const auto files = ShmFiles("votequorum");
-    const std::string path = files.empty() ? "" : *files.begin();
-    const auto number = path.find_first_of("0123456789");
-    const int process_id = number == std::string::npos ? 0 : std::atoi(path.c_str() + number);
+    const auto number = shm_file_.find_first_of("0123456789");
+    const int process_id = number == std::string::npos ? 0 : std::atoi(shm_file_.c_str() + number);
     return options_.boot_id + "/" + std::to_string(process_id);
   }
 
@@ -256,6 +282,9 @@ class Connection {
   Client polls_{kWithoutCallbacks};
   bool is_open_ = false;
   int fd_ = -1;
+  // One of the files in /dev/shm that belong to `handle_`.
+  std::string shm_file_;
+  std::optional<std::uint32_t> listener_inode_;
   double next_poll_ms_ = 0;
   double others_asked_ms_ = 0;
   // Nodes from callbacks. For unknown nodes the library would return uninitialized memory.
@@ -278,9 +307,20 @@ double RetryMs(cs_error_t code, double failing_ms) {
   return std::clamp(failing_ms / 20, 250.0, longest_ms);
 }
 
+Event ToDisconnectedEvent(const Failure& failure, std::optional<bool> has_left_shared_memory) {
+  Event disconnected = ToEvent("disconnected", failure);
+  disconnected.fill = [fill = disconnected.fill, has_left_shared_memory](Napi::Object& event) {
+    fill(event);
+    if (has_left_shared_memory) event["hasLeftSharedMemory"] = *has_left_shared_memory;
+  };
+  return disconnected;
+}
+
 void Run(Thread& thread, const Options& options) {
   cs_error_t code = CS_OK;
   double since_ms = 0;
+  // The end of a connection is reported before this is known, so the next attempt to connect reports it if it fails.
+  std::optional<bool> has_left_shared_memory;
   while (!thread.IsStopping()) {
     std::set<std::string> files;
     std::optional<Failure> failure;
@@ -289,7 +329,8 @@ void Run(Thread& thread, const Options& options) {
       failure = connection.Watch();
       if (!failure) return;
       // Report the loss before the cleanup.
-      thread.Push(ToEvent("disconnected", *failure));
+      thread.Push(ToDisconnectedEvent(*failure, connection.IsOpen() ? std::nullopt : has_left_shared_memory));
+      has_left_shared_memory = failure->code == CS_ERR_LIBRARY ? connection.HasLeftSharedMemory() : std::nullopt;
       if (connection.HasAnswered() || failure->code != code) {
         code = failure->code;
         since_ms = Now().monotonic_ms;

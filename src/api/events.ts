@@ -144,7 +144,10 @@ export const eventSchemas: EventSchemas = {
     "What is known about the exit that corosync-lost reported. A later one replaces it",
     eventSchemaOfKind("corosync-exited", {
       hasCrashed: v.exactOptional(
-        described("Whether it left its PID file behind. Missing if that has become doubtful", v.boolean()),
+        described(
+          "Whether it left its PID file or shared memory behind. Missing if that has become doubtful",
+          v.boolean(),
+        ),
       ),
     }),
   ),

@@ -60,10 +60,12 @@ const savedCountersSchema = v.object({
 
 const lastObservationSchema = v.object({
   life: v.optional(v.string()),
+  socketInode: v.optional(countSchema),
   known: v.object({
     quorate: v.exactOptional(v.boolean()),
     hadQuorum: v.exactOptional(v.boolean()),
     expectedVotes: v.exactOptional(countSchema),
+    membersWhileStarting: v.optional(countSchema),
     totalVotes: v.exactOptional(countSchema),
     isQdeviceVoting: v.exactOptional(v.boolean()),
     areVotesForced: v.exactOptional(v.boolean()),
@@ -108,6 +110,7 @@ const lastSignOfLifeSchema = v.object({
   savedAtMonotonicMs: v.exactOptional(v.pipe(millisecondsSchema, v.maxValue(1e13))),
   isStopping: v.boolean(),
   shouldCorosyncRun: v.exactOptional(v.boolean()),
+  crashedAtMs: v.optional(millisecondsSchema),
 });
 
 export interface RestoreOptions {

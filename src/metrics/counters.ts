@@ -25,7 +25,7 @@ export const countersSection: MetricSection = {
       read: ({ counters, state, at }) => counters && unobservedMs(state, at) / 1000,
     },
     votequorum_expected_votes_changes_total: {
-      help: "How often expected votes changed (expected votes callback, votequorum_getinfo).",
+      help: "How often expected votes changed on a running corosync; values that it has only while it starts and joins are not a change (expected votes callback, votequorum_getinfo).",
       read: ({ counters }) =>
         counters && [
           { labels: { direction: "up" }, value: counters.expectedVotesUp },

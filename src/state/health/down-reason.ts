@@ -21,7 +21,7 @@ export const downCodes = [
 export type DownCode = (typeof downCodes)[number];
 
 export type DownReason =
-  /** The exporter saw the exit. "exited" means that it could not see the PID file, which tells the other two apart. */
+  /** The exporter saw the exit. "exited" means that it has no evidence yet to tell the other two apart. */
   | { readonly code: "stopped" | "crashed" | "exited"; readonly atMs: number }
   /** "not-started" is "not-running" on a node that was in a cluster before its last boot, and has not been since. */
   | { readonly code: "not-started" | "not-running" }
@@ -93,7 +93,7 @@ export function exitCodeOf(hasCrashed: boolean | undefined): "stopped" | "crashe
 }
 
 /** A container that has corosync's program is a node like any other, as under LXC. */
-function isSeparateContainer(installation: Installation | undefined): boolean {
+export function isSeparateContainer(installation: Installation | undefined): boolean {
   return installation !== undefined && installation.isContainer && !installation.hasProgram;
 }
 

@@ -39,8 +39,8 @@ export function downReasonText(reason: DownReason, uid: number): string {
       return `corosync refuses user ID ${uid}: run "corosync-cmapctl -s uidgid.uid.${uid} u8 1" as root; the packages do it at each start of corosync, otherwise see docs/footprint.md`;
     case "not-visible":
       return reason.hidden === "socket"
-        ? 'corosync is not visible from this container: check that it runs on the host, and that the container has "--network host --ipc host"'
-        : 'the shared memory of corosync is not visible from this container: run the container with "--ipc host"';
+        ? 'corosync is not visible from this container: check that the container has "--network host --ipc host" or is in the pod of corosync, and that corosync runs'
+        : 'the shared memory of corosync is not visible from this container: run the container with "--ipc host", or share /dev/shm with the container of corosync';
     case "no-cluster":
       // Administrators of Proxmox VE remove the file to separate a node from its cluster.
       return `this host is not part of a cluster, because /etc/corosync/corosync.conf ${reason.conf === "missing" ? "does not exist" : "is empty"}: join one, or run "systemctl disable --now votequorum-exporter"`;

@@ -9,12 +9,14 @@ import { CMAP_INTERVAL_MS } from "../cmap/cmap-stats.ts";
 import type { CorosyncEvent } from "./corosync-event.ts";
 import { classifyCorosyncExit } from "./exit.ts";
 import { confirmForcedVotes, suspectForcedVotes } from "./forced.ts";
+import { identifyCorosync } from "./life.ts";
 import { applyStats, statsChanges } from "./links.ts";
 import { trackMembershipChange, isMembershipChanging } from "./member-change.ts";
 import { nodeName } from "./names.ts";
 import { applyConfig, configChanges } from "./node-list.ts";
 import { applyPoll } from "./poll.ts";
 import { applyEventToRing } from "./ring.ts";
+import { isStepOfStart, trackStart, UNSETTLED } from "./start.ts";
 import { emptyCorosyncProcessState, type State, type StateTransition } from "./state.ts";
 import { initialTokenState } from "../ring/token.ts";
 
@@ -36,17 +38,18 @@ function stateAfterEvent(state: State, event: CorosyncEvent): State {
   const { at } = event;
   const isLost = state.isLost || state.life !== undefined;
   switch (event.kind) {
-    case "connected":
+    case "connected": {
+      const identity = identifyCorosync(state, event);
       return {
         ...state,
         // Forget the old values when corosync has restarted, so that starting without quorum is not a quorum loss.
-        ...(event.life !== state.life && {
+        ...(identity.life !== state.life && {
           ...emptyCorosyncProcessState,
           // Remember a missing quorum across the restart, so that its return is recorded as `quorum-gained`.
-          known: state.known.quorate === false ? { quorate: false } : {},
+          known: { ...(state.known.quorate === false && { quorate: false }), membersWhileStarting: UNSETTLED },
           startedAfter: state.absentAt,
         }),
-        life: event.life,
+        ...identity,
         shouldCorosyncRun: true,
         connectedAt: at,
         hadPidFile: event.hasPidFile === true,
@@ -54,6 +57,7 @@ function stateAfterEvent(state: State, event: CorosyncEvent): State {
         sync: "none",
         hasSeenSyncEnd: false,
       };
+    }
     case "quorum":
       if (event.isProvisional === true) return { ...state, isUndeclared: true };
       return {
@@ -79,7 +83,7 @@ function stateAfterEvent(state: State, event: CorosyncEvent): State {
       };
     case "poll":
       return {
-        ...suspectForcedVotes(state, applyPoll(state, event.nodes, event.askedAt), at),
+        ...suspectForcedVotes(state, trackStart(state, applyPoll(state, event.nodes, event.askedAt)), at),
         exit: undefined,
         closedAt: undefined,
       };
@@ -102,7 +106,7 @@ function stateAfterEvent(state: State, event: CorosyncEvent): State {
           hadPidFile: state.hadPidFile === true,
         }),
         hadPidFile: false,
-        ...(wasConnected && { closedAt: code === "CS_ERR_LIBRARY" ? at : undefined }),
+        closedAt: closedAtAfter(state, event, wasConnected),
         absentAt: code === "CS_ERR_LIBRARY" ? at : state.absentAt,
         // Forget the link states. All links are down when corosync starts again, which must not be recorded as a failure.
         stats: undefined,
@@ -126,6 +130,18 @@ function stateAfterEvent(state: State, event: CorosyncEvent): State {
   }
 }
 
+function closedAtAfter(
+  { closedAt }: State,
+  { at, code, hasLeftSharedMemory }: Extract<CorosyncEvent, { kind: "disconnected" }>,
+  wasConnected: boolean,
+): Instant | undefined {
+  // Any other error comes from a corosync that runs, so an earlier exit must not explain its next absence.
+  if (code !== "CS_ERR_LIBRARY") return undefined;
+  if (wasConnected) return at;
+  // The shared memory also shows the exit of a corosync that had not answered a poll yet.
+  return closedAt ?? (hasLeftSharedMemory === undefined ? undefined : at);
+}
+
 function applyCmap(state: State, { config, stats, at }: Extract<CorosyncEvent, { kind: "cmap" }>): State {
   const counted = stats === undefined ? state : applyStats(state, stats, at);
   return { ...confirmForcedVotes(state, applyConfig(counted, config, at), at), isCmapSilent: false };
@@ -147,6 +163,7 @@ function findChanges(before: State, after: State, event: CorosyncEvent): readonl
   const { known: to } = after;
   // If corosync was not answering, the change happened at some time since its last answer, which `since` records.
   const seen = isCorosyncAnswering(before, at) ? { at } : { at, since: before.countedUntil };
+  const expectedVotesBefore = isStepOfStart(before, after) ? undefined : from.expectedVotes;
   return [
     ...connectionChanges(before, after, at),
     ...exitChanges(before, after, event),
@@ -154,7 +171,7 @@ function findChanges(before: State, after: State, event: CorosyncEvent): readonl
       if (isQuorate) return { kind: "quorum-gained", ...seen };
       return { kind: "quorum-lost", ...seen, ...(mayBeQdeviceStop(before, event) && { mayBeQdeviceStop: true }) };
     }),
-    ...changeIfDifferent(from.expectedVotes, to.expectedVotes, (from, to) => {
+    ...changeIfDifferent(expectedVotesBefore, to.expectedVotes, (from, to) => {
       return { kind: "expected-votes-changed", from, to, ...seen };
     }),
     ...changeIfDifferent(from.totalVotes, to.totalVotes, (from, to) => {

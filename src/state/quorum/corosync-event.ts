@@ -26,11 +26,13 @@ export interface NodeInfo {
 }
 
 export type CorosyncEvent = { readonly at: Instant } &
-  /** Tracking has started. `life` identifies the corosync process: it changes when corosync or the host restarts. */
+  /** Tracking has started. `life` consists of the boot ID and the process ID of corosync. */
   (
     | {
         readonly kind: "connected";
         readonly life: string;
+        /** The inode of corosync's listening socket. It is missing if that socket is in another network namespace. */
+        readonly socketInode?: number;
         /** Whether the exporter can see corosync's PID file. In a container it may not. */
         readonly hasPidFile?: boolean;
       }
@@ -67,6 +69,11 @@ export type CorosyncEvent = { readonly at: Instant } &
         readonly kind: "disconnected";
         /** Whether corosync's PID file exists: after a crash, but also for a moment while corosync starts or stops. */
         readonly hasPidFile?: boolean;
+        /**
+         * Whether corosync left the files of the last connection in /dev/shm when it exited, as it does only in a crash.
+         * Only the first failure to connect after that exit has this field.
+         */
+        readonly hasLeftSharedMemory?: boolean;
         /** Absent until it has been read, which takes until the next attempt to connect. */
         readonly installation?: Installation;
       } & ConnectionFailure)

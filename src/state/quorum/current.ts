@@ -69,7 +69,7 @@ export interface SeenNode extends NodeInView {
 
 export interface LastExit {
   readonly at: Instant;
-  /** undefined unless the PID file shows it. */
+  /** undefined unless the PID file or the shared memory shows it. */
   readonly hasCrashed: boolean | undefined;
 }
 

@@ -27,6 +27,8 @@ interface LastKnownValues {
   /** Set once this corosync process has been seen with quorum. */
   readonly hadQuorum?: boolean;
   readonly expectedVotes?: number;
+  /** The number of members at the last poll, for as long as corosync is starting as `start.ts` defines it. */
+  readonly membersWhileStarting?: number | undefined;
   readonly totalVotes?: number;
   readonly isQdeviceVoting?: boolean;
   readonly members?: readonly number[];
@@ -92,6 +94,8 @@ export interface State extends CorosyncProcessState, StateOptions {
   readonly hadPidFile?: boolean;
   /** Identifies one run of corosync, from its start to its exit. The journal stores it under this name. */
   readonly life: string | undefined;
+  /** The inode of the socket on which that corosync listens. */
+  readonly socketInode: number | undefined;
   /** When a connection last failed because corosync was not running. */
   readonly absentAt: Instant | undefined;
   /** When the last connection to corosync was made. */
@@ -170,6 +174,7 @@ export function initialState(now: Instant, options: StateOptions): State {
     isLost: false,
     shouldCorosyncRun: false,
     life: undefined,
+    socketInode: undefined,
     absentAt: undefined,
     connectedAt: now,
     polledAt: undefined,
@@ -195,6 +200,9 @@ export function initialState(now: Instant, options: StateOptions): State {
 /** The part of the state in the journal, as plain JSON. Another version may have saved less. */
 export interface SavedState {
   readonly life?: string | undefined;
+  readonly socketInode?: number | undefined;
+  /** When corosync crashed, if only the shared memory showed it. The exporter removes that, so the next one cannot look. */
+  readonly crashedAtMs?: number | undefined;
   readonly known?: LastKnownValues;
   readonly isLost?: boolean;
   readonly shouldCorosyncRun?: boolean;
@@ -210,8 +218,11 @@ export interface SavedState {
 }
 
 export function toSavedState(state: State, now: Instant, isStopping = false): Required<SavedState> {
+  const { exit, closedAt } = state;
   return {
     life: state.life,
+    socketInode: state.socketInode,
+    crashedAtMs: exit?.evidence === "shared-memory" && exit.hasCrashed ? closedAt?.realtimeMs : undefined,
     known: state.known,
     isLost: state.isLost,
     shouldCorosyncRun: state.shouldCorosyncRun,
@@ -255,6 +266,7 @@ export function resumeFromSavedState(initial: State, saved: SavedState = {}): St
     counters.inquorateMs += Math.min(gapMs, maxUnsavedMs(initial));
   }
   const hasBooted = bootId !== initial.bootId;
+  const crashedAtMs = hasBooted ? undefined : saved.crashedAtMs;
   const since = instantAt(savedAtMs, at);
   const booted: Change = {
     kind: "host-booted",
@@ -271,6 +283,11 @@ export function resumeFromSavedState(initial: State, saved: SavedState = {}): St
     ...initial,
     // After a boot, forget the old corosync process. The exporter starts first, and must not record `corosync-lost`.
     life: hasBooted ? undefined : saved.life,
+    socketInode: saved.socketInode,
+    ...(crashedAtMs !== undefined && {
+      exit: { evidence: "shared-memory", hasCrashed: true },
+      closedAt: instantAt(crashedAtMs, at),
+    }),
     known,
     isLost,
     shouldCorosyncRun: saved.shouldCorosyncRun === true && !(hasBooted && isStopping),

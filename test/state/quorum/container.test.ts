@@ -1,0 +1,60 @@
+// In a container, corosync's process ID repeats, and its PID file is not visible.
+import assert from "node:assert/strict";
+import { test } from "node:test";
+import { parseSavedState } from "../../../src/journal/saved-state.ts";
+import type { CorosyncEvent } from "../../../src/state/quorum/corosync-event.ts";
+import { lastExit } from "../../../src/state/quorum/current.ts";
+import { resumeFromSavedState, type State } from "../../../src/state/quorum/state.ts";
+import { connected, disconnected, healthy, membership, run, saved, started } from "../../helpers/events.ts";
+
+function connectTo(socketInode: number | undefined, members: readonly number[], from?: State): State {
+  return run([{ ...connected(5_000), ...(socketInode && { socketInode }) }, ...membership(5_000, members)], from).state;
+}
+
+function throughJournal(state: State, bootId = "boot"): State {
+  return resumeFromSavedState(started(4_000, bootId), parseSavedState(saved(state), { isStale: false })).state;
+}
+
+for (const { title, earlier, next, losses } of [
+  { title: "another socket is a start", earlier: [10], next: 11, losses: 0 },
+  { title: "a third socket is a start", earlier: [10, 11], next: 12, losses: 0 },
+  { title: "the same socket is a loss", earlier: [10], next: 10, losses: 1 },
+  { title: "the same socket as after the last start is a loss", earlier: [10, 11], next: 11, losses: 1 },
+  { title: "a journal that has no socket is a loss", earlier: [undefined], next: 10, losses: 1 },
+  { title: "a socket that cannot be seen is a loss", earlier: [10], next: undefined, losses: 1 },
+  { title: "another socket than after an upgrade is a start", earlier: [undefined, 10], next: 11, losses: 0 },
+]) {
+  test(`no quorum with the same process ID and ${title}`, () => {
+    let state = started(0);
+    for (const inode of earlier) state = throughJournal(connectTo(inode, [1, 2, 3], state));
+    assert.equal(connectTo(next, [1], state).counters.quorumLost, losses);
+  });
+}
+
+const absent = { ...disconnected(2_000), hasPidFile: false };
+const crashed = run([absent, { ...absent, hasLeftSharedMemory: true }, absent], healthy).state;
+
+function hasCrashedAfter(events: readonly CorosyncEvent[], from: State): boolean | undefined {
+  return lastExit(run(events, from).state)?.hasCrashed;
+}
+
+test("without a PID file, shared memory that stays is a crash, and one that is removed is a clean stop", () => {
+  assert.equal(hasCrashedAfter([], crashed), true);
+  assert.equal(hasCrashedAfter([absent, { ...absent, hasLeftSharedMemory: false }, absent], healthy), false);
+  assert.equal(hasCrashedAfter([absent, absent], healthy), undefined);
+});
+
+test("a PID file that stays shows a crash late in a stop, although the shared memory was removed", () => {
+  const left = (ms: number) => ({ ...disconnected(ms), hasPidFile: true });
+  assert.equal(
+    hasCrashedAfter([left(2_000), { ...left(2_250), hasLeftSharedMemory: false }, left(20_000)], healthy),
+    true,
+  );
+});
+
+test("a crash is remembered after a restart of the exporter, but not after a boot or a later run of corosync", () => {
+  assert.equal(hasCrashedAfter([absent], throughJournal(crashed)), true);
+  assert.equal(hasCrashedAfter([absent], throughJournal(crashed, "next boot")), undefined);
+  assert.equal(hasCrashedAfter([absent], throughJournal(connectTo(11, [1], crashed))), undefined);
+  assert.equal(hasCrashedAfter([{ ...absent, code: "CS_ERR_ACCESS" }, absent], crashed), undefined);
+});
