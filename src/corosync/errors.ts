@@ -16,7 +16,7 @@ export function explainConnectionFailure(evidence: FailureEvidence): string {
 
 interface FailureLog {
   /** `error` is the system's own message, if there is one. */
-  readonly warn: (failure: ConnectionFailure, error?: string) => void;
+  readonly warn: (failure: FailureEvidence, error?: string) => void;
   readonly clear: () => void;
 }
 
@@ -24,10 +24,11 @@ interface FailureLog {
 export function createFailureLog(log: Log, message: string): FailureLog {
   let logged = "";
   return {
-    warn({ call, code }: ConnectionFailure, error?: string): void {
+    warn(failure: FailureEvidence, error?: string): void {
+      const { call, code } = failure;
       if (logged === `${call} ${code}`) return;
       logged = `${call} ${code}`;
-      log.warn({ call, code, error }, `${message}: ${explainConnectionFailure({ call, code })}`);
+      log.warn({ call, code, error }, `${message}: ${explainConnectionFailure(failure)}`);
     },
     clear(): void {
       logged = "";

@@ -17,9 +17,13 @@ const CONTAINER_MARKERS = ["/.dockerenv", "/run/.containerenv"];
 export async function readInstallation(): Promise<Installation> {
   return {
     hasProgram: await hasAnyFile(PROGRAM_PATHS),
-    isContainer: process.env["container"] !== undefined || (await hasAnyFile(CONTAINER_MARKERS)),
+    isContainer: hasContainerVariable() || (await hasAnyFile(CONTAINER_MARKERS)),
     conf: await readConfState(),
   };
+}
+
+export function hasContainerVariable(): boolean {
+  return process.env["container"] !== undefined;
 }
 
 async function hasAnyFile(paths: readonly string[]): Promise<boolean> {

@@ -9,7 +9,7 @@ import { errorText } from "../text.ts";
 import { loadAddon, type NativeThread, type VotequorumEvent } from "./addon.ts";
 import { type CorosyncDeps, createCmapReader } from "./cmap.ts";
 import { createFailureLog, addonLoadFailure } from "./errors.ts";
-import { PID_FILE, readInstallation } from "./installation.ts";
+import { hasContainerVariable, PID_FILE, readInstallation } from "./installation.ts";
 
 export interface CorosyncOptions extends Pick<Config, "pollIntervalMs" | "timeoutMs" | "collectCmap"> {
   /** Folder of the native addons. */
@@ -135,11 +135,21 @@ export function watchCorosync(options: CorosyncOptions, deps: CorosyncDeps): Cor
       awaitPoll(MAX_RECONNECT_DELAY_MS);
       installationReading.start();
       // Do not log the loss of a working connection, because the error of the next attempt to connect explains more.
-      if (!hasAnswered) failures.warn(event);
+      if (!hasAnswered) logFailure(event);
       hasAnswered = false;
       hadPidFile &&= event.hasPidFile === true;
       isRefused = event.code === "CS_ERR_LIBRARY";
     }
+  }
+
+  /**
+   * A container that has never reached corosync probably lacks an option. Only the installation shows that, so the line
+   * waits for an attempt at which it has been read.
+   */
+  function logFailure(event: Extract<CorosyncEvent, { kind: "disconnected" }>): void {
+    const mayLackOption = lastPoll === undefined && hasContainerVariable();
+    if (!mayLackOption) failures.warn({ call: event.call, code: event.code });
+    else if (event.installation !== undefined) failures.warn(event);
   }
 
   /** Restarts the timeout from a poll that may have waited in the queue. Returns false if it runs from then already. */
