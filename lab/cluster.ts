@@ -22,6 +22,8 @@ export interface ClusterOptions extends CorosyncOptions {
   readonly mayFail?: boolean;
   /** If true, `nodeN` and `nodeN.lab.test` resolve to management addresses on every node. */
   readonly resolveNames?: boolean;
+  /** A command that runs corosync, such as `IN_PID_NAMESPACE`. */
+  readonly corosyncWrapper?: readonly string[];
   /** How nodes reach the quorum device, default "management". */
   readonly qnetdNetwork?: NetworkName;
 }
@@ -131,7 +133,7 @@ async function untilQdeviceRegistered(node: ClusterNode): Promise<void> {
 async function createNode(
   network: Network,
   number: number,
-  { nodes, qdevice = false }: ClusterOptions,
+  { nodes, qdevice = false, corosyncWrapper = [] }: ClusterOptions,
 ): Promise<ClusterNode> {
   const machine = await startMachine(`node${number}`);
   const cables = await network.connect(machine, number);
@@ -144,7 +146,7 @@ async function createNode(
   const device = createQdevice(machine, nodes);
   const corosync = createService(
     machine,
-    corosyncCommand(),
+    [...corosyncWrapper, ...corosyncCommand()],
     async () => (await quorumtool()).totalVotes > 0,
     "corosync",
     qdevice === false ? undefined : device.stop,

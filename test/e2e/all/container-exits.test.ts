@@ -1,0 +1,84 @@
+// An exporter that cannot see corosync's PID file calls an exit a crash only if it was one.
+// @needs lab root
+import assert from "node:assert/strict";
+import { execFileSync } from "node:child_process";
+import { readFile, writeFile } from "node:fs/promises";
+import { test } from "node:test";
+import { startCluster } from "../../../lab/cluster.ts";
+import { AS_IN_IMAGE } from "../../../lab/container.ts";
+import { type Exporter, startExporter, untilConfigured } from "../../../lab/exporter.ts";
+import { until } from "../../../lab/until.ts";
+import type { StatusDocument } from "../../../src/api/status.ts";
+
+/** With this library, SIGUSR1 makes corosync drop its clients, and /run/stall holds it before it removes their files. */
+const MISBEHAVES = `
+#include <signal.h>
+#include <sys/socket.h>
+#include <sys/syscall.h>
+#include <sys/un.h>
+#include <string.h>
+#include <unistd.h>
+static void drop_clients(int signal) {
+  for (int fd = 0; fd < 1024; fd++) {
+    struct sockaddr_un address = {0};
+    socklen_t size = sizeof address;
+    if (getsockname(fd, (struct sockaddr*)&address, &size) != 0 || strcmp(address.sun_path + 1, "votequorum") != 0) continue;
+    if (getpeername(fd, (struct sockaddr*)&address, &size) == 0) shutdown(fd, SHUT_RDWR);
+  }
+}
+__attribute__((constructor)) static void install(void) { signal(SIGUSR1, drop_clients); }
+int unlinkat(int folder, const char* name, int flags) {
+  while (access("/run/stall", F_OK) == 0) usleep(10000);
+  return syscall(SYS_unlinkat, folder, name, flags);
+}`;
+
+async function untilDown({ get }: Exporter, reason: StatusDocument["downReason"]): Promise<void> {
+  await until(`corosync counts as ${reason}`, async () => {
+    assert.equal(((await (await get("/api/v1/status")).json()) as StatusDocument).downReason, reason);
+    return true;
+  });
+}
+
+for (const ipcType of ["shm", "socket"]) {
+  test(`with qb_ipc_type ${ipcType}, a clean stop is reported as stopped, and a kill as a crash`, async () => {
+    await using cluster = await startCluster({ nodes: 1, start: false });
+    const node = cluster.node(1);
+    const conf = await readFile(node.configFile, "utf8");
+    await writeFile(node.configFile, conf.replace("system {", `system {\n  qb_ipc_type: ${ipcType}`));
+    await node.boot();
+    const exporter = await startExporter(node, [], { wrapper: AS_IN_IMAGE });
+    await untilConfigured(exporter);
+    await node.corosync.stop();
+    await untilDown(exporter, "stopped");
+    await node.corosync.start();
+    await exporter.shows("corosync again", ({ value }) => value("votequorum_up") === 1);
+    await node.corosync.kill();
+    await untilDown(exporter, "crashed");
+  });
+}
+
+test("neither a dropped connection nor a stop that stalls before it removes the shared memory is a crash", async () => {
+  const library = "/etc/corosync/misbehaves.so";
+  await using cluster = await startCluster({
+    nodes: 1,
+    start: false,
+    corosyncWrapper: ["env", `LD_PRELOAD=${library}`],
+  });
+  const node = cluster.node(1);
+  execFileSync("cc", ["-shared", "-fPIC", "-x", "c", "-o", node.path(library), "-"], { input: MISBEHAVES });
+  await node.boot();
+  const exporter = await startExporter(node, [], { wrapper: AS_IN_IMAGE });
+  await untilConfigured(exporter);
+
+  process.kill(node.corosync.pid ?? assert.fail(), "SIGUSR1");
+  await until("the exporter has connected again", () => exporter.service.stderr.includes("corosync answers again"));
+  assert.doesNotMatch(exporter.service.stderr, /corosync has exited/);
+
+  await node.run("touch /run/stall");
+  const stopping = node.corosync.stop();
+  await untilDown(exporter, "frozen");
+  await node.run("rm /run/stall");
+  assert.equal(await stopping, 0);
+  await untilDown(exporter, "exited");
+  assert.doesNotMatch(exporter.service.stderr, /corosync has exited/);
+});
