@@ -17,6 +17,8 @@ export const configReportSchema = v.object({
   /** One line for each receiver in force. */
   receivers: v.optional(v.array(v.string())),
   warnings: v.optional(v.array(v.string()), []),
+  /** `cluster_name` under `external_labels`, which names a cluster that has no name in corosync.conf. */
+  externalClusterName: v.optional(v.string()),
   /** The longest `timeout` of a receiver in force. */
   timeoutMs: v.optional(v.number(), 0),
 });

@@ -63,11 +63,18 @@ export async function sendToExporter(target: ExporterTarget, request: TargetRequ
 export function failureForTarget(target: ExporterTarget, code: FailureCode, reason?: string): QueryFailure {
   if (target.kind === "socket") {
     // A Unix socket needs its own advice, because the usual one is about networks.
-    const fix = code === "no-permission" ? "Run this as root." : 'Check "systemctl status" of the service.';
+    const fix = code === "no-permission" ? socketPermissionFix() : 'Check "systemctl status" of the service.';
     return { ...createQueryFailure(code, target.name, { reason }), fix };
   }
   const { name, address, access } = target;
   return createQueryFailure(code, name, { reason, port: address.port, clientFile: access.file.path });
+}
+
+/** Root is refused only if it lacks its capabilities, as in a container that drops them. */
+function socketPermissionFix(): string {
+  return process.geteuid?.() === 0
+    ? 'Run this as the user of the exporter: in a container, leave "-u" out of "docker exec".'
+    : "Run this as root.";
 }
 
 async function sendToPort(target: PortTarget, what: TargetRequest): Promise<TargetResponse> {

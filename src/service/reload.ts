@@ -98,7 +98,9 @@ export function createReloader(first: StartupConfig, { read, keep, apply, log }:
   }
 
   function report(): ConfigReport {
+    const externalClusterName = config.externalLabels["cluster_name"];
     return {
+      ...(externalClusterName && { externalClusterName }),
       ...(refusal && { fallback: refusal.inForce }),
       needsReload: false,
       receivers: receiverLines(config),

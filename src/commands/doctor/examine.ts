@@ -11,6 +11,7 @@ import { nodeUnit } from "../../config/flags/environment-file.ts";
 import { fetchConfigReport } from "../service-config.ts";
 import { checkBonds } from "./bonds.ts";
 import { type CheckResult, failed, failedCodes, passed } from "./check.ts";
+import { checkContainer } from "./container.ts";
 import { checkCorosyncRestart, checkCorosyncStart, checkNodeList, checkSharedMemory } from "./corosync.ts";
 import { checkClusterDesign } from "./design.ts";
 import { checkCertificates, checkExporter, checkQuorum, checkReceivers } from "./exporter.ts";
@@ -94,6 +95,7 @@ async function checkHost(
   configReport?: ConfigReport,
 ): Promise<readonly CheckResult[]> {
   const checks = await Promise.all([
+    checkContainer(host, configReport),
     checkRingAddresses(host, status, nodes),
     checkSharedMemory(host),
     ...(status?.up

@@ -67,18 +67,23 @@ export function checkExporter(status: StatusDocument, report?: ConfigReport): re
   if (up && config === null) {
     checks.push(failed("cmap", "Cannot read the cluster and node names from cmap. Check the exporter's log."));
   }
-  if (config !== null && clusterName === null) {
-    checks.push(
-      failed(
-        "cluster-name",
-        "Prometheus raises no alerts about this node, because corosync runs without totem.cluster_name.",
-      ),
-    );
-  }
+  if (config !== null && clusterName === null) checks.push(checkUnnamedCluster(report?.externalClusterName));
   if (counters === null) {
     checks.push(failed("journal", "The journal has not been read yet. If this lasts, check its disk."));
   }
   return checks;
+}
+
+/** Even with an external label this is a warning, because a node cannot see the labels that Prometheus gives its target. */
+function checkUnnamedCluster(externalName: string | undefined): CheckResult {
+  const problem =
+    "corosync runs without totem.cluster_name, so Prometheus raises alerts about this node only if its target has the label";
+  return externalName === undefined
+    ? failed(
+        "cluster-name",
+        `${problem} cluster_name. Set that label, and the same under external_labels on each node.`,
+      )
+    : warning("cluster-name", `${problem} cluster_name="${externalName}", as under external_labels.`);
 }
 
 /** Lists the certificates that are fine. One that is due for renewal is reported as a finding instead. */

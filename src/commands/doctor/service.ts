@@ -9,7 +9,7 @@ import {
 import { loadAddon } from "../../corosync/addon.ts";
 import { explainConnectionFailure, addonLoadFailure } from "../../corosync/errors.ts";
 import { PID_FILE } from "../../corosync/installation.ts";
-import { reasonForFailure } from "../../state/health/down-reason.ts";
+import { isSeparateContainer, reasonForFailure } from "../../state/health/down-reason.ts";
 import { downReasonText } from "../../state/health/down-text.ts";
 import { capitalized } from "../../state/health/finding.ts";
 import { configLoadErrorText, NOT_RELOADED_WARNING } from "../service-config.ts";
@@ -18,6 +18,8 @@ import type { HostAccess } from "./host.ts";
 
 /** Finds out why the exporter does not answer. */
 export async function checkServiceStart(host: HostAccess, addonDirectory: string): Promise<readonly CheckResult[]> {
+  // The image has neither systemd nor the tools of corosync.
+  if (isSeparateContainer(await host.installation())) return checkAddonLoads(addonDirectory);
   return [...(await checkUnit(host, nodeUnit)), ...checkAddonLoads(addonDirectory), await checkCorosyncAccess(host)];
 }
 
@@ -133,7 +135,7 @@ async function checkConfiguration(
   if (files.every(({ state }) => state === "missing")) return [];
   const user = await host.run("id", ["-u"]);
   if (user.state !== "succeeded" || user.output !== "0") {
-    // In a container there is no root, and the service has checked its files itself.
+    // A report shows that the service has checked its files itself.
     return report ? [] : [warning("config", "The flags and files of the service were not checked: run this as root.")];
   }
   const result = await host.run(SERVICE_NAME, [...command, "--config.check"]);

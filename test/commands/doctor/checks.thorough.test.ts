@@ -471,3 +471,13 @@ test("an invalid configuration is one failure, with its consequence and its mist
   );
   assert.match(textOf(checkExporter(status)), /Run "votequorum-exporter doctor" as root/);
 });
+
+test("a cluster without a name fails, unless external_labels names it", () => {
+  const status = { ...seenBy(1), clusterName: null };
+  const report = { needsReload: false, warnings: [], timeoutMs: 0 };
+  assert.match(textOf(checkExporter(status, report)), /^failed: .*external_labels/);
+  assert.match(
+    textOf(checkExporter(status, { ...report, externalClusterName: "shop" })),
+    /^warning: .*cluster_name="shop"/,
+  );
+});
