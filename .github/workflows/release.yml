@@ -49,7 +49,10 @@ jobs:
 
       - name: Build and start the image
         run: |
-          docker build --tag votequorum-exporter:${{ matrix.arch }} .
+          docker build --tag votequorum-exporter:${{ matrix.arch }} \
+            --label "org.opencontainers.image.source=$GITHUB_SERVER_URL/$GITHUB_REPOSITORY" \
+            --label "org.opencontainers.image.version=${GITHUB_REF_NAME#v}" \
+            --label "org.opencontainers.image.revision=$GITHUB_SHA" .
           docker run --rm votequorum-exporter:${{ matrix.arch }} --version
           docker save --output image.tar votequorum-exporter:${{ matrix.arch }}
       - uses: actions/upload-artifact@v7

@@ -1,14 +1,15 @@
-// Builds the last stage of the Dockerfile with Podman, and starts it on a node with the commands of docs/platforms.md.
+// Builds the last stage of the Dockerfile with Podman, and starts it on a node with the commands of docs/container.md.
 // It needs no registry: debootstrap makes the base, and the packages of this host stand in for the stage `build`.
 // @needs lab
 import assert from "node:assert/strict";
-import { mkdtempSync, rmSync } from "node:fs";
+import { mkdtempSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
-import { after, test } from "node:test";
-import { startCluster } from "../../lab/cluster.ts";
+import { after, before, test } from "node:test";
+import { type ClusterNode, startCluster } from "../../lab/cluster.ts";
 import { run } from "../../lab/process.ts";
 import { until } from "../../lab/until.ts";
+import { startRecorder } from "../helpers/recorder.ts";
 import { sectionOf } from "../helpers/texts.ts";
 import { buildPackages } from "./packages.ts";
 import { scrapeShows } from "./scrape.ts";
@@ -24,53 +25,135 @@ const PODMAN = `podman --root=${folder}/storage --runroot=${folder}/run --tmpdir
  * A node of the lab has no journald, and no cgroups of its own, so the limit of memory has no effect. Podman's default
  * ulimits are higher than some hosts allow.
  */
-const DOCKER = `docker() {
-  if [ "$1" = run ]; then
-    shift
-    set -- run --pull=never --cgroups=disabled --ulimit=nofile=1024 --ulimit=nproc=1024 --log-driver=k8s-file "$@"
-  fi
-  ${PODMAN} "$@"
-}`;
+const DOCKER = `#!/bin/sh
+command=$1
+shift
+case $command in
+  compose) exec podman-compose --podman-path="$0" "$@" ;;
+  run | create) set -- --pull=never --cgroups=disabled --ulimit=nofile=1024 --ulimit=nproc=1024 --log-driver=k8s-file "$@" ;;
+esac
+exec ${PODMAN} "$command" "$@"`;
+
+const EXEC = "docker exec votequorum-exporter";
+const REMOVE = "docker stop votequorum-exporter; docker rm votequorum-exporter";
+
+interface Engine extends AsyncDisposable {
+  /** Runs a script on the node, with Podman as `docker`. */
+  readonly run: (script: string) => Promise<string>;
+  /** Repeats a command until its output matches, whatever its exit code. Resolves with that output, in one line. */
+  readonly prints: (command: string, pattern: RegExp) => Promise<string>;
+}
 
 async function buildImage(): Promise<void> {
   const [base] = await Promise.all([run("sh test/packaging/root.sh trixie bare"), buildPackages()]);
   await run(`
-    mkdir -p ${folder}/build/src/build ${folder}/context ${folder}/base/etc/apt/apt.conf.d
+    mkdir -p ${folder}/build/src/build ${folder}/context ${folder}/base/etc/apt/apt.conf.d ${folder}/base/etc/dpkg/dpkg.cfg.d
     cp -R build/packages ${folder}/build/src/build/
     # apt reaches the mirror as this host does.
     apt-config dump Acquire::http Acquire::Check-Valid-Until >${folder}/base/etc/apt/apt.conf.d/99host
-    tar -c --exclude='*.deb' -C ${base.trim()} . -C ${folder}/base ./etc/apt/apt.conf.d/99host |
+    # Like the slim base, it drops the documentation of packages.
+    echo 'path-exclude /usr/share/doc/*' >${folder}/base/etc/dpkg/dpkg.cfg.d/slim
+    tar -c --exclude='*.deb' -C ${base.trim()} . -C ${folder}/base ./etc/apt/apt.conf.d/99host ./etc/dpkg/dpkg.cfg.d/slim |
       ${PODMAN} import - docker.io/library/debian:13-slim
     ${PODMAN} build --pull=never --isolation=chroot --network=host --layers=false --build-context=build=${folder}/build \\
       --file=Dockerfile --tag=votequorum-exporter ${folder}/context`);
 }
 
-test("the image serves a scrape beside a real corosync, runs commands, and keeps its counters when it is replaced", async () => {
-  const manual = sectionOf("platforms.md", "Container");
-  const [start] = /(?<=```sh\n)[^`]*docker run[^`]*/.exec(manual) ?? assert.fail("The manual starts no container");
-  const [status] = /docker exec [^`]*/.exec(manual) ?? assert.fail("The manual runs no command");
-  await buildImage();
-
-  await using cluster = await startCluster({ nodes: 3 });
-  const node = cluster.node(1);
-  const onNode = (script: string) => node.run(`${DOCKER}\n${script}`);
+async function startEngine(node: ClusterNode): Promise<Engine> {
+  writeFileSync(`${folder}/docker`, DOCKER, { mode: 0o755 });
   // On a real node, corosync's package has this folder.
   await node.run("mkdir -p /etc/corosync/uidgid.d");
   // crun does not support a host that mounts both versions of cgroups, so the node sees only the second.
   await node.run("mount -t tmpfs tmpfs /sys/fs/cgroup; mount -t cgroup2 cgroup2 /sys/fs/cgroup");
-  try {
-    await onNode(start);
-    await scrapeShows(node, { quorate: true, losses: 0 });
-    await until("status finds nothing wrong", async () => (await onNode(status)).startsWith("VOTEQUORUM OK"));
-    await node.cut();
-    await scrapeShows(node, { quorate: false, losses: 1 });
-    await node.heal();
-    await scrapeShows(node, { quorate: true, losses: 1 });
+  const runOnNode = (script: string) => node.run(`PATH=${folder}:$PATH\n${script}`);
+  return {
+    run: runOnNode,
+    prints: (command, pattern) =>
+      until(`${command} prints ${pattern}`, async () => {
+        const output = (await runOnNode(`${command.trim()} 2>&1 || true`)).replace(/\s+/g, " ");
+        assert.match(output, pattern);
+        return output;
+      }),
+    async [Symbol.asyncDispose]() {
+      // A detached container would outlive its node.
+      await runOnNode("docker rm --force --all; docker volume rm --all");
+    },
+  };
+}
 
-    await onNode(`docker stop votequorum-exporter; docker rm votequorum-exporter\n${start}`);
-    await scrapeShows(node, { quorate: true, losses: 1 });
-  } finally {
-    // A detached container would outlive its node.
-    await onNode("docker rm --force --ignore votequorum-exporter");
+function stepsOf(heading: string, page = "container.md"): readonly string[] {
+  return sectionOf(page, heading).match(/(?<=```sh\n)[^`]*/g) ?? assert.fail(`"${heading}" has no commands`);
+}
+
+const [allow = "", composeUp = "", status = ""] = stepsOf("corosync on the host");
+const [dockerRun = ""] = stepsOf("Without Compose");
+
+before(buildImage);
+
+test("started from compose.yaml, the image pages once for a cut, tells a clean stop from a crash, and keeps its state when it is replaced", async () => {
+  await using cluster = await startCluster({ nodes: 3 });
+  using phone = await startRecorder(cluster.hostAddress);
+  const node = cluster.node(1);
+  await using engine = await startEngine(node);
+  await engine.run(allow + composeUp);
+  await scrapeShows(node, { quorate: true, losses: 0 });
+  await engine.prints(status, /^VOTEQUORUM OK/);
+  await node.writeFile("/etc/votequorum-exporter/config.yml", `notify:\n  - url: ntfy+${phone.url}/lab\n`);
+  await engine.run(stepsOf("Configure it").join(""));
+  const prioritiesAfterTest = () => phone.requests.slice(1).map(({ headers }) => headers["priority"]);
+
+  await node.corosync.stop();
+  await engine.prints(status, /was stopped cleanly/);
+  await node.corosync.start();
+  await scrapeShows(node, { quorate: true, losses: 0 });
+  assert.deepEqual(prioritiesAfterTest(), []);
+
+  await node.cut();
+  await scrapeShows(node, { quorate: false, losses: 1 });
+  await until("a page", () => prioritiesAfterTest().length > 0);
+  await node.heal();
+  await scrapeShows(node, { quorate: true, losses: 1 });
+  assert.equal(prioritiesAfterTest().filter((priority) => priority === "5").length, 1);
+
+  await node.corosync.kill();
+  await engine.prints(status, /crashed or was killed/);
+  await engine.run(`${REMOVE}\n${dockerRun}`);
+  await engine.prints(status, /crashed or was killed/);
+  await node.corosync.start();
+  await scrapeShows(node, { quorate: true, losses: 1 });
+  assert.equal(await engine.run("docker volume ls --quiet"), "votequorum-exporter\n");
+});
+
+test("the image names a missing option and what it cannot check, and has one user, its manual and its labels", async () => {
+  await using cluster = await startCluster({ nodes: 1 });
+  const node = cluster.node(1);
+  await using engine = await startEngine(node);
+  await engine.run(allow);
+  for (const [option, instead] of [
+    ["--network host", "--network none"],
+    ["--ipc host", ""],
+  ] as const) {
+    await engine.run(dockerRun.replace(option, instead));
+    await engine.prints("docker logs votequorum-exporter 2>&1 | grep -m 1 'Cannot monitor'", new RegExp(option));
+    await engine.run(REMOVE);
   }
+
+  await engine.run(`mkdir /run/of-root\n${dockerRun.replace("votequorum-exporter:", "/run/of-root:")}`);
+  await engine.prints(`${EXEC} votequorum-exporter doctor`, /runbook VotequorumJournalFailing/);
+  await engine.run(
+    stepsOf("In a container", "runbooks/VotequorumJournalFailing.md").join("").replace("FOLDER", "/run/of-root"),
+  );
+  await scrapeShows(node, { quorate: true, losses: 0 });
+  const checks = await engine.prints(`${EXEC} votequorum-exporter doctor`, /Not checked.*corosync\.conf/);
+  assert.doesNotMatch(checks, /FAIL/);
+  for (const command of ["doctor", "reload", "test-alert"]) {
+    const output = await engine.prints(`docker exec -u 0 votequorum-exporter votequorum-exporter ${command}`, /"-u"/);
+    assert.doesNotMatch(output, /FAIL|setpriv|as root/);
+  }
+
+  assert.equal(await engine.run(`${EXEC} id -un; ${EXEC} id -gn`), "votequorum-exporter\n".repeat(2));
+  await engine.run(
+    `${EXEC} test -s "$(${EXEC} votequorum-exporter why --help | sed -n 's/^Manual: \\([^#]*\\).*/\\1/p')"`,
+  );
+  await engine.prints("docker image inspect votequorum-exporter", /"org.opencontainers.image.licenses": "Apache-2.0"/);
 });

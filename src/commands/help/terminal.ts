@@ -24,7 +24,8 @@ export function overviewHelp(): string {
     "Flags of the exporter, which runs when no command is given:",
     ...formatDefinitions(flags.map((flag) => ({ term: flagSyntaxWithDefault(flag), text: flag.summary }))),
     "",
-    `For more, see "${PROGRAM} COMMAND --help" or "man ${PROGRAM}".`,
+    `For more, see "${PROGRAM} COMMAND --help".`,
+    `Manual: ${DOCS_FOLDER}`,
   ].join("\n");
 }
 
