@@ -2,6 +2,7 @@
 import { worstFinding } from "../../api/health.ts";
 import { type ManualLink, runbookFor } from "../../api/runbooks.ts";
 import type { StatusDocument, StatusQuorum } from "../../api/status.ts";
+import { neededVotesOf } from "../../api/verdict.ts";
 import { downHeadlines } from "../../state/health/down-text.ts";
 import { type FindingEffect, findingDefinitionOf } from "../../state/health/table.ts";
 import { capitalized, findingText } from "../../state/health/finding.ts";
@@ -75,8 +76,8 @@ function toleratedFailuresText(quorum: StatusQuorum): string {
   return `The cluster has ${votesText(quorum)}. It tolerates ${margin}.`;
 }
 
-function votesText({ totalVotes, expectedVotes, quorumVotes }: StatusQuorum): string {
-  return `${totalVotes} of ${pluralizeCount(expectedVotes, "vote")} and needs ${quorumVotes}`;
+function votesText(quorum: StatusQuorum): string {
+  return `${quorum.totalVotes} of ${pluralizeCount(quorum.expectedVotes, "vote")} and needs ${neededVotesOf(quorum)}`;
 }
 
 function pluralizeCount(count: number, noun: string): string {
