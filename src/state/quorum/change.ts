@@ -49,12 +49,12 @@ export type ChangePayload =
   | ({ readonly kind: "link-up" | "link-down"; readonly link: number } & PeerEventFields)
   /** corosync exited, hangs or refuses access. Reported again if it exits while it hangs. */
   | ({ readonly kind: "corosync-lost" } & ConnectionFailure)
-  /** Follows `corosync-lost`, and says whether the PID file indicates a crash. A later `corosync-exited` overrides it. */
+  /** Follows `corosync-lost`, and says whether corosync has crashed. A later `corosync-exited` overrides it. */
   | {
       readonly kind: "corosync-exited";
       /**
-       * True if the PID file stayed, and false if corosync removed it. It is missing if the file went only much later, which
-       * takes back an earlier "crashed": the stop may just have been slow.
+       * True if corosync left its files behind, and false if it removed them. It is missing if the PID file went only much
+       * later, which takes back an earlier "crashed": the stop may just have been slow.
        */
       readonly hasCrashed?: boolean;
     }
