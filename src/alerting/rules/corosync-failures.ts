@@ -1,6 +1,7 @@
 // Counts how often corosync has crashed or hung in a row, so that repeated short failures cause a page. Normally the
 // other nodes report a short failure, but they cannot if corosync fails on all nodes at once.
 import type { Instant } from "../../instant.ts";
+import { lastExit } from "../../state/quorum/current.ts";
 import type { State } from "../../state/quorum/state.ts";
 import { FLAP_WINDOW_MS, isFlapping } from "./flapping.ts";
 
@@ -22,7 +23,10 @@ export interface CorosyncFailures {
 export const noCorosyncFailures: CorosyncFailures = { inARow: 0, endedAtMs: -Infinity };
 
 /** Whether corosync has crashed or hangs. */
-export function hasCorosyncFailed({ connection }: State): boolean {
+export function hasCorosyncFailed(state: State): boolean {
+  const { connection } = state;
+  // A container sees no PID file, but knows of a crash from the shared memory that corosync has left.
+  if (lastExit(state)?.hasCrashed === true) return true;
   return connection.kind === "timeout" || (connection.kind === "disconnected" && connection.hasPidFile === true);
 }
 
