@@ -38,17 +38,31 @@ export function trackMembershipChange(
   at: Instant,
 ): MemberChange | undefined {
   const change = before.memberChange;
-  const begun = isMembershipChanging(next) ? { since: at, blockedMs: 0, settledMs: 0 } : undefined;
+  const begun = isDeliveryBlocked(next) ? { since: at, blockedMs: 0, settledMs: 0 } : undefined;
   // A change may have ended at any point of a long gap, as while corosync hung, so what follows is another.
   if (change === undefined || unobservedMs >= longestPauseMs(before)) return begun;
-  if (isMembershipChanging(before)) {
-    const blockedMs = change.blockedMs + watchedMs;
+  if (isDeliveryBlocked(before)) {
+    // A pause ends at some time between two polls, and the part before that was not blocked.
+    const resumedAt = change.settledMs > 0 ? before.token.gathering?.since : undefined;
+    const blockedMs = change.blockedMs + Math.min(watchedMs, at.monotonicMs - (resumedAt?.monotonicMs ?? -Infinity));
     return { ...change, blockedMs, settledMs: 0 };
   }
   const settledMs = change.settledMs + watchedMs;
-  // Changes in quick succession count as one, so wait before treating this one as over.
-  const isOver = settledMs >= Math.min(change.blockedMs, longestPauseMs(before));
+  // Changes in quick succession count as one while they take most of the time, which those of a flapping node do not.
+  // Once membership is stuck, only a long pause ends that.
+  const isMostlyBlocked = 2 * change.blockedMs > at.monotonicMs - change.since.monotonicMs;
+  const mayGoOn = isMostlyBlocked || membershipStuckSince(before) !== undefined;
+  const isOver = !mayGoOn || settledMs >= longestPauseMs(before);
   return isOver ? begun : { ...change, settledMs };
+}
+
+/**
+ * Whether corosync delivers no messages now. The statistics are read only every few seconds, so they miss much of each
+ * change while one follows another. The samples of the token show at once when totem begins to gather members.
+ */
+function isDeliveryBlocked(state: State): boolean {
+  const { gathering, loss } = state.token;
+  return isMembershipChanging(state) || gathering !== undefined || loss !== undefined;
 }
 
 /**

@@ -6,6 +6,7 @@ import { abnormalRetransmitCount, assessLinks } from "../ring/degradation.ts";
 import { subtractMs, type Instant } from "../../instant.ts";
 import { lossRatio, RECENT_WINDOW_MS } from "../ring/link-quality.ts";
 import type { Change } from "./change.ts";
+import { membershipStuckSince } from "./member-change.ts";
 import { nodeName } from "./names.ts";
 import type { State, StateTransition } from "./state.ts";
 import { addGap, reportLateTokens } from "../ring/token-gaps.ts";
@@ -28,7 +29,8 @@ export function applyEventToRing(before: State, after: State, event: CorosyncEve
   const isIncident =
     changes.some(({ kind }) => kind === "token-lost") ||
     (before.token.loss === undefined && hasMemberMissingFrom(before, after));
-  const gaps = gap === undefined ? after.tokenGaps : addGap(after.tokenGaps, gap);
+  const gaps =
+    gap === undefined ? after.tokenGaps : addGap(after.tokenGaps, gap, membershipStuckSince(before) !== undefined);
   const nearMisses = reportLateTokens(gaps, event.at, isIncident);
   const signs = isIncident ? ringDegradedChanges(after, event.at) : [];
   return {

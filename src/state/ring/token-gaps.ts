@@ -9,6 +9,8 @@ export interface TokenGaps {
   readonly counts: readonly { readonly share: number; readonly count: number }[];
   /** The recent gaps, oldest first. */
   readonly recent: readonly TokenGap[];
+  /** CLOCK_MONOTONIC of the last gap that ended while membership was stuck. */
+  readonly stuckMs: number;
   /** Near misses that are not in the journal yet. */
   readonly unreported: LateTokenSummary | undefined;
   /** CLOCK_MONOTONIC of the last report, and how long to wait after it. */
@@ -32,12 +34,13 @@ const MAX_RECENT_GAPS = 2_400;
 export const noTokenGaps: TokenGaps = {
   counts: [0.25, LATE_SHARE_OF_TIMEOUT, 0.75, 1].map((share) => ({ share, count: 0 })),
   recent: [],
+  stuckMs: -Infinity,
   unreported: undefined,
   reportedMs: -Infinity,
   pauseMs: 0,
 };
 
-export function addGap(gaps: TokenGaps, gap: TokenGap): TokenGaps {
+export function addGap(gaps: TokenGaps, gap: TokenGap, isMembershipStuck: boolean): TokenGaps {
   const kept = gaps.recent.filter((each) =>
     endedWithin(
       each,
@@ -54,6 +57,7 @@ export function addGap(gaps: TokenGaps, gap: TokenGap): TokenGaps {
       count: reachesShareOfTimeout(gap, share) ? count + 1 : count,
     })),
     recent: [...kept, gap].slice(-MAX_RECENT_GAPS),
+    stuckMs: isMembershipStuck ? gap.endedAt.monotonicMs : gaps.stuckMs,
     unreported: isNearMiss ? addLateToken(gaps.unreported, gap) : gaps.unreported,
   };
 }
@@ -93,10 +97,14 @@ export function reportLateTokens(
   };
 }
 
-/** Summarizes the late tokens of the last hour, including token losses after which the membership stayed the same. */
-export function lateTokensInLastHour({ recent }: TokenGaps, now: Instant): LateTokenSummary | undefined {
+/**
+ * Summarizes the late tokens of the last hour, including token losses after which the membership stayed the same. The
+ * count starts again after stuck membership, whose gaps were an outage and no early warning.
+ */
+export function lateTokensInLastHour({ recent, stuckMs }: TokenGaps, now: Instant): LateTokenSummary | undefined {
   return recent
     .filter((gap) => reachesShareOfTimeout(gap, LATE_SHARE_OF_TIMEOUT) && endedWithin(gap, HOUR_MS, now))
+    .filter(({ endedAt }) => endedAt.monotonicMs > stuckMs)
     .reduce<LateTokenSummary | undefined>(addLateToken, undefined);
 }
 

@@ -5,7 +5,19 @@ import { currentQuorumState } from "../../../src/state/quorum/current.ts";
 import type { CorosyncEvent } from "../../../src/state/quorum/corosync-event.ts";
 import { quorumSummaryText } from "../../../src/state/health/explain.ts";
 import type { State } from "../../../src/state/quorum/state.ts";
-import { at, cmap, config, healthy, nodelist, poll, quorum, run } from "../../helpers/events.ts";
+import { lateTokensInLastHour } from "../../../src/state/ring/token-gaps.ts";
+import {
+  at,
+  cmap,
+  config,
+  healthy,
+  nodelist,
+  poll,
+  quorum,
+  run,
+  tokenArrived,
+  tokenAway,
+} from "../../helpers/events.ts";
 
 const members = [1, 2, 3];
 
@@ -155,4 +167,56 @@ test("after a poll has shown a member leaving, a later cmap read does not clear 
     healthy,
   );
   assert.equal(currentQuorumState(state, at(5000))?.isSyncing, true);
+});
+
+/**
+ * Plays one character in each second: "g" while totem gathers members, and "." while the token circulates. Returns the
+ * last state, and the seconds in which membership counts as stuck.
+ */
+function played(pattern: string, isNodeFlapping = false): { readonly state: State; readonly stuck: readonly number[] } {
+  let { state } = run([cmap(1500), tokenArrived(1600, 1500)], healthy);
+  let memberships = 1;
+  let seenMs = 1600;
+  const stuck = Array.from(pattern).flatMap((sign, second) => {
+    const ms = 2000 + second * 1000;
+    const hasFormed = sign === "." && pattern[second - 1] === "g";
+    if (hasFormed) memberships += 1;
+    const counts = { memberships, gathers: memberships + Number(sign === "g") };
+    const present = isNodeFlapping && memberships % 2 === 0 ? [1, 2] : members;
+    const events = [
+      ...(hasFormed ? [nodelist(ms, present), quorum(ms, true)] : []),
+      sign === "g" ? tokenAway(ms, seenMs, counts) : tokenArrived(ms, seenMs, counts),
+      ...(hasFormed || second % 5 === 3 ? [gathered(ms + 1, counts.gathers)] : []),
+      poll(ms + 2, present),
+    ];
+    if (sign === ".") seenMs = ms;
+    ({ state } = run(events, state));
+    return blockedSinceMs(state, ms + 2) === undefined ? [] : second;
+  });
+  return { state, stuck };
+}
+
+test("a membership that forms anew every 10 s is stuck within a minute, and without a break until that ends", () => {
+  // These times were measured beside a node with an old node list.
+  const { stuck } = played("gggggg....".repeat(12) + ".".repeat(30));
+  for (let second = 50; second < 120; second += 1) assert.ok(stuck.includes(second), `at ${second} s`);
+  assert.ok(!stuck.includes(140));
+});
+
+test("a flapping node is not reported as stuck membership, even if it rejoins slowly or one change takes long", () => {
+  assert.deepEqual(played("ggggg....gggg.......".repeat(15), true).stuck, []);
+  assert.deepEqual(played("g".repeat(12) + "..........gggg".repeat(15), true).stuck, []);
+});
+
+test("stuck membership does not come and go when the pauses between the changes get longer", () => {
+  const { stuck } = played("g".repeat(30) + "........gggg".repeat(10));
+  for (let second = 30; second < 150; second += 1) assert.ok(stuck.includes(second), `at ${second} s`);
+});
+
+test("the stalls of a stuck membership leave no warning of a late token behind, but a later stall does", () => {
+  const lateTokensAfter = (pattern: string) =>
+    lateTokensInLastHour(played(pattern).state.tokenGaps, at(200_000))?.count;
+  const repaired = "gggggg....".repeat(8) + ".".repeat(30);
+  assert.equal(lateTokensAfter(repaired), undefined);
+  assert.equal(lateTokensAfter(`${repaired}gggggg....`), 1);
 });
