@@ -44,6 +44,11 @@ export type Uncertainty =
    * meanwhile for another reason, or a node whose journal is missing may have left unnoticed.
    */
   | "may-have-left"
+  /**
+   * One stall followed another while a node was not a member. Its attempts to join can cause that, but no journal
+   * records them.
+   */
+  | "may-be-joining"
   /** The clock of the node was wrong by an unknown amount. */
   | "undated"
   /** Running nodes lost contact. The link events that would show why have been evicted from a full journal. */

@@ -11,6 +11,7 @@ import {
   nodesOf,
   type Period,
   type PeriodIndex,
+  sortByStart,
   subtractPeriods,
 } from "../periods.ts";
 import type { NodeId } from "../records.ts";
@@ -36,6 +37,7 @@ import type { Fault } from "./fault.ts";
  */
 export const findersOfUnexplainedFaults: readonly ((known: KnownFaults) => readonly Fault[])[] = [
   stallsWithLinkFailures,
+  unbrokenStallFaults,
   unexplainedStallFaults,
   linkFailureFaults,
   lastingLinkFailureFaults,
@@ -104,6 +106,36 @@ function stallsWithLinkFailures(known: KnownFaults): readonly Fault[] {
       extent,
     );
   });
+}
+
+/** If the token is lost again as soon as it is back, the cluster is blocked for the whole series, however long that is. */
+function unbrokenStallFaults(known: KnownFaults): readonly Fault[] {
+  const { timeline } = known;
+  const lost = timeline.stalls.all.filter((stall) => stall.isTokenLost && !faultBehindStall(stall, known));
+  return groupAdjoining(lost)
+    .filter((stalls) => countStalls(stalls) > 1)
+    .map((stalls) => {
+      const extent = faultExtentOf(stalls);
+      const fault = createFaultByRules(
+        ringRules,
+        { hasLinkFailed: false, isCutOff: false, mayNodeHaveLeft: mayNodeHaveLeft(stalls, timeline) },
+        { ...extent, times: countStalls(stalls), blockedMs: periodLengthMs(extent) },
+      );
+      const wasNodeMissing = timeline.contactLosses.during(extent.startMs, extent.startMs).length > 0;
+      return wasNodeMissing ? { ...fault, uncertainty: "may-be-joining" } : fault;
+    });
+}
+
+function groupAdjoining(stalls: readonly TokenStall[]): readonly Group<TokenStall>[] {
+  const groups: [TokenStall, ...TokenStall[]][] = [];
+  let endMs = -Infinity;
+  for (const stall of sortByStart(stalls)) {
+    const group = groups.at(-1);
+    if (group !== undefined && stall.startMs < endMs + RECORDING_LAG_MS) group.push(stall);
+    else groups.push([stall]);
+    endMs = Math.max(endMs, stall.endMs);
+  }
+  return groups;
 }
 
 function unexplainedStallFaults(known: KnownFaults): readonly Fault[] {

@@ -205,6 +205,11 @@ export const uncertaintyWordings: Readonly<
         ? `The ring connection of ${subject.nodes} was interrupted`
         : "The token stopped circulating",
   }),
+  "may-be-joining": () => ({
+    summary: "The membership was formed again and again while a node was missing",
+    detail: ": that node reached only some members, as when the node lists differ, or the ring network was unreliable",
+    nextSteps: ["whether corosync.conf listed the same nodes everywhere at that time"],
+  }),
   undated: (subject, cause) => {
     const wording = wordingsByCause[cause](subject);
     return { ...wording, detail: `${wording.detail ?? ""}. The time is a guess, because the clock there was wrong` };

@@ -1,0 +1,34 @@
+// Losses of the token that follow each other, as beside a node with an old node list.
+import assert from "node:assert/strict";
+import { test } from "node:test";
+import { findIncidents } from "../../src/why/incidents/incidents.ts";
+import { explainIncident } from "../../src/why/text/text.ts";
+import { absence, before, clusterOf, type Lines, merged, shortName, stall, totemOf } from "../helpers/journals.ts";
+
+const missing = before(130, absence(100, "n3"));
+
+/** The last incident, if the token is lost 30 times for 10 s. */
+function lastIncident(everySeconds: number, earlier: Lines) {
+  const starts = Array.from({ length: 30 }, (_, index) => 1000 + index * everySeconds);
+  const lines = merged(earlier, ...starts.map((start) => stall(start, start + 10)));
+  const incidents = findIncidents(clusterOf({ n1: lines, n2: lines, n3: null }, totemOf(3)));
+  const incident = incidents.at(-1) ?? assert.fail();
+  return { ...incident, text: JSON.stringify(explainIncident(incident, shortName)) };
+}
+
+test("stalls without a break are one fault with their whole length, and point to the node lists if a node is missing", () => {
+  const { faults, blockedMs, text } = lastIncident(10, missing);
+  assert.deepEqual([faults.length, faults[0].times, blockedMs], [1, 30, 300_000]);
+  assert.match(text, /node lists differ/);
+  assert.doesNotMatch(text, /switches|backups/);
+});
+
+test("stalls do not point to the node lists while all nodes are members", () => {
+  assert.doesNotMatch(lastIncident(10, []).text, /node lists/);
+});
+
+test("stalls are not added up if the cluster works between them", () => {
+  const { blockedMs, text } = lastIncident(15, missing);
+  assert.equal(blockedMs, 10_000);
+  assert.doesNotMatch(text, /node lists/);
+});
