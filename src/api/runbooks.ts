@@ -120,8 +120,13 @@ export function runbookFor(
   if (isMajorityWaiting(statuses)) found.add("majority-waits");
   const firstFound = (links: readonly CodeWithLink[]) => links.find(([code]) => found.has(code))?.[1];
   const worst = firstFound(rankedLinks);
-  if (found.has("node-list-lacks-member") && found.has("membership-stuck") && worst === STUCK_RUNBOOK)
-    return `${STUCK_RUNBOOK}#if-the-node-lists-differ`;
+  // The block begins well before it counts as stuck, and the runbook of a quorum loss would say that the others work.
+  // A corosync that hangs has another section of the same runbook.
+  const mayBeBlocked =
+    worst === STUCK_RUNBOOK
+      ? found.has("membership-stuck") || found.has("token-lost")
+      : worst === "CorosyncQuorumLost.md";
+  if (found.has("node-list-lacks-member") && mayBeBlocked) return `${STUCK_RUNBOOK}#if-the-node-lists-differ`;
   if (worst !== undefined && linksBeforeCauses.includes(worst)) return worst;
   // All kinds of receivers share one finding, but Alertmanager has a runbook of its own.
   const link =

@@ -70,9 +70,10 @@ function noIncidentsLines({ question, journals, nameOf }: WhyReport): readonly s
 
 function incidentDetailLines(incident: Incident, { nameOf, log, manager, knownCause }: WhyReport): readonly string[] {
   const { startMs, headline, faults } = explainIncident(incident, nameOf, { facts: log.facts, manager });
-  // For nodes that were found apart, the steps only list the possible causes.
+  // For nodes that were found apart, and for the stalls that their attempts to join cause, the steps only list guesses.
+  const isApart = (fault?: Fault) => fault?.uncertainty === "found-late" && fault.endMs === Infinity;
   const isExplained = (fault?: Fault) =>
-    knownCause !== undefined && fault?.uncertainty === "found-late" && fault.endMs === Infinity;
+    knownCause !== undefined && (isApart(fault) || (fault?.cause === "stalled" && incident.endMs === Infinity));
   return [
     `${dateText(startMs)} UTC`,
     ...wrapParagraph("  ", headline),

@@ -27,6 +27,7 @@ export type SettingsProblemCode =
   | "transports-differ"
   | "authentication-differs"
   | "ring-addresses-differ"
+  | "links-differ"
   | "mtus-differ"
   | "qdevices-differ"
   | "network-suspected"
@@ -48,7 +49,7 @@ interface ComparedSetting {
 /** knet supports no more links than this. */
 const MAX_LINKS = 8;
 
-const ipAddressesSchema = v.array(v.pipe(v.string(), v.ip()));
+const ipAddressSchema = v.pipe(v.string(), v.ip());
 
 const nodeListSetting: ComparedSetting = {
   code: "node-lists-differ",
@@ -93,6 +94,15 @@ const comparedSettings: readonly ComparedSetting[] = [
     severity: "info",
     name: "transports",
     read: ({ status }) => status.config?.totem?.transport,
+  },
+  {
+    code: "links-differ",
+    severity: "info",
+    name: "configured links",
+    read({ status }) {
+      const links = status.config?.totem?.links ?? [];
+      return links.length === 0 ? undefined : links.map((link) => `link ${link}`).join(" and ");
+    },
   },
   {
     code: "authentication-differs",
@@ -158,7 +168,10 @@ export function detectKnownCause(nodes: readonly NodeStatus[]): Conclusion<Setti
 }
 
 function allSettings(nodes: readonly NodeStatus[], views: readonly NodeView[]): readonly ComparedSetting[] {
-  return [...comparedSettings, ...nodes.map(ringAddressSetting), ...linkNumbers(views).map(linkMtuSetting)];
+  const addresses = nodes.flatMap((node) =>
+    Array.from({ length: MAX_LINKS }, (_, link) => ringAddressSetting(node, link)),
+  );
+  return [...comparedSettings, ...addresses, ...linkNumbers(views).map(linkMtuSetting)];
 }
 
 /** While membership is stuck, the members that a node shows are those of the last attempt, and can include the other. */
@@ -178,10 +191,16 @@ function detectUnlistedMembers(
   if (difference === undefined) return undefined;
   const lacking = pairs.filter(([a, b]) => b.members.some((nodeId) => !mayListNode(a, nodeId))).map(([a]) => a);
   if (lacking.length === 0) return undefined;
+  // Without config_version, nothing shows which file is the newer one.
+  const unlisted = views.filter((view) => views.every((other) => other === view || !mayListNode(other, view.nodeId)));
+  const opening =
+    unlisted.length > 0
+      ? `${listNames(unlisted)} may have been removed from the cluster, because no other node that answers lists it. Otherwise the`
+      : "The";
   return {
     ...difference,
     code: "node-list-lacks-member",
-    advice: `The list on ${listNames([...new Set(lacking)])} lacks a node that is running, so they cannot form one cluster. ${sameConfAdvice(views)}`,
+    advice: `${opening} list on ${listNames([...new Set(lacking)])} lacks a node that is running, so they cannot form one cluster. ${sameConfAdvice(views)}`,
   };
 }
 
@@ -221,19 +240,22 @@ function detectRemovedNodes(views: readonly NodeView[]): Conclusion<SettingsProb
   };
 }
 
-function ringAddressSetting({ nodeId, name }: NodeStatus): ComparedSetting {
-  const addressesIn = ({ status }: NodeView) =>
-    status.config?.nodes
-      .find((node) => node.nodeId === nodeId)
-      // Strip the zone (%eth0) from link-local addresses, because it names an interface and can differ between nodes.
-      ?.addresses.map((address) => address.replace(/%.*/, "").toLowerCase());
+/** Each link is compared by itself, because a node whose file lacks a link still joins over the others. */
+function ringAddressSetting({ nodeId, name }: NodeStatus, link: number): ComparedSetting {
+  function addressIn({ status: { config } }: NodeView): string | undefined {
+    const links = config?.totem?.links ?? [];
+    const position = links.length === 0 ? link : links.indexOf(link);
+    const address = config?.nodes.find((node) => node.nodeId === nodeId)?.addresses[position];
+    // Strip the zone (%eth0) from link-local addresses, because it names an interface and can differ between nodes.
+    return address?.replace(/%.*/, "").toLowerCase();
+  }
   return {
     code: "ring-addresses-differ",
     severity: "info",
     name: `the ring addresses of ${name}`,
-    read: (view) => addressesIn(view)?.join(" and "),
+    read: addressIn,
     // A host name in one file can stand for the IP address in another.
-    isConclusive: (view) => v.is(ipAddressesSchema, addressesIn(view)),
+    isConclusive: (view) => v.is(ipAddressSchema, addressIn(view)),
     advice: "Compare corosync.conf on all nodes. A reload cannot change an address.",
   };
 }

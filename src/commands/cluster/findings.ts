@@ -4,8 +4,8 @@ import type { StatusDocument } from "../../api/status.ts";
 import type { Finding } from "../../state/health/finding.ts";
 import { MEMBERSHIP_STUCK_FACT } from "../../state/health/outages.ts";
 import { type FindingCode, hasCode, sortFindingsWorstFirst } from "../../state/health/table.ts";
-import { detectKnownCause } from "./compare-settings.ts";
-import { groupByValue, joinNodeNames, type NodeStatus, type NodeView } from "./compare.ts";
+import { detectKnownCause, type SettingsProblemCode } from "./compare-settings.ts";
+import { type Conclusion, groupByValue, joinNodeNames, type NodeStatus, type NodeView } from "./compare.ts";
 import { detectSplitBrain } from "./split-brain.ts";
 
 export interface NodeFinding extends Finding {
@@ -15,6 +15,9 @@ export interface NodeFinding extends Finding {
 
 /** Nodes that keep trying to form one cluster show these, and each would send the reader to the network. */
 const signsOfFailedJoin: readonly FindingCode[] = ["never-joined", "no-consensus"];
+
+/** A node that reaches only some members stops their token with each attempt to join. */
+const signsOfPartialJoin: readonly FindingCode[] = ["token-overdue", "token-late"];
 
 /** On a node that is stuck or has no quorum, these follow from that. On one that works, they can be a fault of their own. */
 const signsOfOutage: readonly FindingCode[] = [
@@ -30,14 +33,19 @@ const signsOfOutage: readonly FindingCode[] = [
 /** Returns a node's findings without what the comparison of all nodes says better. */
 export function withoutSupersededFindings(status: StatusDocument, nodes: readonly NodeStatus[]): readonly Finding[] {
   const findings = withoutGuesses(status, nodes);
-  return yieldToSplitBrain(detectKnownCause(nodes) ? withoutEffectsOfCause(findings) : findings, nodes);
+  const cause = detectKnownCause(nodes);
+  return yieldToSplitBrain(cause ? withoutEffectsOfCause(findings, cause) : findings, nodes);
 }
 
 /** Keeps what does not work on a node, and drops what only follows from the cause that the comparison has found. */
-function withoutEffectsOfCause(findings: readonly Finding[]): readonly Finding[] {
+function withoutEffectsOfCause(
+  findings: readonly Finding[],
+  cause: Conclusion<SettingsProblemCode>,
+): readonly Finding[] {
   const isDown = findings.some((each) => hasCode(each, "membership-stuck", "no-quorum"));
   return findings
     .filter((each) => !hasCode(each, ...signsOfFailedJoin, ...(isDown ? signsOfOutage : [])))
+    .filter((each) => cause.code !== "node-list-lacks-member" || !hasCode(each, ...signsOfPartialJoin))
     .map((each) => (hasCode(each, "membership-stuck") ? { ...each, message: MEMBERSHIP_STUCK_FACT } : each));
 }
 
@@ -68,10 +76,10 @@ function withoutGuesses({ findings, quorum }: StatusDocument, nodes: readonly No
 
 /** The findings of all nodes, the worst first. */
 export function collectNodeFindings(views: readonly NodeView[], nodes: readonly NodeStatus[]): readonly NodeFinding[] {
-  const isCauseKnown = detectKnownCause(nodes) !== undefined;
+  const cause = detectKnownCause(nodes);
   const findings = views.flatMap(({ name, status }) => {
     const own = withoutGuesses(status, nodes);
-    return (isCauseKnown ? withoutEffectsOfCause(own) : own).map((finding) => ({ ...finding, name }));
+    return (cause ? withoutEffectsOfCause(own, cause) : own).map((finding) => ({ ...finding, name }));
   });
   return sortFindingsWorstFirst(yieldToSplitBrain(findings, nodes));
 }

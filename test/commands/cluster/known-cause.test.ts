@@ -106,3 +106,33 @@ test("differing ring addresses are the known cause only if both are IP addresses
   };
   assert.deepEqual(["10.0.0.9", "node3"].map(firstCodeWith), ["ring-addresses-differ", "partitioned"]);
 });
+
+test("before the block counts as stuck, differing node lists lead to their section, and explain the late token", () => {
+  const { first, nodes } = apart(2, [findingOf("token-late"), findingOf("token-overdue")]);
+  assert.deepEqual(codesOf(compareViews(nodes, first).findings), ["no-quorum"]);
+  assert.equal(clusterRunbook(nodes, first), "CorosyncMembershipStuck.md#if-the-node-lists-differ");
+});
+
+test("a node that no other node lists is told that it may have been removed", () => {
+  const removed = statusOf(3, { members: [3], status: { findings: alone } });
+  const nodes = nodesOf([statusOf(1, { size: 2 }), statusOf(2, { size: 2 }), removed]);
+  assert.match(compareViews(nodes, removed).conclusions[0]?.advice ?? "", /^#3 may have been removed/);
+});
+
+test("a link that one file lacks is mentioned, but is not blamed for a cut", () => {
+  const { first, others } = apart(3, []);
+  const withLinks = (status: StatusDocument, links: readonly number[]) => {
+    const addressesOf = (nodeId: number) => links.map((link) => `10.0.${link}.${nodeId}`);
+    const nodes = status.config?.nodes.map((node) => ({ ...node, addresses: addressesOf(node.nodeId) })) ?? [];
+    return withConfig(status, { nodes, totem: { ...TOTEM, links: [...links] } });
+  };
+  for (const link of [0, 1]) {
+    const nodes = nodesOf([withLinks(first, [link]), ...others.map((each) => withLinks(each, [0, 1]))]);
+    assert.deepEqual(codesOf(compareViews(nodes, first).conclusions), [
+      "partitioned",
+      "links-differ",
+      "network-suspected",
+    ]);
+    assert.equal(clusterRunbook(nodes, first), "CorosyncQuorumLost.md");
+  }
+});
