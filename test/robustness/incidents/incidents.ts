@@ -6,6 +6,8 @@ import { RESOLVE_AFTER_MS } from "../../../src/alerting/rules/alert.ts";
 /** An expected number of notifications. */
 export type Count = number | { readonly min: number; readonly max: number };
 
+export const DEFAULT_NODES = 5;
+
 export interface Incident {
   readonly name: string;
   readonly what: string;

@@ -6,29 +6,35 @@ import { messageIncidents } from "../../alerting/messages/rows.ts";
 import { smallClusters } from "../../alerting/messages/small-clusters.ts";
 import { incidents as alertmanagerIncidents } from "./incidents.ts";
 import { play } from "./play.ts";
+import { renumberIncident, renumberMessageIncident } from "./renumber.ts";
 import { type ChosenSetup, SETUPS } from "./setups.ts";
-import { webhookIncidents } from "./webhook-incidents.ts";
+import { webhookIncidentsFor } from "./webhook-incidents.ts";
 
-const incidents = [
-  ...alertmanagerIncidents,
-  ...webhookIncidents,
-  ...messageIncidents,
-  ...smallClusters.flatMap(({ rows }) => rows),
-];
-type Incident = (typeof incidents)[number];
+function incidentsFor(seed: number) {
+  const withNtfy = [...messageIncidents, ...smallClusters.flatMap(({ rows }) => rows)];
+  return [
+    ...alertmanagerIncidents.map((each) => renumberIncident(each, seed)),
+    ...webhookIncidentsFor(seed),
+    ...withNtfy.map((each) => renumberMessageIncident(each, seed)),
+  ];
+}
+type Incident = ReturnType<typeof incidentsFor>[number];
 
 const HELP = `Plays incidents on real corosync clusters, with Prometheus, two Alertmanagers and the shipped rules and routes,
 or with only a webhook or ntfy. Rows named ntfy-* need ntfy on the PATH, or its path in NTFY.
 Prints the notifications next to the expected ones. Playing all of them takes about five hours.
-Usage: npm run incidents -- [--parallel=N] [--setup=SETUP[@FOLDER] …] [NAME …]
+Usage: npm run incidents -- [--parallel=N] [--seed=N] [--setup=SETUP[@FOLDER] …] [NAME …]
   --parallel=N   how many at once, default 4; each is a cluster of up to 7 nodes
+  --seed=N       chooses the nodes that fail, default 1
   --setup=SETUP  also watches the rows with Prometheus in this setup, with the programs in FOLDER or on the PATH
 Setups:
 ${Object.entries(SETUPS)
   .map(([name, { what }]) => `  ${name.padEnd(20)} ${what}`)
   .join("\n")}
 Rows:
-${incidents.map(({ name, what }) => `  ${name.padEnd(20)} ${what}`).join("\n")}
+${incidentsFor(1)
+  .map(({ name, what }) => `  ${name.padEnd(20)} ${what}`)
+  .join("\n")}
 `;
 
 /**
@@ -49,14 +55,18 @@ async function main(argv: readonly string[]): Promise<number> {
     allowPositionals: true,
     options: {
       parallel: { type: "string", default: "4" },
+      seed: { type: "string", default: "1" },
       setup: { type: "string", multiple: true, default: [] },
       help: { type: "boolean", default: false },
     },
   });
+  const seed = Number(values.seed);
+  const incidents = incidentsFor(seed);
   const unknown = names.find((name) => !incidents.some(isCalled(name)));
   const parallel = Number(values.parallel);
   const setups = values.setup.flatMap(setupCalled);
-  const isValid = unknown === undefined && parallel >= 1 && setups.length === values.setup.length;
+  const isValid =
+    unknown === undefined && parallel >= 1 && Number.isInteger(seed) && setups.length === values.setup.length;
   if (values.help || !isValid) {
     process.stdout.write(HELP);
     return values.help ? 0 : 2;

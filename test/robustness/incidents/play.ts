@@ -5,7 +5,7 @@ import { startExporters, untilBootIsRecorded } from "../../../lab/exporter.ts";
 import { startMonitoring, type Webhook } from "../../../lab/monitoring.ts";
 import { until } from "../../../lab/until.ts";
 import { startRecorder } from "../../helpers/recorder.ts";
-import type { Incident } from "./incidents.ts";
+import { DEFAULT_NODES, type Incident } from "./incidents.ts";
 import { combine, judge, judgeInSetup, judgeMessages, type Outcome } from "./judge.ts";
 import { SHARED_NAME } from "./namesake.ts";
 import { type ChosenSetup, type RunningSetup, startSetup } from "./setups.ts";
@@ -26,7 +26,7 @@ export async function play(
 ): Promise<Outcome> {
   const isForWebhook = "expected" in incident;
   await using cluster = await startCluster({
-    nodes: 5,
+    nodes: DEFAULT_NODES,
     ...(isForWebhook ? clusterOf(incident) : incident.cluster),
     clusterName: setups.length > 0 ? SHARED_NAME : incident.name,
     start: false,

@@ -9,7 +9,8 @@
 //   boot-host NODE       boot it without corosync, as pcs leaves a node
 //   stop-qdevice|start-qdevice NODE
 //   receiver down|up
-//   block|unblock        a membership change that hangs (udpu only)
+//   block NODE JOINING   a membership change that hangs on NODE (udpu only)
+//   unblock NODE JOINING
 import assert from "node:assert/strict";
 import { setTimeout as sleep } from "node:timers/promises";
 import type { Cluster, ClusterNode } from "../../../lab/cluster.ts";
@@ -41,7 +42,7 @@ export async function playSteps(stage: Stage, steps: readonly string[]): Promise
 
 async function playStep(stage: Stage, step: string): Promise<unknown> {
   const { cluster, exporters, monitoring, receiver } = stage;
-  const [command = "", argument = "", seconds] = step.split(" ");
+  const [command = "", argument = "", second = ""] = step.split(" ");
   const exporter = () => exporters[Number(argument) - 1]?.service ?? assert.fail(step);
   switch (command) {
     case "wait":
@@ -60,7 +61,7 @@ async function playStep(stage: Stage, step: string): Promise<unknown> {
       await exporter().kill();
       return exporter().start();
     case "fence":
-      return fence(cluster.node(argument), Number(seconds));
+      return fence(cluster.node(argument), Number(second));
     case "force":
       return forceQuorum(cluster.node(argument), argument);
     case "boot-host":
@@ -74,9 +75,9 @@ async function playStep(stage: Stage, step: string): Promise<unknown> {
       assert.ok(receiver, step);
       return argument === "up" ? receiver.start() : receiver.stop();
     case "block":
-      return block(cluster);
+      return block(cluster, cluster.node(argument), cluster.node(second));
     case "unblock":
-      return cluster.node(1).run("nft delete table ip block");
+      return cluster.node(argument).run("nft delete table ip block");
     default:
       await Promise.all([perform(stage, step), ...playInSetups(stage, step)]);
       if (command === "boot") startAgents(stage, step);
@@ -111,12 +112,11 @@ async function forceQuorum(node: ClusterNode, nodeId: string): Promise<void> {
   await node.run(`corosync-quorumtool ${hasQdevice ? `-v 2 -n ${nodeId}` : "-e 1"}`);
 }
 
-/** A node joins while the first one gets the token but no messages, which have type 1 in the fourth byte. */
-async function block({ node, nodes }: Cluster): Promise<void> {
-  const joining = node(nodes.length);
+/** A node joins while another one gets the token but no messages, which have type 1 in the fourth byte. */
+async function block({ nodes }: Cluster, hanging: ClusterNode, joining: ClusterNode): Promise<void> {
   await joining.corosync.stop();
-  await until("it has left", async () => (await node(1).quorumtool()).totalVotes < nodes.length);
-  await node(1).run(`nft add table ip block
+  await until("it has left", async () => (await hanging.quorumtool()).totalVotes < nodes.length);
+  await hanging.run(`nft add table ip block
     nft 'add chain ip block input { type filter hook input priority 0; }'
     nft add rule ip block input udp dport 5405 @th,88,8 1 drop`);
   // It does not answer until the membership change is complete.

@@ -1,6 +1,7 @@
 // What a webhook gets in each incident of docs/alerting/alerts.md. test/alerting/delivery/incidents.slow.test.ts also plays them in
 // simulated time.
 import type { Notification } from "../../../lab/monitoring.ts";
+import { type Renumber, renumberingOf, renumberStep } from "./renumber.ts";
 
 export interface WebhookIncident {
   readonly name: string;
@@ -17,55 +18,81 @@ export function lineOf({ status, alerts }: Pick<Notification, "status" | "alerts
   return `${node_name}: ${status} ${alertname} ${peer_name ?? ""}`.trim();
 }
 
-function from(senders: readonly number[], message: string): readonly string[] {
-  return senders.map((nodeId) => `node${nodeId}: ${message}`);
+interface Row extends Omit<WebhookIncident, "expected"> {
+  /** If true, no seed changes the nodes of the row. */
+  readonly isAboutLowestId?: true;
+  readonly expected: readonly ExpectedLines[];
 }
 
-function firedAndResolved(senders: readonly number[], alert: string): readonly string[] {
-  return [...from(senders, `firing ${alert}`), ...from(senders, `resolved ${alert}`)];
+type ExpectedLines = (idOf: Renumber) => readonly string[];
+
+/** Of the nodes that see the same fault, the two with the lowest IDs report it. */
+function from(witnesses: readonly number[], message: string, peers: readonly number[] = []): ExpectedLines {
+  return (idOf) => {
+    const namesOf = (nodes: readonly number[]) =>
+      nodes
+        .map(idOf)
+        .sort((a, b) => a - b)
+        .map((id) => `node${id}`);
+    return namesOf(witnesses)
+      .slice(0, 2)
+      .map((sender) => `${sender}: ${message} ${namesOf(peers).join(", ")}`.trim());
+  };
+}
+
+function firedAndResolved(
+  witnesses: readonly number[],
+  alert: string,
+  peers?: readonly number[],
+): readonly ExpectedLines[] {
+  return [from(witnesses, `firing ${alert}`, peers), from(witnesses, `resolved ${alert}`, peers)];
+}
+
+function resetsOf(...nodes: readonly number[]): readonly ExpectedLines[] {
+  return nodes.map((node) => from([node], "firing CorosyncNodeReset"));
 }
 
 const LOST = "CorosyncQuorumLost";
 const VANISHED = "CorosyncPeerVanished";
-const RESET = "firing CorosyncNodeReset";
 const UNTIL_RESOLVED = "wait 45";
 const UNTIL_RETRIED = "wait 45";
 
-export const webhookIncidents: readonly WebhookIncident[] = [
+const rows: readonly Row[] = [
   {
     name: "webhook-isolated",
     what: "a node loses quorum",
     nodes: 5,
     steps: ["cut 5", "wait 15", "heal 5", UNTIL_RESOLVED],
-    expected: [...firedAndResolved([5], LOST), ...firedAndResolved([1, 2], `${VANISHED} node5`)],
+    expected: [...firedAndResolved([5], LOST), ...firedAndResolved([1, 2, 3, 4], VANISHED, [5])],
   },
   {
     name: "webhook-partition",
     what: "three of seven nodes lose quorum",
     nodes: 7,
     steps: ["split 5 6 7", "wait 20", "heal 5 6 7", UNTIL_RESOLVED],
-    expected: [...firedAndResolved([5, 6], LOST), ...firedAndResolved([1, 2], `${VANISHED} node5, node6, node7`)],
+    expected: [...firedAndResolved([5, 6, 7], LOST), ...firedAndResolved([1, 2, 3, 4], VANISHED, [5, 6, 7])],
   },
   {
     name: "webhook-reset",
     what: "a node loses power and comes back, while one exporter is dead and another one restarts",
     nodes: 5,
+    isAboutLowestId: true,
     steps: ["kill-exporter 1", "off 5", "wait 15", "restart 2", "wait 5", "boot 5", UNTIL_RESOLVED],
-    expected: [...firedAndResolved([2], `${VANISHED} node5`), ...from([5], RESET)],
+    expected: [...firedAndResolved([2], VANISHED, [5]), ...resetsOf(5)],
   },
   {
     name: "webhook-fenced",
     what: "a node is cut off, then fenced",
     nodes: 3,
     steps: ["cut 1", "wait 15", "off 1", "wait 5", "boot 1", UNTIL_RESOLVED],
-    expected: [...firedAndResolved([1], LOST), ...firedAndResolved([2, 3], `${VANISHED} node1`), ...from([1], RESET)],
+    expected: [...firedAndResolved([1], LOST), ...firedAndResolved([2, 3], VANISHED, [1]), ...resetsOf(1)],
   },
   {
     name: "webhook-unplugged",
     what: "a node loses all its networks, then is fenced",
     nodes: 3,
     steps: ["unplug 1", "wait 15", "off 1", "wait 5", "boot 1", UNTIL_RESOLVED],
-    expected: [...firedAndResolved([2, 3], `${VANISHED} node1`), ...from([1], RESET)],
+    expected: [...firedAndResolved([2, 3], VANISHED, [1]), ...resetsOf(1)],
   },
   {
     name: "webhook-two-node",
@@ -73,22 +100,22 @@ export const webhookIncidents: readonly WebhookIncident[] = [
     nodes: 2,
     mode: "two_node",
     steps: ["cut 2", "wait 15", "heal 2", UNTIL_RESOLVED],
-    expected: [...firedAndResolved([1], `${VANISHED} node2`), ...firedAndResolved([2], `${VANISHED} node1`)],
+    expected: [...firedAndResolved([1], VANISHED, [2]), ...firedAndResolved([2], VANISHED, [1])],
   },
   {
     name: "webhook-stuck",
     what: "membership is stuck",
     nodes: 5,
     mode: "udpu",
-    steps: ["block", "wait 45", "unblock", "wait 20", UNTIL_RESOLVED],
-    expected: firedAndResolved([1, 2], "CorosyncMembershipStuck"),
+    steps: ["block 1 5", "wait 45", "unblock 1 5", "wait 20", UNTIL_RESOLVED],
+    expected: firedAndResolved([1, 2, 3, 4], "CorosyncMembershipStuck"),
   },
   {
     name: "webhook-shutdown",
     what: "a node is shut down for 10 minutes",
     nodes: 4,
     steps: ["shutdown 4", "wait 300", "restart 1", "wait 315", "boot 4", UNTIL_RESOLVED],
-    expected: firedAndResolved([1, 2], "CorosyncNodeLost node4"),
+    expected: firedAndResolved([1, 2, 3], "CorosyncNodeLost", [4]),
   },
   {
     name: "webhook-two-off",
@@ -107,9 +134,9 @@ export const webhookIncidents: readonly WebhookIncident[] = [
       UNTIL_RESOLVED,
     ],
     expected: [
-      ...firedAndResolved([1, 2], `${VANISHED} node4, node5`),
-      ...from([4, 5], RESET),
-      ...from([1, 2], "firing CorosyncNodeLost node4"),
+      ...firedAndResolved([1, 2, 3], VANISHED, [4, 5]),
+      ...resetsOf(4, 5),
+      from([1, 2, 3], "firing CorosyncNodeLost", [4]),
     ],
   },
   {
@@ -136,14 +163,18 @@ export const webhookIncidents: readonly WebhookIncident[] = [
     what: "a node flaps for 2 minutes",
     nodes: 3,
     steps: [...Array.from({ length: 6 }, () => ["cut 3", "wait 10", "heal 3", "wait 10"]).flat(), UNTIL_RESOLVED],
-    expected: [...firedAndResolved([3], LOST), ...firedAndResolved([1, 2], `${VANISHED} node3`)],
+    expected: [...firedAndResolved([3], LOST), ...firedAndResolved([1, 2], VANISHED, [3])],
   },
   {
     name: "webhook-down",
     what: "the receiver is down during the whole incident",
     nodes: 3,
     steps: ["receiver down", "cut 3", "wait 15", "heal 3", UNTIL_RESOLVED, "restart 1", "receiver up", UNTIL_RETRIED],
-    expected: from([1, 2], `resolved ${VANISHED} node3`),
+    expected: [
+      from([1, 2], `resolved ${VANISHED}`, [3]),
+      // A node leaves a loss that is over to the others only if both of the lowest IDs were on their side.
+      (idOf) => (idOf(3) <= 2 ? from([3], `resolved ${LOST}`)(idOf) : []),
+    ],
   },
   {
     name: "webhook-network",
@@ -157,21 +188,21 @@ export const webhookIncidents: readonly WebhookIncident[] = [
     what: "the whole cluster loses power, and comes back",
     nodes: 3,
     steps: ["off 1 2 3", "wait 70", "boot 1 2 3", UNTIL_RESOLVED],
-    expected: from([1, 2, 3], RESET),
+    expected: resetsOf(1, 2, 3),
   },
   {
     name: "webhook-boots-alone",
     what: "the whole cluster loses power, and one node is back long before the others",
     nodes: 3,
     steps: ["off 1 2 3", "wait 5", "boot 1", "wait 150", "boot 2 3", UNTIL_RESOLVED],
-    expected: [...from([1, 2, 3], RESET), ...firedAndResolved([1], LOST)],
+    expected: [...resetsOf(1, 2, 3), ...firedAndResolved([1], LOST)],
   },
   {
     name: "webhook-crashes",
     what: "corosync crashes on all nodes",
     nodes: 3,
     steps: ["kill 1 2 3", "wait 160", "start 1 2 3", "wait 10", UNTIL_RESOLVED],
-    expected: firedAndResolved([1, 2, 3], LOST),
+    expected: [1, 2, 3].flatMap((node) => firedAndResolved([node], LOST)),
   },
   {
     name: "webhook-stopped",
@@ -181,3 +212,16 @@ export const webhookIncidents: readonly WebhookIncident[] = [
     expected: [],
   },
 ];
+
+export function webhookIncidentsFor(seed: number): readonly WebhookIncident[] {
+  return rows.map(({ isAboutLowestId = false, ...row }) => {
+    const idOf: Renumber = isAboutLowestId ? (written) => written : renumberingOf(row.name, row.nodes, seed);
+    return {
+      ...row,
+      steps: row.steps.map((step) => renumberStep(step, idOf)),
+      expected: row.expected.flatMap((lines) => lines(idOf)),
+    };
+  });
+}
+
+export const webhookIncidents = webhookIncidentsFor(1);
