@@ -24,7 +24,18 @@ export async function runbookAfter(node: ClusterNode, command: string, pattern: 
 
 /** The first command of a program in a text, where it stands in quotes, in backticks or in a block of its own. */
 export function commandIn(text: string, program: string, values: Readonly<Record<string, number>> = {}): string {
-  const pattern = new RegExp(`(?<=["\`]|\`\`\`sh\\n)${program}\\b[^"\`]*`);
-  const [found] = pattern.exec(text) ?? assert.fail(`No command "${program}" in: ${text}`);
+  const pattern = new RegExp(`(?<=["\`])${program}\\b[^"\`]*`);
+  const [found] = pattern.exec(withInlineCommands(text)) ?? assert.fail(`No command "${program}" in: ${text}`);
   return Object.entries(values).reduce((command, [name, value]) => command.replace(name, String(value)), found.trim());
+}
+
+/** Moves each shell block into the sentence before it, so that an item of a list is one line with all its commands. */
+export function withInlineCommands(markdown: string): string {
+  return markdown
+    .replace(
+      /\n\n *```sh\n([^`]*)```/g,
+      (_, code: string) => ` \`${code.replace(/(?: \\|(?<=\|))\n +/g, " ").trim()}\`.`,
+    )
+    .replace(/\n\n(?= *(?:-|\d+\.) )/g, "\n")
+    .replace(/\n\n +/g, " ");
 }

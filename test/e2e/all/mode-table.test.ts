@@ -5,6 +5,7 @@ import fc from "fast-check";
 import { recoveryRows } from "../../robustness/modes/recovery.ts";
 import { cells } from "../../robustness/modes/table.ts";
 
+const SEED = Number(process.env["SEED"] ?? 1);
 const SAMPLE_SIZE = 8;
 /** These have each been wrong in a release. */
 const ALWAYS = [
@@ -21,12 +22,12 @@ const ALWAYS = [
 const hasPacemaker = (name: string) => recoveryRows.some((row) => name.startsWith(`${row.name}/`));
 const others = cells.filter(({ name }) => !ALWAYS.includes(name) && !hasPacemaker(name));
 const sample = fc.sample(fc.subarray(others, { minLength: SAMPLE_SIZE, maxLength: SAMPLE_SIZE }), {
-  seed: Number(process.env["SEED"] ?? 1),
+  seed: SEED,
   numRuns: 1,
 });
 
 describe("findings about votes agree with corosync, and advice has its effect", { concurrency: 2 }, () => {
   for (const { name, play } of [...cells.filter((cell) => ALWAYS.includes(cell.name)), ...sample.flat()]) {
-    test(name, async (t) => t.diagnostic(await play()));
+    test(name, async (t) => t.diagnostic(await play(SEED)));
   }
 });

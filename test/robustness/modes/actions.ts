@@ -39,7 +39,7 @@ export const actionRows: readonly Row[] = [
     name: "votes-up",
     async play(stage) {
       const { quorum } = await stage.first.quorumtool();
-      return forceWhileCutOff(stage, `corosync-quorumtool -v ${Math.max(2, quorum)} -n 1`);
+      return forceWhileCutOff(stage, `corosync-quorumtool -v ${Math.max(2, quorum)} -n ${stage.idOf(stage.first)}`);
     },
   },
   {
@@ -111,8 +111,7 @@ export const actionRows: readonly Row[] = [
 
 /** Quorum is forced if the command changes the votes, and there is a split brain if both sides have quorum then. */
 async function forceWhileCutOff(stage: Stage, command: string): Promise<string> {
-  const { first, cluster, status, exporterOf } = stage;
-  const other = cluster.node(2);
+  const { first, second: other, status, exporterOf } = stage;
   await exporterOf(other);
   await cutOffFirst(stage);
   const before = await observe(stage);
@@ -131,7 +130,7 @@ async function forceWhileCutOff(stage: Stage, command: string): Promise<string> 
   return votesText(after) + (isSplit ? "; split-brain" : "");
 }
 
-/** Node 1 also loses the quorum device, whose vote it could otherwise win. */
+/** The node also loses the quorum device, whose vote it could otherwise win. */
 export async function cutOffFirst({ first, stopQdevices }: Stage): Promise<void> {
   await stopQdevices([first]);
   await first.cut();

@@ -58,15 +58,15 @@ export async function assertFindingsOfCompleteCluster(stage: Stage): Promise<Obs
   return seen;
 }
 
-/** All votes are present, each node has those of corosync.conf, and quorum needs no more than a majority of them. */
+/**
+ * Asserts that a repair has left no trace in the votes: each node has the votes that corosync.conf gives it, all expected
+ * votes are present, and a simple majority is enough for quorum.
+ */
 export async function assertNormal(stage: Stage): Promise<string> {
   const seen = await assertFindingsOfCompleteCluster(stage);
   const { expectedVotes, totalVotes, quorum, members } = seen.corosync;
-  const configured = stage.listed().map((_, index) => stage.settings().votes?.[index] ?? 1);
-  assert.deepEqual(
-    members.map(({ votes }) => votes),
-    configured,
-  );
+  const configured = stage.listed().map(({ name }, index) => [name, stage.settings().votes?.[index] ?? 1] as const);
+  assert.deepEqual(new Map(members.map(({ name, votes }) => [name, votes])), new Map(configured));
   assert.equal(expectedVotes, totalVotes, votesText(seen));
   assert.ok(quorum <= Math.floor(totalVotes / 2) + 1, votesText(seen));
   return votesText(seen);

@@ -4,8 +4,9 @@ import { errorText } from "../../../src/text.ts";
 import { cells } from "./table.ts";
 
 const HELP = `Checks the findings about votes, and follows the advice, on real clusters in every mode of votequorum.
-Usage: npm run modes -- [--parallel=N] [ROW | MODE | ROW/MODE …]
+Usage: npm run modes -- [--parallel=N] [--seed=N] [ROW | MODE | ROW/MODE …]
   --parallel=N   how many clusters at once, default 6
+  --seed=N       chooses the nodes that fail, default 1
 Rows: ${[...new Set(cells.map(({ name }) => name.split("/")[0]))].join(" ")}
 Modes: ${[...new Set(cells.map(({ name }) => name.split("/")[1]))].join(" ")}
 `;
@@ -14,11 +15,17 @@ async function main(argv: readonly string[]): Promise<number> {
   const { values, positionals: words } = parseArgs({
     args: [...argv],
     allowPositionals: true,
-    options: { parallel: { type: "string", default: "6" }, help: { type: "boolean", default: false } },
+    options: {
+      parallel: { type: "string", default: "6" },
+      seed: { type: "string", default: "1" },
+      help: { type: "boolean", default: false },
+    },
   });
   const isCalled = (name: string, word: string) => name === word || name.split("/").includes(word);
   const parallel = Number(values.parallel);
-  const isValid = parallel >= 1 && words.every((word) => cells.some(({ name }) => isCalled(name, word)));
+  const seed = Number(values.seed);
+  const isValid =
+    parallel >= 1 && Number.isInteger(seed) && words.every((word) => cells.some(({ name }) => isCalled(name, word)));
   if (values.help || !isValid) {
     process.stdout.write(HELP);
     return values.help ? 0 : 2;
@@ -29,7 +36,7 @@ async function main(argv: readonly string[]): Promise<number> {
   async function playAll(): Promise<void> {
     for (let cell = waiting.shift(); cell !== undefined; cell = waiting.shift()) {
       try {
-        console.log(`ok    ${cell.name}: ${await cell.play()}`);
+        console.log(`ok    ${cell.name}: ${await cell.play(seed)}`);
       } catch (error) {
         failed += 1;
         console.log(`WRONG ${cell.name}: ${errorText(error)}`);
@@ -37,7 +44,7 @@ async function main(argv: readonly string[]): Promise<number> {
     }
   }
   await Promise.all(Array.from({ length: parallel }, playAll));
-  console.log(`${count - failed} passed, ${failed} failed`);
+  console.log(`${count - failed} passed, ${failed} failed, with seed ${seed}`);
   return failed === 0 ? 0 : 1;
 }
 

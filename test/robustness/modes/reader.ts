@@ -3,6 +3,7 @@
 import assert from "node:assert/strict";
 import { parseQuorumtool, type QuorumStatus } from "../../../lab/corosync.ts";
 import { until } from "../../../lab/until.ts";
+import { withInlineCommands } from "../../helpers/texts.ts";
 
 /** What a person at the consoles can see and do. Nodes are given by name. */
 export interface Consoles {
@@ -42,7 +43,7 @@ const MAX_RUNBOOK_CALLS = 3;
 /** How long a reader waits for what happens "soon", or "may" happen. */
 const PATIENCE_MS = 30_000;
 
-const STEP = /^\d+\. .*(?:\n +- .*)*/gm;
+const STEP = /^\d+\. .*(?:\n +(?:-|\d\.) .*)*/gm;
 const COMMAND = /(?<=`)[a-z][\w-]+ [^`]+(?=`)/g;
 /** Each of these lets the services of a missing node start elsewhere. */
 const TAKEOVER = /cancel_wait_for_all|quorumtool -[ev]|start pacemaker|--confirm/;
@@ -51,6 +52,11 @@ const TAKEOVER = /cancel_wait_for_all|quorumtool -[ev]|start pacemaker|--confirm
 const conditions: readonly (readonly [RegExp, (reading: Reading) => boolean | Promise<boolean>])[] = [
   [/^With a quorum device/, ({ hasQuorumDevice }) => hasQuorumDevice],
   [/^If the sums differ/, ({ history }) => new Set(printedSums(history)).size > 1],
+  [
+    /^If the other nodes differ from each other/,
+    ({ history, running, node }) =>
+      new Set(printedSums(history).filter((_, index) => running[index] !== node)).size > 1,
+  ],
   [/^If no node is missing/, ({ missing }) => missing.length === 0],
   [/^If there is still no quorum/, async (reading) => !(await quorumOf(reading)).quorate],
   [/^If it shows "Quorate: No" and "WaitForAll"/, (reading) => /Quorate: +No[^]*WaitForAll/.test(lastOutput(reading))],
@@ -58,7 +64,7 @@ const conditions: readonly (readonly [RegExp, (reading: Reading) => boolean | Pr
     /^If \w+ missing node is still `UNCLEAN`/,
     async ({ run, node }) => (await run(node, "crm_mon -1")).includes("UNCLEAN"),
   ],
-  [/^If it does not, run `votequorum-exporter doctor`/, async (reading) => !(await hasJoined(reading))],
+  [/^If the (node stays alone|nodes stay apart)/, async (reading) => !(await hasJoined(reading))],
 ];
 
 /**
@@ -75,10 +81,11 @@ export async function followRunbooks(
   const names = [/ runbook (\S+)\n$/.exec(said)?.[1] ?? assert.fail(`No runbook in: ${said}`)];
   for (const link of [...links, undefined]) {
     const text = await consoles.run(node, `votequorum-exporter runbook ${String(names.at(-1))}`);
-    const steps = text.startsWith("## ") ? (text.match(STEP) ?? []) : [];
+    const steps = text.startsWith("## ") ? (withInlineCommands(text).match(STEP) ?? []) : [];
     const lastStep = steps.findIndex((step) => interruption?.afterStep.test(step));
     await followSteps({ ...consoles, node, history: [] }, lastStep < 0 ? steps : steps.slice(0, lastStep + 1));
-    for (const step of steps.slice(0, -1)) assert.doesNotMatch(step, /\]\(/, "a jump out of the middle");
+    for (const step of steps.slice(0, -1))
+      assert.doesNotMatch(step, /(?<!stop here.*)\]\(/, "a jump out of the middle");
     if (link === undefined) break;
     names.push(new RegExp(`\\[${link}\\]\\((.*?)\\)`).exec(text)?.[1] ?? assert.fail(`No link "${link}" in: ${text}`));
   }
@@ -92,17 +99,18 @@ export async function followRunbooks(
 
 async function followSteps(reading: Reading, steps: readonly string[]): Promise<void> {
   for (const step of steps) {
-    const [head = "", ...alternatives] = step.replace(/^\d+\. |\*\*/g, "").split(/\n +- /);
-    const nodes = /on (each running node|all nodes)|the same sum on both/i.test(head)
-      ? reading.running
-      : [reading.node];
+    const [head = "", ...items] = step.replace(/^\d+\. |\*\*/g, "").split(/\n +(?:-|\d\.) /);
+    const nodes = /on (each running node|all nodes)/i.test(head) ? reading.running : [reading.node];
     await followText(reading, head, nodes);
-    for (const alternative of alternatives) {
-      if (!(await applies(reading, head)) || !(await applies(reading, alternative))) continue;
-      await followText(reading, alternative, nodes);
-      break;
+    if (items.length === 0 || !(await applies(reading, head))) continue;
+    // Bullets are alternatives, whereas numbered items are all followed.
+    const areAlternatives = /\n +- /.test(step);
+    for (const item of items) {
+      if (!(await applies(reading, item))) continue;
+      await followText(reading, item, nodes);
+      if (areAlternatives) break;
     }
-    const [, from, to] = /repeat steps (\d) and (\d)/.exec(step) ?? [];
+    const [, from, to] = /Repeat steps (\d) to (\d)/.exec(step) ?? [];
     const diagnosis = reading.history.find(({ sentence }) => sentence.includes("exporter doctor"));
     if (from === undefined || diagnosis === undefined) continue;
     const { correct = assert.fail(`The node does not join: ${diagnosis.output}`), ...corrected } = reading;
@@ -115,7 +123,8 @@ async function followText(reading: Reading, text: string, nodes: readonly string
   for (const sentence of text.split(/(?<=\.) (?=[A-Z`])/)) {
     if (!(await applies(reading, sentence))) continue;
     if (/^Power off \w+ missing node/.test(sentence)) for (const node of reading.missing) await reading.powerOff(node);
-    if (sentence.startsWith("If the sums differ")) {
+    assert.doesNotMatch(sentence, /stop here/);
+    if (/copy (their|the newest) file/i.test(sentence)) {
       const { copyConf = assert.fail("Files with the same settings have different sums") } = reading;
       await copyConf(reading.node);
     }

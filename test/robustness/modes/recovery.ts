@@ -122,7 +122,7 @@ export const recoveryRows: readonly Row[] = [
       await stage.cluster.qnetd.kill();
       await active.powerOff();
       await says(idle, "status --cluster", /CRITICAL: no quorum/);
-      const way = await recover(stage, consolesOf(stage, [active]), idle, ["start the cluster", "go on without it"]);
+      const way = await recover(stage, consolesOf(stage, [active]), idle, ["go on without the dead nodes"]);
       assert.equal((await idle.quorumtool()).members[0]?.votes, 1, "quorum was forced although qnetd could be started");
       return way;
     },
@@ -177,8 +177,9 @@ export const recoveryRows: readonly Row[] = [
       await startServices(stage);
       await member.run(`stonith_admin --reboot ${first.name}`);
       await reset([first]);
-      await dropLastNodeFromConf(first);
-      await says(first, "doctor", /FAIL The node lists differ: \S+ has the IDs 1, 2, 3, but/);
+      await dropLastNodeFromConf(stage, first);
+      const oldIds = listed().slice(0, -1).map(stage.idOf).sort().join(", ");
+      await says(first, "doctor", new RegExp(`FAIL The node lists differ: \\S+ has the IDs ${oldIds}, but`));
       const copyConf = async () => first.writeFile(CONF, await member.run(`cat ${CONF}`));
       let way = "";
       await keepingQuorum([member, ...others], async () => {
@@ -191,14 +192,15 @@ export const recoveryRows: readonly Row[] = [
   {
     name: "old-conf-blocks-the-cluster",
     appliesTo: inModes("plain"),
-    // With the lab's short timers, the others settle between the attempts of the node.
-    settings: () => ({ ...WITHOUT_CONFIG_VERSION, totem: { token: 5_000 } }),
+    // With the lab's short timers, the others settle between the attempts of the node. With four nodes, the token
+    // need not pass between the two that cannot reach each other, and all of them can then be members.
+    settings: () => ({ ...WITHOUT_CONFIG_VERSION, nodes: 3, totem: { token: 5_000 } }),
     async play(stage) {
       const { first, listed } = stage;
       const [, member = assert.fail()] = listed();
       await Promise.all(listed().map(stage.exporterOf));
       await stage.stop([first]);
-      await dropLastNodeFromConf(first);
+      await dropLastNodeFromConf(stage, first);
       await first.corosync.start();
       const cause = `Node lists differ: .* The list on ${first.name} lacks a node that is running`;
       const firstLines = {
@@ -211,11 +213,11 @@ export const recoveryRows: readonly Row[] = [
         const pattern = new RegExp(`^(?!.*firewall for)${start}.*#if-the-node-lists-differ \\d$`);
         steps = await runbookAfter(member, command, pattern);
       }
-      assert.match(steps, /replace `\/etc\/corosync\/corosync\.conf`/);
+      assert.match(steps, /Copy the right `\/etc\/corosync\/corosync\.conf`[^]*started later[^]*power off the chosen/);
       await first.writeFile(CONF, await member.run(`cat ${CONF}`));
-      await runPrinted(stage, first, commandIn(steps, "systemctl stop"));
-      await says(member, "status", /^VOTEQUORUM WARNING: quorate, 3 of 4 votes/);
-      await stage.start([first], listed().length);
+      await first.powerOff();
+      await says(member, "status", /^VOTEQUORUM WARNING: quorate, 2 of 3 votes/);
+      await first.boot();
       await untilComplete(stage);
       return "the block has ended, and the node has joined";
     },
@@ -223,15 +225,17 @@ export const recoveryRows: readonly Row[] = [
 ];
 
 /** Makes the file of a node that was off while the last node was added. */
-async function dropLastNodeFromConf(node: ClusterNode): Promise<void> {
+async function dropLastNodeFromConf({ listed, idOf }: Stage, node: ClusterNode): Promise<void> {
   const conf = await node.run(`cat ${CONF}`);
-  const [last] = [...conf.matchAll(/^\s*node \{[^}]*\}\n/gm)].at(-1) ?? assert.fail(conf);
+  const lastId = idOf(listed().at(-1) ?? assert.fail());
+  const last =
+    conf.match(/^\s*node \{[^}]*\}\n/gm)?.find((each) => each.includes(`nodeid: ${lastId}\n`)) ?? assert.fail(conf);
   await node.writeFile(CONF, conf.replace(last, ""));
 }
 
 /** Resolves with the node that runs the resource, and another one. */
 async function startServices(stage: Stage): Promise<{ readonly active: ClusterNode; readonly idle: ClusterNode }> {
-  const { listed, cluster } = stage;
+  const { listed, cluster, first: idle, second: active } = stage;
   // corosync reads only at its start that Pacemaker may connect.
   await stage.stop(listed());
   for (const node of listed()) await installPacemaker(cluster, node, { hasResource: true });
@@ -240,8 +244,12 @@ async function startServices(stage: Stage): Promise<{ readonly active: ClusterNo
   await Promise.all(listed().map(stage.exporterOf));
   await Promise.all(listed().map(startPacemakerWithLauncher));
   await untilSettled(cluster);
-  const active = await until("the resource runs", async () => (await nodesWithResource(stage))[0]);
-  return { active, idle: listed().find((node) => node !== active) ?? assert.fail() };
+  // Left to itself, Pacemaker always chooses the same node. The preference is too weak to keep the resource from moving.
+  const preference = `<rsc_location id="prefer" rsc="web" node="${active.name}" score="1"/>`;
+  await active.run(`cibadmin --create --scope constraints --xml-text '${preference}'`);
+  await until("the resource runs", () => runsResource(active));
+  await untilSettled(cluster);
+  return { active, idle };
 }
 
 /** The nodes lose power at once. Only the exporter starts at boot, as pcs leaves it. */

@@ -1,4 +1,5 @@
 // A real cluster in one mode, and the things that an administrator does to it.
+import assert from "node:assert/strict";
 import { writeFile } from "node:fs/promises";
 import { setTimeout as sleep } from "node:timers/promises";
 import { isDeepStrictEqual } from "node:util";
@@ -25,16 +26,18 @@ export interface Settings extends CorosyncOptions {
 export interface Stage extends AsyncDisposable {
   readonly mode: Mode;
   readonly cluster: Cluster;
-  /** Node 1, which has an exporter from the start. */
+  /** The first of `listed()`, which has an exporter from the start. */
   readonly first: ClusterNode;
-  /** The nodes that corosync.conf lists now. */
+  readonly second: ClusterNode;
+  readonly idOf: (node: ClusterNode) => number;
+  /** The nodes that corosync.conf lists now, in the order that the seed chose. `Settings.votes` has the same order. */
   readonly listed: () => readonly ClusterNode[];
   readonly settings: () => Settings;
   /** Changes corosync.conf on all hosts. */
   readonly write: (changes: Partial<Settings>) => Promise<void>;
   /** Changes it as the runbook "Change corosync.conf" says. */
   readonly change: (changes: Partial<Settings>) => Promise<void>;
-  /** Runs a command on node 1 until corosync accepts it, which it does not during a change of members. */
+  /** Runs a command on `first` until corosync accepts it, which it does not during a change of members. */
   readonly reload: (command: string) => Promise<void>;
   /** Starts corosync, and corosync-qdevice once the nodes are in a partition of this size. */
   readonly start: (nodes: readonly ClusterNode[], members: number) => Promise<void>;
@@ -51,25 +54,37 @@ const SETTLED_MS = 7_000;
 /** Each call of corosync-quorumtool costs CPU time that the other clusters need for their tokens. */
 const POLL_INTERVAL_MS = 500;
 
-export async function startStage(mode: Mode, initial: Partial<Settings> = {}): Promise<Stage> {
+/** @param shuffleIds returns the IDs of so many hosts, in the order in which the row is to use them */
+export async function startStage(
+  mode: Mode,
+  shuffleIds: (count: number) => readonly number[],
+  initial: Partial<Settings> = {},
+): Promise<Stage> {
   const { spareHosts = 0, twoRings = false } = initial;
   // Some rows make corosync exit with an error, as it does when it refuses its configuration.
   const options = { twoRings, start: false, resolveNames: true, mayFail: true };
   const cluster = await startCluster({ nodes: mode.nodes + spareHosts, ...options });
-  const first = cluster.node(1);
+  const hosts = shuffleIds(cluster.nodes.length).map(cluster.node);
+  const [first = assert.fail(), second = assert.fail()] = hosts;
+  const idOf = (node: ClusterNode) => cluster.nodes.indexOf(node) + 1;
   const exporters = new Map<ClusterNode, Exporter>();
   const qdevices = new Map<ClusterNode, Service>();
   let settings: Settings = { ...mode, ...initial };
   let version = 0;
-  const listed = () => cluster.nodes.slice(0, settings.nodes);
+  const listed = () => hosts.slice(0, settings.nodes);
 
   async function write(changes: Partial<Settings>): Promise<void> {
     settings = { ...settings, ...changes };
     version += 1;
     const { links = 1, replace: [from, to] = ["", ""], totem } = settings;
-    const addresses = listed().map(({ ringAddresses }) => ringAddresses.slice(0, links));
-    const versioned = { ...settings, totem: { ...totem, config_version: version } };
-    const conf = corosyncConf(versioned, addresses, cluster.hubAddress).replace(from, to);
+    const byId = cluster.nodes.filter((node) => listed().includes(node));
+    const votes = byId.map((node) => settings.votes?.[hosts.indexOf(node)] ?? 1);
+    const addresses = byId.map(({ ringAddresses }) => ringAddresses.slice(0, links));
+    const versioned = { ...settings, votes, totem: { ...totem, config_version: version } };
+    const conf = corosyncConf(versioned, addresses, cluster.hubAddress)
+      // The lab numbers the nodes without a gap, but any host can be the one that is not listed.
+      .replace(/(?<=nodeid: |name: node)\d+/g, (position) => String(idOf(byId[Number(position) - 1] ?? assert.fail())))
+      .replace(from, to);
     for (const { configFile } of cluster.nodes) await writeFile(configFile, conf);
   }
 
@@ -109,6 +124,8 @@ export async function startStage(mode: Mode, initial: Partial<Settings> = {}): P
     mode,
     cluster,
     first,
+    second,
+    idOf,
     listed,
     settings: () => settings,
     write,

@@ -92,7 +92,7 @@ export const upkeepAdviceRows: readonly Row[] = [
       const moved = old.replace(/\d+$/, "101");
       const untilConnected = (address: string) =>
         until(`${address} is connected`, async () =>
-          new RegExp(`->${address}\\) enabled connected`).test(await stage.cluster.node(2).run("corosync-cfgtool -n")),
+          new RegExp(`->${address}\\) enabled connected`).test(await stage.second.run("corosync-cfgtool -n")),
         );
       await keepingQuorum(listed(), async () => {
         await change({ links: 2 });
@@ -120,9 +120,9 @@ export const upkeepAdviceRows: readonly Row[] = [
       await stop(listed());
       await write({ replace: [`${right}\n`, `${wrong}\n`] });
       await start(listed().slice(1), 1);
-      await stage.exporterOf(stage.cluster.node(2));
+      await stage.exporterOf(stage.second);
       await write({ replace: ["", ""] });
-      const steps = await runbookAfter(stage.cluster.node(2), "doctor", new RegExp(`${right} instead of ${wrong} `));
+      const steps = await runbookAfter(stage.second, "doctor", new RegExp(`${right} instead of ${wrong} `));
       assert.match(steps, /The ring does not work[^]*systemctl stop corosync[^]*Start all nodes[^]*The ring works/);
       await stop(listed().slice(1));
       await start(listed(), listed().length);
@@ -202,10 +202,10 @@ export const upkeepAdviceRows: readonly Row[] = [
     name: "restart-with-new-node-id",
     appliesTo: ({ nodes }) => nodes > 2,
     async play(stage) {
-      const { listed, first, cluster } = stage;
+      const { listed, first, second } = stage;
       const last = listed().at(-1) ?? assert.fail();
-      await keepingQuorum([first, cluster.node(2)], async () => {
-        await stage.change({ replace: [`nodeid: ${listed().length}\n`, "nodeid: 9\n"] });
+      await keepingQuorum([first, second], async () => {
+        await stage.change({ replace: [`nodeid: ${stage.idOf(last)}\n`, "nodeid: 9\n"] });
         // The reload can cut that node off before its own corosync hears of it, so only the others always know.
         await says(first, "status", /never joined.* the node ID that it lists/);
         assert.match(
@@ -245,10 +245,14 @@ async function assertSurvivesEvenSplit(stage: Stage): Promise<string> {
   const { listed, first } = stage;
   const normal = await assertNormal(stage);
   await says(first, "doctor", /^(?!.*split evenly).*corosync answers: quorate/);
-  const half = listed().slice(listed().length / 2);
+  // Both kinds of tie breaker choose the half with the lowest node ID.
+  const lowest = stage.cluster.node(1);
+  const half = listed()
+    .filter((node) => node !== lowest)
+    .slice(-listed().length / 2);
   for (const node of half) await node.separate();
-  await untilMembers(first, half.length);
-  await untilCorosync(first, "quorum", ({ quorate }) => quorate);
+  await untilMembers(lowest, half.length);
+  await untilCorosync(lowest, "quorum", ({ quorate }) => quorate);
   assert.equal(await haveQuorum(half), false);
   return `${normal}; one half keeps quorum`;
 }

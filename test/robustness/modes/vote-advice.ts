@@ -6,7 +6,7 @@ import { addNode, canExpectTooFew, cutOffFirst, raiseExpectedVotes, withLowExpec
 import { assertNormal, canSplit, FORCED, haveQuorum, keepingQuorum, observe, type Row, votesText } from "./judge.ts";
 import { type Mode, qdeviceVotesOf, wordsFor } from "./modes.ts";
 import { type Stage, untilComplete, untilCorosync, untilMembers } from "./stage.ts";
-import { commandIn, runbookAfter, sectionOf } from "../../helpers/texts.ts";
+import { commandIn, runbookAfter, sectionOf, withInlineCommands } from "../../helpers/texts.ts";
 
 const CLUSTER_DOWN = "runbooks/CorosyncClusterDown.md";
 const WITHOUT_DEAD_NODE = "Go on without a dead node";
@@ -73,13 +73,14 @@ export const voteAdviceRows: readonly Row[] = [
     // Two nodes without two_node cannot both have quorum, unless it is forced on both.
     appliesTo: ({ name }) => name !== "pair",
     async play(stage) {
-      const { first, listed, cluster, start, stop } = stage;
+      const { first, second, listed, start, stop } = stage;
       const others = listed().slice(1);
-      await stage.exporterOf(cluster.node(2));
+      await stage.exporterOf(second);
       await cutOffFirst(stage);
       if (!(await haveQuorum([first]))) await forceQuorum(stage);
-      assert.equal(await haveQuorum([first, cluster.node(2)]), true);
-      const warning = /split brain.* node1 \/ node2.* - Do not reconnect the partitions yet\./;
+      assert.equal(await haveQuorum([first, second]), true);
+      const sides = `(${first.name} / [^/]*${second.name}|${second.name}[^/]* / ${first.name})`;
+      const warning = new RegExp(`split brain.* ${sides}.* - Do not reconnect the partitions yet\\.`);
       assert.match(await runbookAfter(first, "status --cluster", warning), /Power off each node of the other side/);
       await keepingQuorum(others, async () => {
         await stop([first]);
@@ -172,8 +173,8 @@ async function leaveWithoutQuorum({ first, listed, cluster, stop, start }: Stage
 }
 
 /** Follows the item of the runbook that names the mode, or else the last. */
-async function forceQuorum({ mode, first, status }: Stage): Promise<void> {
-  const items = sectionOf(CLUSTER_DOWN, WITHOUT_DEAD_NODE).match(/^ +- .*/gm) ?? [];
+async function forceQuorum({ mode, first, status, idOf }: Stage): Promise<void> {
+  const items = withInlineCommands(sectionOf(CLUSTER_DOWN, WITHOUT_DEAD_NODE)).match(/^ +- .*/gm) ?? [];
   const item =
     items.find((each) => wordsFor(mode).some((word) => each.includes(word))) ?? items.at(-1) ?? assert.fail();
   const quorum = await until("status shows no quorum", async () => {
@@ -182,7 +183,7 @@ async function forceQuorum({ mode, first, status }: Stage): Promise<void> {
   });
   const { totalVotes, quorumVotes } = quorum;
   const VOTES = item.includes("lacking") ? 1 + (quorumVotes - totalVotes) : totalVotes;
-  await first.run(commandIn(item, "corosync-quorumtool", { VOTES, NODEID: 1 }));
+  await first.run(commandIn(item, "corosync-quorumtool", { VOTES, NODEID: idOf(first) }));
 }
 
 /** Brings qnetd and the other nodes back, and reloads when the runbook says so. */
