@@ -12,6 +12,8 @@ import type { MemberChange, State } from "./state.ts";
 const SYNC_STUCK_AFTER_MS = 10_000;
 /** Membership counts as stuck after this time plus the consensus timeout, which allows for several failures in a row. */
 const GATHER_STUCK_AFTER_MS = 20_000;
+/** A node that could not join tries again at most this long after the consensus timeout. */
+const RETRY_SLACK_MS = 2000;
 
 /**
  * Whether totem has started gathering members since votequorum's last callback. It stays true until the next callback.
@@ -38,22 +40,36 @@ export function trackMembershipChange(
   at: Instant,
 ): MemberChange | undefined {
   const change = before.memberChange;
-  const begun = isDeliveryBlocked(next) ? { since: at, blockedMs: 0, settledMs: 0 } : undefined;
+  const round = { settledMs: 0, consensusTimeouts: next.stats?.totem.consensusTimeouts };
+  const begun = isDeliveryBlocked(next) ? { since: at, blockedMs: 0, ...round } : undefined;
   // A change may have ended at any point of a long gap, as while corosync hung, so what follows is another.
   if (change === undefined || unobservedMs >= longestPauseMs(before)) return begun;
+  // The failed attempts of a node without quorum say nothing about the membership that it has now joined.
+  if (before.known.quorate === false && next.known.quorate === true && next.sync === "ended") return begun;
   if (isDeliveryBlocked(before)) {
+    if (change.settledMs === 0) return { ...change, blockedMs: change.blockedMs + watchedMs };
     // A pause ends at some time between two polls, and the part before that was not blocked.
-    const resumedAt = change.settledMs > 0 ? before.token.gathering?.since : undefined;
-    const blockedMs = change.blockedMs + Math.min(watchedMs, at.monotonicMs - (resumedAt?.monotonicMs ?? -Infinity));
-    return { ...change, blockedMs, settledMs: 0 };
+    const gatheredMs = at.monotonicMs - (before.token.gathering?.since.monotonicMs ?? -Infinity);
+    const addedMs = isAwaitingRetry(before, change) ? change.settledMs + watchedMs : Math.min(watchedMs, gatheredMs);
+    return { ...change, ...round, blockedMs: change.blockedMs + addedMs };
   }
   const settledMs = change.settledMs + watchedMs;
   // Changes in quick succession count as one while they take most of the time, which those of a flapping node do not.
   // Once membership is stuck, only a long pause ends that.
   const isMostlyBlocked = 2 * change.blockedMs > at.monotonicMs - change.since.monotonicMs;
-  const mayGoOn = isMostlyBlocked || membershipStuckSince(before) !== undefined;
+  const mayGoOn = isMostlyBlocked || isAwaitingRetry(before, change) || membershipStuckSince(before) !== undefined;
   const isOver = !mayGoOn || settledMs >= longestPauseMs(before);
   return isOver ? begun : { ...change, settledMs };
+}
+
+/**
+ * Whether the last round ran into the consensus timeout, although no node left or joined. A node that reaches only some
+ * of the members causes that, and tries again after its own timeout, so the pause until then is part of the change.
+ */
+function isAwaitingRetry(state: State, { since, settledMs, consensusTimeouts = Infinity }: MemberChange): boolean {
+  const hasTimedOut = (state.stats?.totem.consensusTimeouts ?? 0) > consensusTimeouts;
+  const areMembersSame = state.token.membersChangedMs < since.monotonicMs;
+  return hasTimedOut && areMembersSame && settledMs < consensusMs(state) + RETRY_SLACK_MS;
 }
 
 /**
@@ -70,7 +86,7 @@ function isDeliveryBlocked(state: State): boolean {
  * a consensus timeout and a second, and noticing the next change through cmap takes its read interval plus its timeout.
  */
 function longestPauseMs(state: State): number {
-  return consensusMs(state) + 2000 + CMAP_INTERVAL_MS + 2000;
+  return consensusMs(state) + RETRY_SLACK_MS + CMAP_INTERVAL_MS + 2000;
 }
 
 /** Since when membership has been stuck: changing for longer than failures or a quorum device explain. */

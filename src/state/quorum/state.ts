@@ -38,10 +38,12 @@ interface LastKnownValues {
 
 export interface MemberChange {
   readonly since: Instant;
-  /** Time in which corosync delivered no messages. */
+  /** Time in which corosync delivered no messages, and the pauses between failed attempts of a node to join. */
   readonly blockedMs: number;
   /** Time since the last quorum callback, if the members have stayed together since. */
   readonly settledMs: number;
+  /** totem's count of consensus timeouts when the latest round of this change began. */
+  readonly consensusTimeouts: number | undefined;
 }
 
 /** What is known about one corosync process. It is forgotten when corosync restarts. */

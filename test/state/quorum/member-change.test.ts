@@ -22,9 +22,9 @@ import {
 const members = [1, 2, 3];
 
 /** A read of cmap after totem has begun to gather members so often. */
-function gathered(ms: number, gathers: number, lagMs = 0): CorosyncEvent {
+function gathered(ms: number, gathers: number, lagMs = 0, consensusTimeouts = 0): CorosyncEvent {
   const read = cmap(ms);
-  const stats = read.stats && { ...read.stats, lagMs, totem: { ...read.stats.totem, gathers } };
+  const stats = read.stats && { ...read.stats, lagMs, totem: { ...read.stats.totem, gathers, consensusTimeouts } };
   return { ...read, stats };
 }
 
@@ -170,26 +170,28 @@ test("after a poll has shown a member leaving, a later cmap read does not clear 
 });
 
 /**
- * Plays one character in each second: "g" while totem gathers members, and "." while the token circulates. Returns the
- * last state, and the seconds in which membership counts as stuck.
+ * Plays one character in each second: "g" while totem gathers members, and "." while the token circulates. "T" is a "."
+ * right after a consensus timeout. Returns the last state, and the seconds in which membership counts as stuck.
  */
 function played(pattern: string, isNodeFlapping = false): { readonly state: State; readonly stuck: readonly number[] } {
   let { state } = run([cmap(1500), tokenArrived(1600, 1500)], healthy);
   let memberships = 1;
+  let timeouts = 0;
   let seenMs = 1600;
   const stuck = Array.from(pattern).flatMap((sign, second) => {
     const ms = 2000 + second * 1000;
-    const hasFormed = sign === "." && pattern[second - 1] === "g";
+    const hasFormed = sign !== "g" && pattern[second - 1] === "g";
+    if (sign === "T") timeouts += 1;
     if (hasFormed) memberships += 1;
     const counts = { memberships, gathers: memberships + Number(sign === "g") };
     const present = isNodeFlapping && memberships % 2 === 0 ? [1, 2] : members;
     const events = [
       ...(hasFormed ? [nodelist(ms, present), quorum(ms, true)] : []),
       sign === "g" ? tokenAway(ms, seenMs, counts) : tokenArrived(ms, seenMs, counts),
-      ...(hasFormed || second % 5 === 3 ? [gathered(ms + 1, counts.gathers)] : []),
+      ...(hasFormed || second % 5 === 3 ? [gathered(ms + 1, counts.gathers, 0, timeouts)] : []),
       poll(ms + 2, present),
     ];
-    if (sign === ".") seenMs = ms;
+    if (sign !== "g") seenMs = ms;
     ({ state } = run(events, state));
     return blockedSinceMs(state, ms + 2) === undefined ? [] : second;
   });
@@ -219,4 +221,21 @@ test("the stalls of a stuck membership leave no warning of a late token behind, 
   const repaired = "gggggg....".repeat(8) + ".".repeat(30);
   assert.equal(lateTokensAfter(repaired), undefined);
   assert.equal(lateTokensAfter(`${repaired}gggggg....`), 1);
+});
+
+test("short rounds are stuck only if each ends with a consensus timeout and the same members", () => {
+  // These times were measured on a member with an old node list, while the node that it lacks tried to join.
+  const attempts = "gggT....".repeat(10);
+  assert.ok(played(attempts).stuck.includes(40));
+  assert.deepEqual(played(attempts, true).stuck, []);
+  assert.deepEqual(played(`gggT....${"ggg.....".repeat(10)}`).stuck, []);
+  assert.deepEqual(played("gggT..........".repeat(10)).stuck, []);
+});
+
+test("a node that has long tried to join is not stuck once it has joined and has quorum", () => {
+  const polls = Array.from({ length: 40 }, (_, second) => poll(3000 + second * 1000, [1]));
+  const trying = run([nodelist(2000, [1]), quorum(2000, false), nodelist(2500, [1]), ...polls], healthy).state;
+  assert.notEqual(blockedSinceMs(trying, 42_000), undefined);
+  const joined = run([nodelist(43_000, members), quorum(43_000, true), poll(43_000, members)], trying).state;
+  assert.equal(blockedSinceMs(joined, 43_000), undefined);
 });
