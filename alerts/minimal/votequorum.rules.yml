@@ -73,12 +73,21 @@ groups:
       # ---- Tickets ---------------------------------------------------------------------------------------------------
 
       # A node counts each quorum loss, also one between two scrapes. A page about a short loss can end before it is sent,
-      # so this ticket comes for every loss, paged or not. The count has risen in the last 15 minutes, or since the last
-      # scrape before them, as on a node that was fenced. It becomes the label `losses`, so that an open ticket does not
-      # hide the next loss. The last clause adds other outages whose page the node did not send, such as a crash of corosync.
+      # so every loss opens this ticket or keeps it open, paged or not.
+      #
+      # The first part gives the labels. `losses` is the node's count when the ticket opens. An open ticket keeps its labels,
+      # because each new value would be a new ticket. If you rename the alert, rename it in that part too.
+      #
+      # The second part is the condition. The count has risen in the last 15 minutes, or since the last scrape before them,
+      # as on a node that was fenced. Its last clause adds other outages whose page the node did not send, such as a crash.
       - alert: CorosyncQuorumLostUnnoticed
         expr: |
-          count_values without (to) ("losses",
+          (
+            group without (alertname, alertstate, severity) (ALERTS{alertname="CorosyncQuorumLostUnnoticed"})
+            or on (job, instance, cluster_name, node_name)
+            count_values without (to) ("losses", last_over_time(votequorum_quorum_changes_total{to="inquorate"}[15m]))
+          )
+          and on (job, instance, cluster_name, node_name) (
             last_over_time(votequorum_quorum_changes_total{to="inquorate"}[15m])
             > min_over_time(votequorum_quorum_changes_total{to="inquorate"}[15m])
             or last_over_time(votequorum_quorum_changes_total{to="inquorate"}[15m])
@@ -89,7 +98,7 @@ groups:
         labels: { severity: warning }
         annotations:
           summary: "A node of cluster {{ $labels.cluster_name }} lost quorum, at least briefly."
-          description: "Node {{ $labels.node_name }} of cluster {{ $labels.cluster_name }} lost quorum, and may have regained it since. This ticket comes for every loss, whether or not it has paged. Run 'votequorum-exporter why' on a node to see what happened."
+          description: "Node {{ $labels.node_name }} of cluster {{ $labels.cluster_name }} lost quorum, and may have regained it since. This ticket comes whether or not the loss has paged, and further losses keep it open. Run 'votequorum-exporter why' on a node to see what happened."
           runbook_url: https://github.com/votequorum-exporter/votequorum-exporter/blob/main/docs/runbooks/CorosyncQuorumLostUnnoticed.md
 
       # No node sees the node peer_name as a member. The alert has that node's own labels if it was scraped in the last
@@ -167,7 +176,7 @@ groups:
         for: 10m
         labels: { severity: warning }
         annotations:
-          summary: "{{ if $labels.cluster_name }}A node of cluster {{ $labels.cluster_name }} is not monitored.{{ else }}A cluster node is not monitored.{{ end }}"
+          summary: "{{ if $labels.clash }}A target label {{ if $labels.exported_cluster_name }}cluster_name{{ else }}node_name{{ end }} replaces the one from corosync.{{ else if $labels.cluster_name }}A node of cluster {{ $labels.cluster_name }} is not monitored.{{ else }}A cluster node is not monitored.{{ end }}"
           description: |-
             {{ if $labels.clash -}}
             The target {{ $labels.instance }} has a label cluster_name or node_name, which replaces the one from corosync. Drop that label from the target.

@@ -189,7 +189,7 @@ tests:
         exp_samples:
           - { labels: '{alertname="CorosyncMembershipStuck", node_name="n2", team="db"}', value: 1 }
 
-  - name: Each loss is a ticket of its own for 15 minutes, also if a scrape failed with it
+  - name: A loss is a ticket although a scrape failed with it, and a second loss keeps that ticket open
     interval: 1m
     input_series:
       - series: votequorum_quorum_changes_total{cluster_name="shop", node_name="n1", instance="n1", team="db", rack="r1", to="inquorate"}
@@ -207,14 +207,32 @@ tests:
       - expr: *losses
         eval_time: 5m
         exp_samples:
-          - { labels: '{node_name="n1", team="db", losses="5"}', value: 1 }
+          - { labels: '{node_name="n1", team="db", losses="4"}', value: 1 }
       - expr: *losses
         eval_time: 18m
         exp_samples:
-          - { labels: '{node_name="n1", team="db", losses="5"}', value: 1 }
+          - { labels: '{node_name="n1", team="db", losses="4"}', value: 1 }
       - expr: *losses
         eval_time: 21m
         exp_samples: []
+
+  - name: A flapping node has one ticket, which hides neither another node's loss nor its own after it has resolved
+    interval: 1m
+    input_series:
+      - series: votequorum_quorum_changes_total{cluster_name="shop", node_name="n1", instance="n1", team="db", rack="r1", to="inquorate"}
+        values: 0+3x20 60x19 61x5
+      - series: votequorum_quorum_changes_total{cluster_name="shop", node_name="n2", instance="n2", team="db", rack="r2", to="inquorate"}
+        values: 0x9 1x35
+    promql_expr_test:
+      - expr: *losses
+        eval_time: 36m
+        exp_samples: []
+      - expr: group by (node_name, losses) (last_over_time(ALERTS[1h]))
+        eval_time: 45m
+        exp_samples:
+          - { labels: '{node_name="n1", losses="3"}', value: 1 }
+          - { labels: '{node_name="n2", losses="1"}', value: 1 }
+          - { labels: '{node_name="n1", losses="61"}', value: 1 }
 
   - name: A loss of 8 minutes whose page the node did not send stays one ticket
     interval: 1m

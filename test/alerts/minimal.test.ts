@@ -4,9 +4,11 @@ import { spawnSync } from "node:child_process";
 import { test } from "node:test";
 import { isRepair } from "../docs/repair-pattern.ts";
 import { needs } from "../helpers/needs.ts";
+import { assertRuleTests } from "./promtool.ts";
 import { groupsIn, rules as fullRules } from "./shipped.ts";
 
-const rules = groupsIn("alerts/minimal/votequorum.rules.yml").flatMap((group) => group.rules);
+const FILE = "alerts/minimal/votequorum.rules.yml";
+const rules = groupsIn(FILE).flatMap((group) => group.rules);
 
 test("plain promtool passes the tests of the minimal rules", needs("prometheus"), () => {
   const args = ["test", "rules", "alerts/minimal/votequorum.test.yml"];
@@ -16,9 +18,9 @@ test("plain promtool passes the tests of the minimal rules", needs("prometheus")
 
 test("the minimal rules are at most ten alerts, none of which reads another rule or runs a query in its text", () => {
   assert.ok(rules.length <= 10);
-  for (const { record, expr, annotations } of rules) {
+  for (const { alert, record, expr, annotations } of rules) {
     assert.equal(record, undefined);
-    assert.doesNotMatch(expr, /ALERTS|\w:(votequorum|corosync)_/);
+    assert.doesNotMatch(expr.replaceAll(`ALERTS{alertname="${alert}"}`, ""), /ALERTS|\w:(votequorum|corosync)_/);
     assert.doesNotMatch(JSON.stringify(annotations), /\{\{[^}]*\bquery\b/);
   }
 });
@@ -26,12 +28,37 @@ test("the minimal rules are at most ten alerts, none of which reads another rule
 test("each minimal alert has the labels, summary and runbook of the full alert of its name, and orders no repair", () => {
   for (const { alert, labels, annotations = {} } of rules) {
     const full = fullRules.find((rule) => rule.alert === alert) ?? assert.fail(alert);
-    // A target that was never scraped has no cluster, and so a summary of its own.
-    const summary = annotations["summary"]?.replace(/^\{\{ if \$labels.cluster_name \}\}(.*)\{\{ else \}\}.*/, "$1");
+    // A target that was never scraped, or whose labels clash with ours, has a summary of its own.
+    const summary = annotations["summary"]?.replace(/.* if \$labels.cluster_name \}\}(.*)\{\{ else \}\}.*/, "$1");
     assert.deepEqual(labels, full.labels, alert);
     // In the full file, this ticket is only for the losses that a node could not send, and its summary says so.
     if (alert !== "CorosyncQuorumLostUnnoticed") assert.equal(summary, full.annotations?.["summary"]);
     assert.equal(annotations["runbook_url"], full.annotations?.["runbook_url"]);
     assert.deepEqual(Object.values(annotations).filter(isRepair), []);
   }
+});
+
+test("the ticket about a target label names that label in its summary", needs("prometheus"), () => {
+  const alertname = "VotequorumExporterDown";
+  const { annotations } = rules.find(({ alert }) => alert === alertname) ?? assert.fail();
+  const tests = ["cluster_name", "node_name"].map((label) => {
+    const labels = { cluster_name: "shop", instance: "n1", [`exported_${label}`]: "shop" };
+    const matchers = Object.entries(labels).map(([name, value]) => `${name}="${value}"`);
+    const ticket = {
+      exp_labels: { ...labels, clash: "true", severity: "warning" },
+      exp_annotations: {
+        ...annotations,
+        summary: `A target label ${label} replaces the one from corosync.`,
+        description:
+          "The target n1 has a label cluster_name or node_name, which replaces the one from corosync. Drop that label from the target. A quorum loss there may go unnoticed.",
+      },
+    };
+    return {
+      interval: "1m",
+      input_series: [{ series: `votequorum_up{${matchers.join()}}`, values: "1x10" }],
+      promql_expr_test: [],
+      alert_rule_test: [{ alertname, eval_time: "10m", exp_alerts: [ticket] }],
+    };
+  });
+  assertRuleTests(tests, "1m", [FILE]);
 });
