@@ -166,6 +166,20 @@ test("a link is recorded as slow relative to its latency 6 hours ago or, if it i
   assertRuleTests([{ interval: "5m", input_series, promql_expr_test: [slow] }], "1h");
 });
 
+test("a path is lossy from the third lost ping on", () => {
+  // The series begin at 0 within the last 5 minutes, so that increase() does not extrapolate.
+  const input_series = [2, 3].flatMap((lost) => [
+    { series: `corosync_knet_link_pings_sent_total{link="${lost}"}`, values: "_ 0+16x4" },
+    { series: `corosync_knet_link_pings_answered_total{link="${lost}"}`, values: `_ 0+16x3 ${64 - lost}` },
+  ]);
+  const lossy = {
+    expr: "group by (link) (path:corosync_knet_lossy:ratio)",
+    eval_time: "5m",
+    exp_samples: [{ labels: '{link="3"}', value: 1 }],
+  };
+  assertRuleTests([{ interval: "1m", input_series, promql_expr_test: [lossy] }]);
+});
+
 function during(from: number, until: number, value: number): Course {
   return (minute) => (minute >= from && minute < until ? value : 0);
 }
