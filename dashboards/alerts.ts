@@ -1,8 +1,13 @@
 // The table of firing alerts on both dashboards.
 import type { Panel } from "@grafana/schema";
 import { clusterColumn, runbookLink } from "./dashboard.ts";
+import { anyOf, indented } from "./parts.ts";
 import { knownClusters, THIS_CLUSTER } from "./queries.ts";
 import { type Column, table, textRow } from "./tables.ts";
+
+const FROM_RULES = "The alerts that the rules raise, including those about the quorum device.";
+const FORCED_QUORUM = "The ticket about forced quorum, also while it is pending.";
+const LOSSES_ON_NODES = "The quorum losses that nodes send to Alertmanager themselves.";
 
 export const alertsOfCluster = firingAlerts(8, THIS_CLUSTER, []);
 
@@ -13,14 +18,23 @@ export const alertsOfFleet = firingAlerts(7, 'cluster_name=~".*"', [clusterColum
 function firingAlerts(id: number, clusters: string, moreColumns: readonly Column[]): Panel {
   const hasFullRules = `group(instance:votequorum_cluster:last{${clusters}})`;
   const isScraped = `group(${knownClusters(clusters)})`;
-  const listed = [fromRules(clusters), forcedQuorum(clusters), lossesOnNodes(clusters)].join("\n  or ");
+  const listed = anyOf(
+    { meaning: FROM_RULES, expr: fromRules(clusters) },
+    { meaning: FORCED_QUORUM, expr: forcedQuorum(clusters) },
+    { meaning: LOSSES_ON_NODES, expr: lossesOnNodes(clusters) },
+  );
   // An empty table cannot say "None", because it is also empty while Prometheus is down. The minimal rules record no series,
   // so they leave no trace until one of them fires.
   const note = `(
+# The note for an empty table, if the full rules are loaded.
 ${textRow("note", "None", hasFullRules)}
+# Other rules leave no trace until one of them fires.
 or on () ${textRow("note", "None, or no rules are loaded", isScraped)}
+# Without any node, nothing is known.
 or on () ${textRow("note", "Unknown: no node is scraped", "vector(1)")}
-) unless on () (\n  ${listed}\n)`;
+)
+# There is no note while the table lists any of the following.
+unless on () (\n${indented(listed)}\n)`;
   return table({
     id,
     title: "Firing alerts",
@@ -50,21 +64,27 @@ export function firing(matchers: string): string {
  * cuts off longer texts later. A space in each missing label keeps the number of columns the same.
  */
 function blankIfMissing(expr: string, labels: readonly string[]): string {
-  return labels.reduce((filled, label) => `label_replace(${filled}, "${label}", " ", "${label}", "")`, expr);
+  return labels.reduce(
+    (filled, label) => `label_replace(${filled}, "${label}", " ", "${label}", "")`,
+    `${expr}\n# A space in each missing label keeps its column in the table.\n`,
+  );
 }
 
 /** In seconds, with one series for each alert and node, however many rules and nodes raise it. */
 function ages(clusters: string): string {
   const startTimes = `
+  # ${FROM_RULES}
   ${fromRules(clusters)}
+  # ${FORCED_QUORUM}
   or on (alertname, cluster_name) label_replace(${forcedQuorum(clusters)}, "severity", "pending", "", "")
+  # ${LOSSES_ON_NODES}
   or label_replace(label_replace(${lossesOnNodes(clusters)}, "alertname", "CorosyncQuorumLost", "", ""), "severity", "critical", "", "")`;
   return `time() - min by (alertname, cluster_name, node_name, severity) (${withInstanceAsNode(startTimes)})`;
 }
 
 /** An alert about a target whose node is unknown, or about the host of a quorum device, names only an instance. */
 function withInstanceAsNode(alerts: string): string {
-  const both = `label_join(${alerts},\n  "names", " ", "node_name", "instance")`;
+  const both = `label_join(${alerts},\n  # An alert that names no node shows its instance instead.\n  "names", " ", "node_name", "instance")`;
   return `label_replace(${both}, "node_name", "$1", "names", " (.+)")`;
 }
 

@@ -5,26 +5,21 @@ import { type Dashboard, row } from "./dashboard.ts";
 import { colours, NO_DATA, withoutGreen, zeroIsGood } from "./fields.ts";
 import { networkSections } from "./network.ts";
 import {
+  gone,
+  LAST_NODES,
   NODE_RANK,
   NODE_STATE_IN_STEP,
-  NODE_STATE_NOW,
+  nodeCasesNow,
   nodeStates,
   nodeStatesExplained,
   OTHER_NODES,
 } from "./node-states.ts";
-import { chart, stat, timeline } from "./panels.ts";
-import {
-  current,
-  inMainPartition,
-  ofEachNode,
-  quorumLosses,
-  THIS_CLUSTER,
-  timesInRange,
-  toleratedFailures,
-} from "./queries.ts";
+import { stat, timeline } from "./panels.ts";
+import { type Case, firstState, indented, statesIn } from "./parts.ts";
+import { inMainPartition, ofEachNode, quorumLosses, THIS_CLUSTER, timesInRange, toleratedFailures } from "./queries.ts";
 import { setupSections } from "./setup.ts";
-import { IN_STEP, lowest } from "./steps.ts";
 import { table } from "./tables.ts";
+import { votesChart, votesNow } from "./votes.ts";
 
 export function clusterDashboard(): Dashboard {
   return {
@@ -42,7 +37,7 @@ export function clusterDashboard(): Dashboard {
         { panel: expectedVotesChanges, width: 5 },
       ),
       row(7, { panel: quorumOnEachNode, width: 14 }, { panel: nodes, width: 10 }),
-      row(6, { panel: votes, width: 14 }, { panel: alertsOfCluster, width: 10 }),
+      row(6, { panel: votesChart(AXIS_WIDTH), width: 14 }, { panel: alertsOfCluster, width: 10 }),
     ],
     sections: [...networkSections, ...setupSections],
   };
@@ -56,30 +51,6 @@ const quorum = stat({
   states: clusterStates,
   thresholds: { base: colours.unknown },
   isFilled: true,
-  noValue: "Unknown",
-});
-
-const QUORATE = current("votequorum_quorate", THIS_CLUSTER);
-const EXPECTED = current("votequorum_expected_votes", THIS_CLUSTER);
-const CONFIGURED = current("votequorum_configured_votes", THIS_CLUSTER);
-
-/** Without quorum, wait_for_all requires all expected votes. */
-const NEEDED = `(
-  (${EXPECTED} and ${QUORATE} == 0 and on (node_name) votequorum_flag{${THIS_CLUSTER}, flag="wait_for_all"} == 1)
-  or ${current("votequorum_quorum_votes", THIS_CLUSTER)}
-)`;
-
-const votesNow = stat({
-  id: 2,
-  title: "Votes now",
-  description:
-    "The votes of the partition with quorum, or else of the largest one that responds. The configured votes are added if they differ from the expected ones.",
-  expr: [
-    { legend: "Present", expr: `votequorum_total_votes{${THIS_CLUSTER}}` },
-    { legend: "Needed", expr: NEEDED },
-    { legend: "Expected", expr: EXPECTED },
-    { legend: "Configured", expr: `${CONFIGURED} != ${EXPECTED}` },
-  ].map(({ legend, expr }) => ({ legend, expr: `max(${inMainPartition(expr)})` })),
   noValue: "Unknown",
 });
 
@@ -99,7 +70,7 @@ const losses = stat({
   id: 4,
   title: "Quorum losses",
   description:
-    "How often a node lost quorum, also between two scrapes, added up over the nodes. A node that is shut down, loses power or boots without quorum counts no loss.",
+    "How often a node lost quorum, also between two scrapes, added up over the nodes. A node that is shut down, loses power or boots without quorum counts no loss. A loss counts when Prometheus learns of it, so that of a fenced node counts when the node is back.",
   expr: [{ legend: IN_TIME_RANGE, expr: `sum(${quorumLosses(THIS_CLUSTER)})` }],
   thresholds: zeroIsGood,
   noValue: "Unknown",
@@ -126,26 +97,38 @@ const MAX_NODES = 11;
 const quorumOnEachNode = timeline({
   id: 5,
   title: "Quorum on each node",
-  description: `The worst state in each step, including quorum losses between two scrapes. ${nodeStatesExplained} The ${MAX_NODES} nodes with the most faults have a row of their own.`,
+  description: `The worst state in each step, including quorum losses between two scrapes. A node that leaves after the start of a step, for whatever reason, is drawn as down if it is away for over a tenth of that step. A loss is also marked at the time that the node's own clock showed: if that clock is off, the mark is off by as much, and can lie outside the time range. ${nodeStatesExplained} The ${MAX_NODES} nodes with the most faults have a row of their own.`,
   expr: NODE_STATE_IN_STEP,
   by: "node_name",
   states: nodeStates,
   maxRows: MAX_NODES,
   rank: NODE_RANK,
+  candidates: LAST_NODES,
   others: { name: OTHER_NODES, worst: "max" },
   axisWidth: AXIS_WIDTH,
   noValue: NO_DATA,
 });
 
 /** These sort among the states of nodes. */
-const DEVICE = { voting: 0.5, noVote: 1.5 } as const;
+const DEVICE = {
+  noVote: { value: 1.5, text: "No vote", colour: colours.warning },
+  voting: { value: 0.5, text: "Voting", colour: colours.good },
+} as const;
 
-const DEVICE_VOTE = inMainPartition(
-  `votequorum_qdevice_cast_vote{${THIS_CLUSTER}} and corosync_qdevice_configured{${THIS_CLUSTER}} == 1`,
-);
+/** The row of the quorum device, if its vote has this value. */
+function deviceRow(castVote: 0 | 1): string {
+  const vote = inMainPartition(
+    `votequorum_qdevice_cast_vote{${THIS_CLUSTER}} == ${castVote}\nand corosync_qdevice_configured{${THIS_CLUSTER}} == 1`,
+  );
+  return `label_replace(\n${indented(vote)},\n  "node_name", "Quorum device", "", ""\n)`;
+}
 
-/** For a node that has been removed in the time range. Its losses are part of the total. */
-const GONE = 0;
+const rowCases: readonly Case[] = [
+  ...nodeCasesNow,
+  { state: DEVICE.noVote, when: "the quorum device does not vote for the main partition.", condition: deviceRow(0) },
+  { state: DEVICE.voting, when: "the quorum device votes for the main partition.", condition: deviceRow(1) },
+  gone(0),
+].sort((a, b) => b.state.value - a.state.value);
 
 const LOSSES = `max by (node_name) (${quorumLosses(THIS_CLUSTER)})`;
 
@@ -158,15 +141,8 @@ const nodes = table({
     { heading: "Node", label: "node_name" },
     {
       heading: "State",
-      expr: `${NODE_STATE_NOW}
-or ${GONE} * ${LOSSES}
-or label_replace(${DEVICE.noVote} - min(${DEVICE_VOTE}), "node_name", "Quorum device", "", "")`,
-      states: withoutGreen([
-        ...nodeStates,
-        { value: GONE, text: "Gone", colour: colours.transparent },
-        { value: DEVICE.voting, text: "Voting", colour: colours.good },
-        { value: DEVICE.noVote, text: "No vote", colour: colours.warning },
-      ]),
+      expr: firstState("node_name", rowCases),
+      states: withoutGreen(statesIn(rowCases)),
       width: 135,
     },
     { ...ofEachNode("Sees votes", "votequorum_total_votes"), width: 95 },
@@ -174,31 +150,4 @@ or label_replace(${DEVICE.noVote} - min(${DEVICE_VOTE}), "node_name", "Quorum de
   ],
   sortBy: "State",
   isDescending: true,
-});
-
-const SCRAPES = `count_over_time(votequorum_total_votes{${THIS_CLUSTER}}${IN_STEP})`;
-
-const votes = chart({
-  id: 7,
-  title: "Votes",
-  description:
-    "Present: the votes of the largest partition that responds, at their lowest in each step. Needed: the votes for quorum. Expected: the votes of the whole cluster. Where nodes disagree, the highest value is shown. A gap means that no node reported its votes.",
-  unit: "count",
-  softMax: 4,
-  axisWidth: AXIS_WIDTH,
-  lines: [
-    {
-      // A node that was off for a part of the step has fewer samples, and never saw the votes without its own.
-      expr: `max(${lowest("votequorum_total_votes")}\nunless ${SCRAPES} < scalar(max(${SCRAPES})) - 1)`,
-      legend: "Present",
-      look: { colour: colours.neutral, style: "filled" },
-    },
-    {
-      // A node that is cut off can need more votes than the partition with quorum does.
-      expr: `max(votequorum_quorum_votes{${THIS_CLUSTER}} and ${QUORATE} == 1)\nor max${NEEDED}`,
-      legend: "Needed",
-      look: { colour: colours.notable, style: "dashed" },
-    },
-    { expr: `max${EXPECTED}`, legend: "Expected", look: { colour: colours.text, style: "thin" } },
-  ],
 });

@@ -17,7 +17,7 @@ const NO_LINKS = "Unknown: no node reports a knet link";
 const TOKEN_LOSSES = "corosync_totem_token_losses_total";
 const BLOCKED = "votequorum_sync_blocked_seconds";
 
-/** Queries over the same period. */
+/** The three queries from which the headroom is computed. All must cover the same period: a step, or the time range. */
 interface Stalls {
   readonly tokenLosses: string;
   readonly blockedSeconds: string;
@@ -28,7 +28,12 @@ interface Stalls {
 /** The gaps cover only stalls after which no node left, so a lost token is looked up separately. */
 function headroom({ tokenLosses, blockedSeconds, gapRatio }: Stalls): string {
   return `
-group by (cluster_name) (${tokenLosses} > 0 or ${blockedSeconds} > 0) * 0
+# No headroom is left if the token was lost, or membership was stuck.
+0 * group by (cluster_name) (
+  ${tokenLosses} > 0
+  or ${blockedSeconds} > 0
+)
+# Otherwise, the share of the token timeout that the longest stall left.
 or clamp(1 - ${gapRatio}, 0, ${FULL_HEADROOM})`;
 }
 
@@ -72,9 +77,12 @@ export const packetLoss = chart({
   lines: [
     {
       expr: `
+# 100% if no other node reaches it over this link.
 (max by (peer_name, link) ${lowest("corosync_knet_link_connected")} == 0) + 1
+# Otherwise, 1 minus the share of answered pings. The rates over 3 minutes are for scrapes every 60 s.
 or clamp_min(
   1 - ${pings("corosync_knet_link_pings_answered_total")}
+  # A link over which no pings were sent has no value.
   / (${pings("corosync_knet_link_pings_sent_total")} > 0),
   0
 )`,
@@ -142,7 +150,7 @@ export const clustersByLinkQuality = table({
   id: 10,
   title: "Lossy and slow links, worst first",
   description:
-    "Peaks in the selected time range, for clusters that lost or retransmitted at least 1% of their packets, or had a link much slower than usual. A link that is down raises an alert instead.",
+    "Peaks in the selected time range, for clusters that lost or retransmitted at least 1% of their packets, or had a link much slower than usual. A link that is down raises an alert instead. Needs the full rules.",
   by: "cluster_name",
   columns: [
     clusterColumn,
@@ -158,5 +166,5 @@ export const clustersByLinkQuality = table({
   ],
   sortBy: "Packet loss",
   isDescending: true,
-  noValue: "None reported",
+  noValue: "None reported, or the full rules are not loaded",
 });

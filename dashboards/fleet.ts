@@ -5,7 +5,16 @@ import { clusterColumn, type Dashboard, row } from "./dashboard.ts";
 import { clustersByHeadroom, clustersByLinkQuality } from "./early-signs.ts";
 import { colours, type State, withoutGreen, zeroIsBad, zeroIsGood } from "./fields.ts";
 import { stat } from "./panels.ts";
-import { ALL_CLUSTERS, current, knownClusters, knownTargets, quorumLosses, toleratedFailures } from "./queries.ts";
+import { anyOf, enclosed, indented } from "./parts.ts";
+import {
+  ALL_CLUSTERS,
+  current,
+  knownClusters,
+  knownTargets,
+  peerAsNode,
+  quorumLosses,
+  toleratedFailures,
+} from "./queries.ts";
 import { table } from "./tables.ts";
 
 export function fleetDashboard(): Dashboard {
@@ -46,13 +55,20 @@ const LISTED_NODES = `group by (cluster_name, peer_name) ${current("votequorum_n
 const SILENT_TARGETS = `${knownTargets(ALL_CLUSTERS)}\nunless on (cluster_name) ${MONITORED}`;
 
 /** Per cluster. The listed nodes include those that are not a target. */
-const NOT_MONITORED = `
-count by (cluster_name) (
-  label_replace(${LISTED_NODES}, "node_name", "$1", "peer_name", "(.+)")
-  unless on (cluster_name, node_name) ${MONITORED}
-)
-or count by (cluster_name) (${SILENT_TARGETS})
-or 0 * group by (cluster_name) (votequorum_up{${ALL_CLUSTERS}})`;
+const NOT_MONITORED = anyOf(
+  {
+    meaning: "The nodes that a cluster lists, and that report nothing about quorum.",
+    expr: enclosed(
+      "count by (cluster_name)",
+      `${peerAsNode(LISTED_NODES)}\nunless on (cluster_name, node_name) ${MONITORED}`,
+    ),
+  },
+  {
+    meaning: "If no node of a cluster reports, all its targets.",
+    expr: enclosed("count by (cluster_name)", SILENT_TARGETS),
+  },
+  { meaning: "0 for any other cluster.", expr: `0 * group by (cluster_name) (votequorum_up{${ALL_CLUSTERS}})` },
+);
 
 /** Nothing but its job or port says that such a target is ours, and the rules decide that. */
 const NEVER_SCRAPED = `instance:votequorum_never_scraped:group or ALERTS{alertname="VotequorumExporterDown", cluster_name=""}`;
@@ -64,7 +80,7 @@ const urgent = stat({
   title: "Clusters that need attention now",
   description:
     "Clusters that are down, unresponsive, split or blocked, have forced quorum or nodes without quorum, or are at risk of losing it.",
-  expr: `sum((${STATES}) >= bool ${CLUSTER.atRisk})`,
+  expr: `sum((\n${STATES}\n# Count the clusters that are at risk, or worse.\n) >= bool ${CLUSTER.atRisk.value})`,
   noValue: "Unknown",
   thresholds: { base: colours.text, steps: [{ from: 0.5, colour: colours.urgent }] },
 });
@@ -74,10 +90,12 @@ const withWarning = stat({
   title: "Clusters with a warning",
   description:
     "Clusters for which a rule with the severity warning fires, and those that have a missing voter or misconfigured votes, or are only partly monitored.",
-  expr: `count(group by (cluster_name) (
-${firing(`severity="warning", ${ALL_CLUSTERS}`)}
-or ${STATES} > ${CLUSTER.healthy} < ${CLUSTER.atRisk}
-))
+  expr: `count((
+${STATES}
+# Count the clusters that are neither healthy nor in need of attention now, and those with a ticket.
+) > ${CLUSTER.healthy.value} < ${CLUSTER.atRisk.value}
+or group by (cluster_name) (${firing(`severity="warning", ${ALL_CLUSTERS}`)}))
+# Show 0 only if any cluster is known.
 or 0 * count(${knownClusters(ALL_CLUSTERS)})`,
   noValue: "Unknown",
   thresholds: zeroIsGood,
@@ -109,9 +127,15 @@ const notMonitored = stat({
   title: "Nodes not monitored",
   description:
     "Nodes that report nothing about quorum, because the host, its exporter or corosync is down, or because they are not scraped. With rules, this includes targets that were never scraped. These can be nodes that a cluster lists too, so the number is a lower bound.",
-  expr: `max(
-sum(${NOT_MONITORED})
-or count_values("targets", group by (job, instance, cluster_name) (${NEVER_SCRAPED} or ${SILENT_TARGETS}))
+  expr: `# The higher of two counts, because a node can be in both. The first counts by cluster.
+max(
+${indented(enclosed("sum", NOT_MONITORED))}
+  # The second counts targets: those that were never scraped, which only the rules know.
+  or count_values("targets", group by (job, instance, cluster_name) (
+    ${NEVER_SCRAPED}
+    # It adds the targets of the clusters in which no node reports.
+${indented(indented(`or ${SILENT_TARGETS}`))}
+  ))
 )`,
   noValue: "Unknown",
   thresholds: zeroIsGood,

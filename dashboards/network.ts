@@ -5,8 +5,9 @@ import { colours, zeroIsGood } from "./fields.ts";
 import { CLUSTER } from "./cluster-states.ts";
 import { NODE, OTHER_NODES, RECORDED_NODE_STATE } from "./node-states.ts";
 import { timeline } from "./panels.ts";
-import { counted, current, ofPeers, quorumLosses, THIS_CLUSTER, timesInRange, when } from "./queries.ts";
-import { highestInStep, IN_ALL_STEPS, lowestInStep } from "./steps.ts";
+import { type Case, enclosed, firstState, statesIn } from "./parts.ts";
+import { counted, current, ofPeers, quorumLosses, THIS_CLUSTER } from "./queries.ts";
+import { highestInStep, IN_ALL_STEPS, lowest, lowestInStep } from "./steps.ts";
 import { matrix, table } from "./tables.ts";
 
 const members = matrix({
@@ -24,7 +25,6 @@ const members = matrix({
   ],
 });
 
-const LINK = { down: 0, partlyDown: 1, up: 2 } as const;
 /** With the row of the other links, 32 rows fit the panel. */
 const MAX_LINKS = 31;
 
@@ -32,29 +32,42 @@ const CONNECTED = `corosync_knet_link_connected{${THIS_CLUSTER}}`;
 const ALWAYS_CONNECTED = lowestInStep("corosync_knet_link_connected");
 
 /** The nodes are scraped at different times. Counting from a minute before the step lets them agree. */
-const WENT_DOWN = `${highestInStep("corosync_knet_link_down_total")} > corosync_knet_link_down_total{${THIS_CLUSTER}} offset 1m`;
+const WENT_DOWN = `${highestInStep("corosync_knet_link_down_total")}\n  > corosync_knet_link_down_total{${THIS_CLUSTER}} offset 1m`;
 
 /** Adds the label `path`, which names a row. */
 function withPath(expr: string): string {
   return `label_join(${expr}, "path", " link ", "peer_name", "link")`;
 }
 
-// A node that reaches nobody over a link says nothing about the others. In a step in which the cluster was unresponsive,
-// nobody knows that a link stayed up.
+const linkCases: readonly Case[] = [
+  {
+    state: { value: 0, text: "Down", colour: colours.down },
+    when: "every other node has counted an outage of this link, or reports it as disconnected.",
+    condition: `${enclosed("max by (peer_name, link)", `0 * (${WENT_DOWN})\nor ${ALWAYS_CONNECTED}\nor ${CONNECTED}`)} == 0`,
+  },
+  {
+    state: { value: 1, text: "Partly down", colour: colours.warning },
+    when: "a node does not reach it, although that node reaches others over this link.",
+    condition: `${ALWAYS_CONNECTED} == 0\nand on (node_name, link) ${ALWAYS_CONNECTED} == 1`,
+  },
+  {
+    state: { value: 2, text: "Up", colour: colours.good },
+    when: "a node reaches it.",
+    condition: `${lowest("corosync_knet_link_connected")} == 1`,
+  },
+];
+
 const links = timeline({
   id: 13,
   title: "Links to each node",
   description: `Whether the other nodes can reach a node over each link, at the worst time in each step. A gap in all rows means that no node responded. The ${MAX_LINKS} links with the most faults have a row of their own.`,
-  expr: withPath(`min by (peer_name, link) (
-  ${LINK.up} * max by (peer_name, link) (0 * (${WENT_DOWN}) or ${ALWAYS_CONNECTED} or ${CONNECTED})
-  or ${LINK.partlyDown} + (${ALWAYS_CONNECTED} == 0 and on (node_name, link) ${ALWAYS_CONNECTED} == 1)
-) unless on () ${highestInStep("cluster:votequorum_state:code")} == ${CLUSTER.unresponsive}`),
+  expr: withPath(`(
+${firstState("peer_name, link", linkCases)}
+)
+# If the cluster was unresponsive in a step, nobody knows that a link stayed up.
+unless on () ${highestInStep("cluster:votequorum_state:code")} == ${CLUSTER.unresponsive.value}`),
   by: "path",
-  states: [
-    { value: LINK.up, text: "Up", colour: colours.good },
-    { value: LINK.partlyDown, text: "Partly down", colour: colours.warning },
-    { value: LINK.down, text: "Down", colour: colours.down },
-  ],
+  states: statesIn(linkCases),
   maxRows: MAX_LINKS,
   rank: withPath(`-avg by (peer_name, link) (avg_over_time(${CONNECTED}${IN_ALL_STEPS}))`),
   others: { name: "…other links", worst: "min" },
@@ -63,8 +76,34 @@ const links = timeline({
   minStep: "1m",
 });
 
-/** A device has to be registered to be alive, and alive to vote. The lowest state of a step is shown. */
-const DEVICE = { unregistered: 0, unresponsive: 1, noVote: 2, unknown: 2.5, voting: 3 } as const;
+const deviceCases: readonly Case[] = [
+  {
+    state: { value: 0, text: "Stopped", colour: colours.down },
+    when: "corosync-qdevice has not registered with corosync.",
+    condition: `${lowestInStep("votequorum_qdevice_registered")} == 0`,
+  },
+  {
+    state: { value: 1, text: "Unresponsive", colour: colours.unresponsive },
+    when: "corosync does not hear from corosync-qdevice.",
+    condition: `${lowestInStep("votequorum_qdevice_alive")} == 0`,
+  },
+  {
+    state: { value: 2, text: "No vote", colour: colours.warning },
+    when: "the device does not vote for this node.",
+    condition: `${lowestInStep("votequorum_qdevice_cast_vote")} == 0`,
+  },
+  {
+    state: { value: 2.5, text: "No data", colour: colours.noData },
+    when: "the full rules have recorded a state in which the node reports nothing about quorum.",
+    condition: `${highestInStep(RECORDED_NODE_STATE)} > ${NODE.quorum.value} != ${NODE.forced.value} < ${NODE.noQuorum.value}`,
+  },
+  {
+    state: { value: 3, text: "Voting", colour: colours.good },
+    when: "the device votes for this node.",
+    condition: `${lowestInStep("votequorum_qdevice_cast_vote")} == 1`,
+  },
+];
+
 const MAX_DEVICE_ROWS = 8;
 
 const DEVICE_CONFIGURED = `corosync_qdevice_configured{${THIS_CLUSTER}}`;
@@ -73,20 +112,13 @@ const quorumDevice = timeline({
   id: 18,
   title: "Vote of the quorum device",
   description: `Whether each node has the quorum device's vote, at the worst time in each step. No vote: the device votes for another partition, or cannot reach its server. Stopped: corosync-qdevice is not running, or has not registered. The ${MAX_DEVICE_ROWS} nodes with the most faults have a row of their own.`,
-  expr: `(min by (node_name) (
-  ${lowestInStep("votequorum_qdevice_registered")}
-  + ${lowestInStep("votequorum_qdevice_alive")}
-  + ${lowestInStep("votequorum_qdevice_cast_vote")}
-  or ${when(DEVICE.unknown, `${highestInStep(RECORDED_NODE_STATE)} > ${NODE.quorum} != ${NODE.forced} < ${NODE.noQuorum}`)}
-) and on (node_name) last_over_time(${DEVICE_CONFIGURED}[$__range]) == 1)`,
+  expr: `(
+${firstState("node_name", deviceCases)}
+)
+# Only a node that has a quorum device in its configuration gets a row.
+and on (node_name) last_over_time(${DEVICE_CONFIGURED}[$__range]) == 1`,
   by: "node_name",
-  states: [
-    { value: DEVICE.voting, text: "Voting", colour: colours.good },
-    { value: DEVICE.noVote, text: "No vote", colour: colours.warning },
-    { value: DEVICE.unresponsive, text: "Unresponsive", colour: colours.unresponsive },
-    { value: DEVICE.unregistered, text: "Stopped", colour: colours.down },
-    { value: DEVICE.unknown, text: "No data", colour: colours.noData },
-  ],
+  states: statesIn(deviceCases),
   maxRows: MAX_DEVICE_ROWS,
   rank: `-avg by (node_name) (avg_over_time(votequorum_qdevice_cast_vote{${THIS_CLUSTER}}${IN_ALL_STEPS}))`,
   others: { name: OTHER_NODES, worst: "min" },
@@ -102,14 +134,13 @@ const failures = table({
   id: 11,
   title: "What happened to each node",
   description:
-    "Counted in the selected time range, while corosync ran and the node was scraped. Seen leaving: how often another node saw it leave, as counted by the one that saw that most often. A node that is cut off sees all the others leave, so compare this with Quorum lost. Token lost, no consensus: a node or the network failed, or the network is slow. Not scheduled: corosync got no CPU time for most of a token timeout, because the host was overloaded, swapping or migrated.",
+    "Counted in the selected time range, while corosync ran and the node was scraped. Token lost, no consensus: a node or the network failed, or the network is slow. Not scheduled: corosync got no CPU time for most of a token timeout, because the host was overloaded, swapping or migrated.",
   by: "node_name",
   columns: [
     { heading: "Node", label: "node_name", width: 170, isShortened: true },
-    { heading: "Seen leaving", expr: ofPeers(timesInRange(LEAVES)), thresholds: zeroIsGood },
     {
       heading: "Quorum lost",
-      expr: `max by (node_name) (${quorumLosses(THIS_CLUSTER)})\nor ${when(UNCOUNTED, ofPeers(`last_over_time(${LEAVES}[$__range])`))}`,
+      expr: `max by (node_name) (${quorumLosses(THIS_CLUSTER)})\nor ${UNCOUNTED} + 0 * ${ofPeers(`last_over_time(${LEAVES}[$__range])`)}`,
       states: [{ value: UNCOUNTED, text: "Unknown", colour: colours.text }],
       thresholds: zeroIsGood,
     },

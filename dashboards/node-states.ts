@@ -1,34 +1,25 @@
-// The state of each node of one cluster, of which a higher one is worse. What a node says comes before what the others say
-// about it. It is the same with any rule file or none, and the rules add only what no node can report.
-import { FORCED, SPLIT_BRAIN, splitBrain } from "./cluster-states.ts";
+// The state of each node of one cluster, of which a higher one is worse. It is the same with any rule file or none, and the
+// rules add only what no node can report.
+import { forcedFinding, LEADERS_DIFFER, leadersDiffer, splitBrainFinding } from "./conditions.ts";
 import { colours, type State } from "./fields.ts";
-import { current, ofPeers, THIS_CLUSTER, when } from "./queries.ts";
-import { highestInStep, IN_ALL_STEPS, IN_STEP, lowestInStep, rose } from "./steps.ts";
+import { anyOf, type Case, enclosed, firstState } from "./parts.ts";
+import { current, KNOWN_NODES, peerAsNode, recent, THIS_CLUSTER } from "./queries.ts";
+import { AT_END_OF_STEP, IN_LAST_DAY, IN_STEP, SCRAPES } from "./steps.ts";
 
-/** The values of node:votequorum_state:code. */
+/** The values are those of node:votequorum_state:code. */
 export const NODE = {
-  quorum: 1,
-  unmonitored: 2,
-  noData: 3,
-  forced: 4,
-  down: 5,
-  corosyncDown: 6,
-  noQuorum: 7,
-  blocked: 8,
-  splitBrain: 9,
-} as const;
+  splitBrain: { value: 9, text: "Split brain", colour: colours.splitBrain },
+  blocked: { value: 8, text: "Blocked services", colour: colours.blocked },
+  noQuorum: { value: 7, text: "No quorum", colour: colours.urgent },
+  corosyncDown: { value: 6, text: "Corosync down", colour: colours.unresponsive },
+  down: { value: 5, text: "Down", colour: colours.down },
+  forced: { value: 4, text: "Forced quorum", colour: colours.forced },
+  noData: { value: 3, text: "No data", colour: colours.noData },
+  unmonitored: { value: 2, text: "Not monitored", colour: colours.warning },
+  quorum: { value: 1, text: "Quorum", colour: colours.good },
+} as const satisfies Record<string, State>;
 
-export const nodeStates: readonly State[] = [
-  { value: NODE.quorum, text: "Quorum", colour: colours.good },
-  { value: NODE.unmonitored, text: "Not monitored", colour: colours.warning },
-  { value: NODE.noData, text: "No data", colour: colours.noData },
-  { value: NODE.forced, text: "Forced quorum", colour: colours.forced },
-  { value: NODE.down, text: "Down", colour: colours.down },
-  { value: NODE.corosyncDown, text: "Corosync down", colour: colours.unresponsive },
-  { value: NODE.noQuorum, text: "No quorum", colour: colours.urgent },
-  { value: NODE.blocked, text: "Blocked services", colour: colours.blocked },
-  { value: NODE.splitBrain, text: "Split brain", colour: colours.splitBrain },
-];
+export const nodeStates: readonly State[] = Object.values(NODE);
 
 export const nodeStatesExplained =
   "Blocked: cluster membership is stuck. Corosync down: its exporter responds, but corosync is stopped, hangs or refuses it. Down: it reports nothing, and the others do not see it as a member. Not monitored: it reports nothing, but is a member. No data: no node reports its state, because the cluster is down or unreachable, or because Prometheus was down. Forced: votes were changed by hand.";
@@ -40,87 +31,180 @@ export const RECORDED_NODE_STATE = "node:votequorum_state:code";
 
 const QUORATE = `votequorum_quorate{${THIS_CLUSTER}}`;
 const EXPORTERS = `votequorum_up{${THIS_CLUSTER}}`;
+const RECORDED = `${RECORDED_NODE_STATE}{${THIS_CLUSTER}}`;
+const LOSSES = `votequorum_quorum_changes_total{${THIS_CLUSTER}, to="inquorate"}`;
+const LAST_LOSS = `votequorum_last_quorum_loss_timestamp_seconds{${THIS_CLUSTER}}`;
 const MEMBERS = `votequorum_node_state{${THIS_CLUSTER}, state="member"}`;
 const REPORTING = current("votequorum_quorate", THIS_CLUSTER);
 
-/** Of lines with the same labels, the first one counts. */
-const OWN_WORD = `max by (node_name) ((
-  ${NODE.splitBrain} * ${current("votequorum_finding", `${THIS_CLUSTER}, ${SPLIT_BRAIN}`)}
-  or ${when(NODE.splitBrain, `votequorum_missing_voters{${THIS_CLUSTER}} > 0 and ${QUORATE} == 1 and on () ${splitBrain(THIS_CLUSTER)}`)}
-  or ${when(NODE.blocked, `votequorum_sync_blocked_seconds{${THIS_CLUSTER}} > 0`)}
-  or ${when(NODE.noQuorum, `${QUORATE} == 0`)}
-  or ${when(NODE.corosyncDown, `${EXPORTERS} == 0`)}
-  or ${NODE.forced} * ${current("votequorum_finding", `${THIS_CLUSTER}, ${FORCED}`)}
-  or ${NODE.quorum} * ${QUORATE}
-) and on (job, instance, node_name) present_over_time(${EXPORTERS}[2m]))`;
-
-/** The nodes are scraped at different times, so what one says is compared with a window that reaches to both sides. */
-const AROUND_NOW = "[2m] offset -1m";
-
-/** 1 if another node sees it as a member, and otherwise 0. */
-const IS_MEMBER = ofPeers(`min_over_time(${MEMBERS}${AROUND_NOW}) and on (node_name) ${REPORTING}`);
-
-/**
- * The same, without the members that report within a minute. Otherwise a timeline would draw a node as not monitored at
- * both ends of each outage, until all nodes have been scraped. `min` lets 0.5 replace a 1, but not a 0.
- */
-const IS_SILENT_MEMBER = `(min by (node_name) (
-  ${IS_MEMBER}
-  or ${when(0.5, `present_over_time(${QUORATE}${AROUND_NOW})`)}
-) != 0.5)`;
-
-/**
- * One of `nodeStates` per node.
- * @param isMember what the others say about a node that says nothing
- * @param memory for how long the nodes of a cluster that reports nothing are remembered without the full rules
- */
-function nodeState(isMember: string, memory: string): string {
-  return `${OWN_WORD}
-or ${NODE.down} - ${NODE.down - NODE.unmonitored} * ${isMember}
-or ${NODE.noData} * group by (node_name) (last_over_time(${EXPORTERS}[${memory}]) or ${RECORDED_NODE_STATE}{${THIS_CLUSTER}})
-  unless on () ${REPORTING}`;
+/** The condition is that of the table, and the timeline uses it for the start of each step. */
+interface NodeCase extends Case {
+  /** Takes the place of the condition in the timeline. */
+  readonly inTimeline?: string;
+  readonly isOnlyInTimeline?: true;
 }
 
-export const NODE_STATE_NOW = nodeState(IS_MEMBER, "$__range");
+/** A test of one series. The timeline also applies it to the worst sample of each step. */
+function sampled(series: string, worst: "min" | "max", test: string): Pick<NodeCase, "condition" | "inTimeline"> {
+  const condition = `${series} ${test}`;
+  return { condition, inTimeline: `${condition}\nor ${worst}_over_time(${series}${IN_STEP}) ${test}` };
+}
 
-/**
- * The nodes that left and returned within a step, as a node with quorum saw. If the first sample of the step shows only the
- * return, the node's own count of the time in which it did not run stands in for the departure.
- */
-const WAS_AWAY = `sum by (node_name) (
-  ${ofPeers(`changes(${MEMBERS}${IN_STEP}) and on (node_name) ${lowestInStep("votequorum_quorate")} == 1`)}
-  or ${when(1, rose("votequorum_unobserved_seconds_total"))}
-) >= 2`;
+/** @param remembered the nodes that are known without the full rules */
+function nobodyReports(remembered: string): string {
+  return `${enclosed("", `${remembered}\nor ${RECORDED}`)}\nunless on () ${REPORTING}`;
+}
 
-/** The nodes of a cluster that fell silent within a step. The future has no samples either, so they must be back at its end. */
-const WAS_SILENT = `${QUORATE} and present_over_time(${QUORATE}[2m] offset -$__interval)
-  and on () present_over_time(absent(${QUORATE})[$__interval:] offset -$__interval)`;
+function listedIn(members: string): string {
+  return peerAsNode(`group by (peer_name) (${members})`);
+}
 
-/**
- * The worst of `nodeStates` in a step: the state at its start, or what happened before the next one. The label `when`
- * keeps `or` from dropping the lines that have only a node's name.
- */
-export const NODE_STATE_IN_STEP = `max by (node_name) (
-label_replace(${nodeState(IS_SILENT_MEMBER, "1h")}, "when", "start", "", "")
-or (${highestInStep(RECORDED_NODE_STATE)} == ${NODE.splitBrain})
-or ${NODE.splitBrain} * ${highestInStep("votequorum_finding", `${THIS_CLUSTER}, ${SPLIT_BRAIN}`)}
-or ${when(NODE.blocked, `${highestInStep("votequorum_sync_blocked_seconds")} > 0`)}
-or ${when(NODE.noQuorum, rose("votequorum_quorum_changes_total", `${THIS_CLUSTER}, to="inquorate"`))}
-or ${when(NODE.noQuorum, `${lowestInStep("votequorum_quorate")} == 0`)}
-or ${when(NODE.corosyncDown, `${lowestInStep("votequorum_up")} == 0`)}
-or ${when(NODE.down, WAS_AWAY)}
-or ${NODE.forced} * ${highestInStep("votequorum_finding", `${THIS_CLUSTER}, ${FORCED}`)}
-or ${when(NODE.noData, WAS_SILENT)}
-or ${NODE.quorum} * ${lowestInStep("votequorum_quorate")}
-)`;
+function silentMembers(reporting: string): string {
+  return `${peerAsNode(`max by (peer_name) (${MEMBERS}) == 1`)}\nunless on (node_name) ${reporting}`;
+}
 
-/**
- * Puts the nodes that have lost quorum in the time range first. Those that never reported follow, and then the others by how
- * seldom they reported quorum.
- */
-export const NODE_RANK = `(max by (node_name) (
-  increase(votequorum_quorum_changes_total{${THIS_CLUSTER}, to="inquorate"}${IN_ALL_STEPS}) > 0
-  or -sum_over_time(${QUORATE}${IN_ALL_STEPS})
-)
-or 0 * ${ofPeers(`${MEMBERS} @ end()`)}
-or 0 * group by (node_name) (present_over_time(${EXPORTERS}${IN_ALL_STEPS}) or ${RECORDED_NODE_STATE}{${THIS_CLUSTER}} @ end()))`;
+function isInStep(timestamp: string): string {
+  return `(${timestamp} > 0)\n  - time() >= 0 < $__interval_ms / 1000`;
+}
+
+const cases: readonly NodeCase[] = [
+  {
+    state: NODE.splitBrain,
+    when: "its exporter has found another partition with quorum.",
+    ...sampled(splitBrainFinding(THIS_CLUSTER), "max", "== 1"),
+  },
+  {
+    state: NODE.splitBrain,
+    when: "the full rules have found another partition with quorum.",
+    ...sampled(RECORDED, "max", `== ${NODE.splitBrain.value}`),
+  },
+  {
+    state: NODE.splitBrain,
+    when: LEADERS_DIFFER,
+    condition: `${QUORATE} == 1\nand on (cluster_name) ${leadersDiffer(THIS_CLUSTER)}`,
+  },
+  {
+    state: NODE.blocked,
+    when: "cluster membership is stuck.",
+    ...sampled(`votequorum_sync_blocked_seconds{${THIS_CLUSTER}}`, "max", "> 0"),
+  },
+  { state: NODE.noQuorum, when: "a scrape shows it without quorum.", ...sampled(QUORATE, "min", "== 0") },
+  {
+    state: NODE.noQuorum,
+    when: "it has counted a loss between two scrapes.",
+    isOnlyInTimeline: true,
+    condition: `${LOSSES} ${AT_END_OF_STEP}\n> ${LOSSES}`,
+  },
+  {
+    state: NODE.noQuorum,
+    when: `it reports later that it lost quorum in this step, as a fenced node does.
+It exports only the time of its last loss, which is read 3 minutes later and at the end of the time range.`,
+    isOnlyInTimeline: true,
+    condition: `${isInStep(`${LAST_LOSS} offset -3m`)}\nor ${isInStep(`last_over_time(${LAST_LOSS}${IN_LAST_DAY})`)}`,
+  },
+  {
+    state: NODE.corosyncDown,
+    when: "its exporter responds, but cannot read corosync.",
+    condition: `${EXPORTERS} == 0`,
+  },
+  {
+    state: NODE.down,
+    when: "no node sees it as a member. A node that reports always sees itself.",
+    condition: peerAsNode(
+      `${enclosed("max by (peer_name)", `${MEMBERS}\nand on (node_name) ${recent(QUORATE)}`)} == 0`,
+    ),
+  },
+  {
+    state: NODE.down,
+    when: `it is away for over a tenth of the step.
+If shorter absences counted, reboots in turn would look like all nodes down together.`,
+    isOnlyInTimeline: true,
+    condition: peerAsNode(
+      `max by (peer_name) (
+  avg_over_time(${MEMBERS}${IN_STEP})
+  # Ask only the nodes that reported throughout the step, and only if it is long enough for two scrapes.
+  and on (job, node_name) ${SCRAPES}
+    >= scalar(max(${SCRAPES}) >= 2) - 1
+) < 0.9`,
+    ),
+  },
+  {
+    state: NODE.forced,
+    when: "votes were changed by hand, so that a minority can have quorum.",
+    ...sampled(forcedFinding(THIS_CLUSTER), "max", "== 1"),
+  },
+  {
+    state: NODE.noData,
+    when: "no node of the cluster reports.",
+    condition: nobodyReports(KNOWN_NODES),
+    inTimeline: nobodyReports(`present_over_time(${EXPORTERS}[1h])`),
+  },
+  {
+    state: NODE.noData,
+    when: `all nodes fall silent within the step.
+The future has no samples either, so the silence has to begin before the last scrape of any target.`,
+    isOnlyInTimeline: true,
+    condition: `${QUORATE}
+and on () min_over_time((time() * absent(${QUORATE}))[$__interval:] ${AT_END_OF_STEP})
+  < scalar(max_over_time((time() * group(present_over_time(up[1m])))[$__interval:] @ end() ${AT_END_OF_STEP}))`,
+  },
+  {
+    state: NODE.unmonitored,
+    when: "it reports nothing, but another node sees it as a member.",
+    condition: silentMembers(REPORTING),
+    // The nodes are scraped at different times. Without a minute to both sides, each outage would begin and end in this state.
+    inTimeline: silentMembers(`present_over_time(${QUORATE}[2m] offset -1m)`),
+  },
+  {
+    state: NODE.quorum,
+    when: "it reports quorum.",
+    condition: `${QUORATE} == 1`,
+    inTimeline: `${QUORATE} == 1\nor ${QUORATE} ${AT_END_OF_STEP} == 1`,
+  },
+];
+
+export const nodeCasesNow: readonly Case[] = cases.filter(({ isOnlyInTimeline }) => isOnlyInTimeline !== true);
+
+/** The worst of `nodeStates` in a step: the state at its start, or what happened before the next one. */
+export const NODE_STATE_IN_STEP = firstState(
+  "node_name",
+  cases.map(({ state, when, condition, inTimeline = condition }) => ({ state, when, condition: inTimeline })),
+);
+
+/** For the tables, in which a node that has been removed keeps its row. The value says where that row is sorted. */
+export function gone(value: number): Case {
+  return {
+    state: { value, text: "Gone", colour: colours.transparent },
+    when: "it responded earlier in the time range, and the cluster no longer lists it.",
+    condition: `${KNOWN_NODES}
+unless on (node_name) ${EXPORTERS}
+unless on (node_name) ${listedIn(MEMBERS)}
+and on () ${QUORATE}`,
+  };
+}
+
+/** The nodes that are known at the end of the time range. */
+export const LAST_NODES = `${listedIn(`last_over_time(${MEMBERS}[1h] @ end())`)}
+or present_over_time(${EXPORTERS}${IN_LAST_DAY})
+or ${RECORDED} @ end()`;
+
+const LOSSES_AT_END = `last_over_time(${LOSSES}${IN_LAST_DAY})`;
+
+export const NODE_RANK = anyOf(
+  {
+    meaning: "The nodes that have lost quorum in the time range come first.",
+    expr: enclosed("max by (node_name)", `${LOSSES_AT_END} > 0\nunless ${LOSSES_AT_END}\n  == ${LOSSES} @ start()`),
+  },
+  {
+    meaning:
+      "The others are ranked by how seldom they reported quorum: at the start of each step, and in the last day.",
+    expr: enclosed(
+      "-max by (node_name)",
+      `sum_over_time(${QUORATE}[$__range:$__interval] @ end())\n+ sum_over_time(${QUORATE}${IN_LAST_DAY})`,
+    ),
+  },
+  {
+    meaning: "A node that has reported nothing for a day comes before those.",
+    expr: enclosed("0 * group by (node_name)", LAST_NODES),
+  },
+);

@@ -30,6 +30,7 @@ import {
   type State,
   type ValueOptions,
 } from "./fields.ts";
+import { indented } from "./parts.ts";
 
 /** The selected Prometheus. */
 export const datasource = { type: "prometheus", uid: "${datasource}" };
@@ -70,6 +71,8 @@ interface TimelineOptions extends Heading, Aligned {
   readonly maxRows: number;
   /** Has a series for each row, with the same value at every point. Those with the highest values get their own row. */
   readonly rank: string;
+  /** Has a series for each row that may have to share one. Default: `rank`, which is then evaluated twice. */
+  readonly candidates?: string;
   /** The name of the row for the others, and the aggregation that finds their worst state. */
   readonly others: { readonly name: string; readonly worst: "min" | "max" };
   /** Shown if there is no row, and if Prometheus does not respond. */
@@ -176,14 +179,21 @@ export function timeline(options: TimelineOptions): Panel {
 }
 
 /** Gives each series the name of its row in the label `row`, and keeps the worst state of those that share one. */
-function limitRows({ expr, by, maxRows, rank, others }: TimelineOptions): string {
-  const ownRows = `label_replace(group by (${by}) (topk(${maxRows}, ${rank})), "row", "$1", "${by}", "(.+)")`;
-  const sharedRow = `label_replace(group by (${by}) (${rank}), "row", "${others.name}", "", "")`;
-  return `label_replace(${others.worst} by (row) (
+function limitRows({ expr, by, maxRows, rank, candidates = rank, others }: TimelineOptions): string {
+  return `# A step is the time from one point of the timeline to the next, and a negative offset looks ahead into it.
+label_replace(${others.worst} by (row) ((
 ${expr}
+)
+
+# The rest only limits the number of rows. The ${maxRows} with the most faults keep their own.
 * on (${by}) group_left (row) (
-${ownRows}
-or on (${by}) ${sharedRow}
+  label_replace(group by (${by}) (topk(${maxRows},
+${indented(indented(rank))}
+  )), "row", "$1", "${by}", "(.+)")
+  # All others share a row, which shows the worst of their states.
+  or on (${by}) label_replace(group by (${by}) (
+${indented(indented(candidates))}
+  ), "row", "${others.name}", "", "")
 )), "${by}", "$1", "row", "(.+)")`;
 }
 

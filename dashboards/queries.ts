@@ -1,5 +1,6 @@
 // Queries of both dashboards. `clusters` is a label matcher, such as cluster_name="shop".
 import { zeroIsGood } from "./fields.ts";
+import { enclosed, indented } from "./parts.ts";
 import type { Column } from "./tables.ts";
 
 export const THIS_CLUSTER = 'cluster_name="$cluster_name"';
@@ -9,27 +10,33 @@ export const ALL_CLUSTERS = 'cluster_name!=""';
  * The series that have a recent sample. A node that pushes gets no stale markers when it dies, so its last samples would
  * pass for its state for 5 minutes. 2 minutes leave room for samples that arrive a minute late.
  */
-export function current(metric: string, matchers: string): string {
-  const series = `${metric}{${matchers}}`;
-  return `(${series} and present_over_time(${series}[2m]))`;
+export function recent(series: string): string {
+  return `present_over_time(${series}[2m])`;
 }
 
-/** This value for each series of the condition. `sgn()` would not do, because VictoriaMetrics lets it fill gaps with 0. */
-export function when(value: number, condition: string): string {
-  return `${value} + 0 * (${condition})`;
+/** The values of the series that have neither ended nor fallen silent. */
+export function current(metric: string, matchers: string): string {
+  const series = `${metric}{${matchers}}`;
+  return `(${series} and ${recent(series)})`;
+}
+
+/** The targets that responded in the last hour, and whose last scrape failed. */
+export function failingTargets(clusters: string): string {
+  return `last_over_time(votequorum_up{${clusters}}[1h]) and on (job, instance) up == 0`;
 }
 
 /**
- * The series of the targets. An unreachable one is known from the last hour, from the full rules, or from the ticket of the
- * minimal rules, which alone has the label `instance`.
+ * An unreachable target is known from the last hour, from the full rules, or from the ticket of the minimal rules, which
+ * alone has the label `instance`. The rules also list targets that respond.
  */
-export function targets(clusters: string): string {
-  return `(
-  votequorum_up{${clusters}}
-  or last_over_time(votequorum_up{${clusters}}[1h]) and on (job, instance) up == 0
-  or instance:votequorum_cluster:last{${clusters}}
-  or ALERTS{${clusters}, alertname="VotequorumExporterDown", instance!=""}
-)`;
+export function rememberedTargets(clusters: string): string {
+  return `${failingTargets(clusters)}
+or instance:votequorum_cluster:last{${clusters}}
+or ALERTS{${clusters}, alertname="VotequorumExporterDown", instance!=""}`;
+}
+
+function targets(clusters: string): string {
+  return enclosed("", `votequorum_up{${clusters}}\nor ${rememberedTargets(clusters)}`);
 }
 
 /** 1 per target. */
@@ -68,16 +75,27 @@ export function quorumLosses(clusters: string): string {
   return `max by (cluster_name, node_name) (${timesInRange(counter)})`;
 }
 
-/** 1 per node of this cluster that responded in the time range. */
-export const KNOWN_NODES = `group by (node_name) (last_over_time(votequorum_up{${THIS_CLUSTER}}[$__range]))`;
+/**
+ * 1 per node of this cluster that responded in the time range. One sample of each step is enough for that, and much faster
+ * to read than all.
+ */
+export const KNOWN_NODES = `group by (node_name) (
+  present_over_time(votequorum_up{${THIS_CLUSTER}}[$__range:$__interval])
+  or present_over_time(votequorum_up{${THIS_CLUSTER}}[$__interval])
+)`;
 
 export function ofEachNode(heading: string, metric: string): Column {
   return { heading, expr: `max by (node_name) (${current(metric, THIS_CLUSTER)})` };
 }
 
+/** Makes a series about a peer one about that node. */
+export function peerAsNode(expr: string): string {
+  return `label_replace(\n${indented(expr)},\n  "node_name", "$1", "peer_name", "(.+)"\n)`;
+}
+
 /** What other nodes report about each node. */
 export function ofPeers(expr: string): string {
-  return `max by (node_name) (label_replace(max by (peer_name) (${expr}), "node_name", "$1", "peer_name", "(.+)"))`;
+  return enclosed("max by (node_name)", peerAsNode(`max by (peer_name) (${expr})`));
 }
 
 /** A column with the increase of a counter per node in the selected time range. */
@@ -86,10 +104,11 @@ export function counted(heading: string, metric: string): Column {
   return { heading, expr: `max by (node_name) (${timesInRange(series)})`, decimals: 0, thresholds: zeroIsGood };
 }
 
-/** Quorum counts for more than any number of votes. */
-const WEIGHT = `1e6 * ${current("votequorum_quorate", THIS_CLUSTER)} + votequorum_total_votes{${THIS_CLUSTER}}`;
-
-/** Keeps what the nodes of this cluster's largest partition with quorum say, or else those of the largest one. */
+/** Keeps what a node of this cluster's largest partition with quorum says, or else one of the largest partition. */
 export function inMainPartition(expr: string): string {
-  return `${expr}\n  and on (job, instance, node_name) ${WEIGHT}\n  == scalar(max(${WEIGHT}))`;
+  return `${expr}
+# Ask the node that sees the most votes. Quorum counts for more than any number of votes.
+and on (job, instance, node_name) topk(1,
+  1e6 * last_over_time(votequorum_quorate{${THIS_CLUSTER}}[2m]) + votequorum_total_votes{${THIS_CLUSTER}}
+)`;
 }

@@ -1,6 +1,8 @@
 // The collapsed rows on configuration, exporters and receivers, in the dashboard of one cluster.
 import { row, type Section } from "./dashboard.ts";
 import { colours, zeroIsGood } from "./fields.ts";
+import { gone } from "./node-states.ts";
+import { type Case, firstState, statesIn } from "./parts.ts";
 import { counted, current, KNOWN_NODES, THIS_CLUSTER, ofEachNode, ofPeers } from "./queries.ts";
 import { table } from "./tables.ts";
 
@@ -8,15 +10,45 @@ const HASH = `corosync_config_hash{${THIS_CLUSTER}}`;
 const PRESENT = `votequorum_total_votes{${THIS_CLUSTER}}`;
 const OWN_VOTES = ofPeers(current("votequorum_node_votes", THIS_CLUSTER));
 
-/** The median is the hash of most nodes, if they agree. Every row needs a value, so that the table can be sorted. */
-const DIFFERENCE = `
-(
-  group by (node_name) (corosync_reload_failed{${THIS_CLUSTER}} == 1) * 0
-  or group by (node_name) (${HASH} != scalar(quantile(0.5, ${HASH})))
-  or group by (node_name) (${PRESENT} < scalar(max(${PRESENT}))) * 2
-  or group by (node_name) (${PRESENT}) * 4
-) and on (node_name) ${current("votequorum_total_votes", THIS_CLUSTER)}
-or group by (node_name) (${OWN_VOTES} or ${KNOWN_NODES}) * 3`;
+const REPORTING = current("votequorum_total_votes", THIS_CLUSTER);
+const EXPORTERS = current("votequorum_up", THIS_CLUSTER);
+
+const NO_RESPONSE = { value: 3, text: "no response", colour: colours.noData };
+
+/** Every row needs a value, so that the table can be sorted. */
+const differences: readonly Case[] = [
+  gone(5),
+  {
+    state: NO_RESPONSE,
+    when: "the cluster lists it, but it reports no votes.",
+    condition: `${OWN_VOTES}\nunless on (node_name) ${REPORTING}`,
+  },
+  {
+    state: NO_RESPONSE,
+    when: "it responded earlier in the time range, and reports no votes now.",
+    condition: `${KNOWN_NODES}\nunless on (node_name) ${REPORTING}`,
+  },
+  {
+    state: { value: 0, text: "rejected reload", colour: colours.warning },
+    when: "it still runs with its old configuration.",
+    condition: `corosync_reload_failed{${THIS_CLUSTER}} == 1`,
+  },
+  {
+    state: { value: 1, text: "fingerprint", colour: colours.warning },
+    when: "its fingerprint is not the median, which is that of most nodes if they agree.",
+    condition: `${HASH} != scalar(quantile(0.5, ${HASH}))`,
+  },
+  {
+    state: { value: 2, text: "fewer votes", colour: colours.warning },
+    when: "it is in a smaller partition than other nodes.",
+    condition: `${PRESENT} < scalar(max(${PRESENT}))`,
+  },
+  {
+    state: { value: 4, text: "nothing", colour: colours.transparent },
+    when: "it reports its votes.",
+    condition: PRESENT,
+  },
+];
 
 const configuration = table({
   id: 20,
@@ -28,14 +60,8 @@ const configuration = table({
     { heading: "Node", label: "node_name", width: 170, isShortened: true },
     {
       heading: "Differs by",
-      expr: DIFFERENCE,
-      states: [
-        { value: 0, text: "rejected reload", colour: colours.warning },
-        { value: 1, text: "fingerprint", colour: colours.warning },
-        { value: 2, text: "fewer votes", colour: colours.warning },
-        { value: 3, text: "no response", colour: colours.noData },
-        { value: 4, text: "nothing", colour: colours.transparent },
-      ],
+      expr: firstState("node_name", differences),
+      states: statesIn(differences),
       width: 130,
     },
     { heading: "Own votes", expr: OWN_VOTES },
@@ -56,6 +82,25 @@ const configuration = table({
   sortBy: "Differs by",
 });
 
+const exporterCases: readonly Case[] = [
+  gone(2),
+  {
+    state: { value: -1, text: "unreachable exporter", colour: colours.noData },
+    when: "it responded earlier in the time range, and does not now.",
+    condition: `${KNOWN_NODES}\nunless on (node_name) ${EXPORTERS}`,
+  },
+  {
+    state: { value: 0, text: "down", colour: colours.unresponsive },
+    when: "the exporter cannot read corosync.",
+    condition: `${EXPORTERS} == 0`,
+  },
+  {
+    state: { value: 1, text: "responding", colour: colours.transparent },
+    when: "the exporter can read corosync.",
+    condition: `${EXPORTERS} == 1`,
+  },
+];
+
 const unobserved = counted("Not monitored", "votequorum_unobserved_seconds_total");
 
 const exporters = table({
@@ -68,19 +113,13 @@ const exporters = table({
     { heading: "Node", label: "node_name", width: 170, isShortened: true },
     {
       heading: "Corosync",
-      expr: `
-max by (node_name) (${current("votequorum_up", THIS_CLUSTER)})
-or -${KNOWN_NODES}`,
-      states: [
-        { value: -1, text: "unreachable exporter", colour: colours.noData },
-        { value: 1, text: "responding", colour: colours.transparent },
-        { value: 0, text: "down", colour: colours.unresponsive },
-      ],
+      expr: firstState("node_name", exporterCases),
+      states: statesIn(exporterCases),
     },
     // An exporter adds the time of its absence when it is back. Until then, its row would say "0 s".
     {
       ...unobserved,
-      expr: `${unobserved.expr} and on (node_name) ${current("votequorum_up", THIS_CLUSTER)}`,
+      expr: `${unobserved.expr} and on (node_name) ${EXPORTERS}`,
       unit: "s",
     },
     counted("Missed alerts", "votequorum_alerts_missed_total"),

@@ -1,6 +1,6 @@
 // What happened in one step of a timeline or chart of a cluster. The points of a week are minutes apart, so a query for
 // the current value would miss an outage between two of them.
-import { current, THIS_CLUSTER } from "./queries.ts";
+import { THIS_CLUSTER } from "./queries.ts";
 
 /**
  * The step after a point, because that is where Grafana draws its value. Grafana also rounds the last point down, so
@@ -8,11 +8,16 @@ import { current, THIS_CLUSTER } from "./queries.ts";
  */
 export const IN_STEP = "[$__interval] offset -$__interval";
 
+export const AT_END_OF_STEP = "offset -$__interval";
+
 /** Where to find the last value of a counter. The fault that it counts can also fail the scrapes, which ends its series. */
 export const UP_TO_POINT = "[$__range]";
 
 /** The whole time range up to the end of its last step, which is the same at every point. */
 export const IN_ALL_STEPS = "[$__range] @ end() offset -$__interval";
+
+/** Where to find the last value of the time range, without reading all of a long one. */
+export const IN_LAST_DAY = "[1d] @ end() offset -$__interval";
 
 /** Absent in a step without a scrape. */
 export function lowestInStep(metric: string, matchers = THIS_CLUSTER): string {
@@ -26,13 +31,16 @@ export function highestInStep(metric: string, matchers = THIS_CLUSTER): string {
 
 /** The lowest value of a gauge, also in a step that is shorter than the scrape interval. */
 export function lowest(metric: string): string {
-  return `(${lowestInStep(metric)} or ${current(metric, THIS_CLUSTER)})`;
+  return `(${lowestInStep(metric)} or ${metric}{${THIS_CLUSTER}})`;
 }
 
 /** The highest value of a gauge, also in a step that is shorter than the scrape interval. */
 export function highest(metric: string): string {
-  return `(${highestInStep(metric)} or ${current(metric, THIS_CLUSTER)})`;
+  return `(${highestInStep(metric)} or ${metric}{${THIS_CLUSTER}})`;
 }
+
+/** How often each node reported in the step. Nodes are scraped at different times, so a difference of one is normal. */
+export const SCRAPES = `count_over_time(votequorum_total_votes{${THIS_CLUSTER}}${IN_STEP})`;
 
 /** The counters that rose in the step. `increase()` would need two samples in it, and miss a rise before the first. */
 export function rose(metric: string, matchers = THIS_CLUSTER): string {

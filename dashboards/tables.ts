@@ -116,7 +116,11 @@ export function matrix(options: MatrixOptions): Panel {
   // Labels are sorted as text, so the offset gives all sums the same number of digits.
   const rankBy = (label: string, rank: string) =>
     `* on (${label}) group_left (${rank}) count_values by (${label}) ("${rank}", 1000 + sum by (${label}) (${expr}))`;
-  const ranked = [expr, rankBy(rowLabel, "row_rank"), rankBy(columnLabel, "column_rank")].join("\n");
+  const ranked = `${expr}
+# Add the sum of each row as a label, by which the rows are sorted.
+${rankBy(rowLabel, "row_rank")}
+# Add the sum of each column as a label, by which the columns are sorted.
+${rankBy(columnLabel, "column_rank")}`;
   return {
     ...panel("table", options),
     targets: [target(ranked, { instant: true, format: "table" })],

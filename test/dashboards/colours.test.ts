@@ -65,7 +65,7 @@ test("the headline is red for whatever pages or can hide a page, and green only 
       .map(({ text }) => text);
   assert.deepEqual(
     textsIn((colour) => colour !== colours.urgent),
-    ["Yes", "Partly monitored", "Voter missing", "Misconfigured votes"],
+    ["Yes", "Yes, partly monitored", "Yes, voter missing", "Yes, misconfigured"],
   );
   assert.deepEqual(
     textsIn((colour) => colour === colours.good),

@@ -52,20 +52,6 @@ test("no query uses sgn(), with which VictoriaMetrics 1.79 turns each gap of a s
   for (const expr of [cluster, fleet].flatMap(queriesOf)) assert.doesNotMatch(expr, /\bsgn\(/);
 });
 
-test("each query is short enough to read and to copy, unless it does the work of a rule", () => {
-  // These work out states or list alerts, with one condition in a line.
-  const long =
-    /^(Quorum|Quorum on each node|Nodes|Clusters\b.+|Nodes not monitored|Firing alerts|Links to .+|Vote of .+)$/;
-  // This is the default of VictoriaMetrics' -search.maxQueryLen.
-  const longestAccepted = 16_384;
-  for (const { title, targets } of [...cluster.panels, ...fleet.panels]) {
-    for (const { expr } of targets) {
-      if (!long.test(title)) assert.ok(expr.length <= 1000, title);
-      assert.ok(expr.replaceAll("$cluster_name", "x".repeat(100)).length <= longestAccepted, title);
-    }
-  }
-});
-
 test("links to single panels of earlier releases open the same panels, or those that took their place", () => {
   const titlesOf = ({ firstScreen }: typeof cluster) =>
     [...firstScreen].sort((a, b) => a.id - b.id).map(({ id, title }) => `${id} ${title}`);

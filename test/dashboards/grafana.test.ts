@@ -209,6 +209,10 @@ test("no panel gives good news while Prometheus is down", () => {
   }
 });
 
+test("the table of lossy links says that it is also empty without the full rules", () => {
+  assert.match(panelOf(fleet, "Lossy and slow links, worst first").fieldConfig.defaults.noValue ?? "", /full rules/);
+});
+
 // validateAndUpdate selects the first option if the new ones lack the chosen one. An error leaves no options.
 test("the list of clusters is read only when the dashboard is opened, and has those that are down", () => {
   const variable = cluster.templating.list.find(({ type }) => type === "query");

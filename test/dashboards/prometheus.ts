@@ -28,7 +28,7 @@ interface PrometheusOfAnIncident {
 const earlyWarnings = rules.filter(({ record = "" }) => /^(path|cluster):corosync_.*(ratio|seconds)$/.test(record));
 
 /** The queries are instant ones, for which the step after now has no samples. They get the one before instead. */
-const STEP = "3s";
+const STEP_SECONDS = 3;
 
 export async function startPrometheusOfAnIncident(t: TestContext): Promise<PrometheusOfAnIncident> {
   const network = await startNetwork();
@@ -51,7 +51,7 @@ export async function startPrometheusOfAnIncident(t: TestContext): Promise<Prome
   });
 
   async function ask(expr: string): Promise<readonly string[]> {
-    const series = await prometheus.query(interpolate(expr, STEP).replaceAll(` offset -${STEP}`, ""));
+    const series = await prometheus.query(interpolate(expr, STEP_SECONDS).replaceAll(` offset -${STEP_SECONDS}s`, ""));
     return series.map(({ metric, value }) => [...Object.values(metric), value[1]].join(" ")).sort();
   }
 

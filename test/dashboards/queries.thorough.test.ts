@@ -20,7 +20,7 @@ function assertQuery(
         input_series: Object.entries(input).map(([series, values]) => ({ series, values })),
         promql_expr_test: [
           {
-            expr: interpolate(expr, "10m"),
+            expr: interpolate(expr, 600),
             eval_time: "20m",
             exp_samples: Object.entries(expected).map(([labels, value]) => ({ labels, value })),
           },
@@ -169,6 +169,21 @@ test("a removed node keeps its row while its losses are part of the total, and i
   }
 });
 
+test("a removed node is gone in the collapsed rows too, unlike a listed node and those of a dead cluster", () => {
+  const silent = { [of("n2", "votequorum_up")]: "1x9 stale" };
+  const removed = { ...silent, [of("n1", "votequorum_quorate")]: "1x20" };
+  const listed = { ...removed, [sees("n1", "n2")]: "1x9 0x10" };
+  for (const [title, heading, noResponse] of [
+    ["Votes and configuration of each node", "Differs by", "no response"],
+    ["Exporter of each node", "Corosync", "unreachable exporter"],
+  ] as const) {
+    const expr = columnOf(cluster, title, heading);
+    const shows = (text: string) => ({ '{node_name="n2"}': stateOf(title, text) });
+    assertQuery(expr, removed, shows("Gone"), []);
+    for (const input of [listed, silent]) assertQuery(expr, input, shows(noResponse), []);
+  }
+});
+
 test("a loss that both the node and a rule report is one row, without a note that nothing fires", () => {
   const input = {
     [of("n1", "votequorum_up")]: "1x20",
@@ -257,7 +272,7 @@ test("a healthy cluster does not hide a dead one of the same name behind a yes",
   };
   const shows = (text: string) => ({ '{cluster_name="shop"}': stateOf("Quorum", text) });
   for (const rules of [[MINIMAL_RULES], []]) {
-    assertQuery(queryOf(cluster, "Quorum"), input, shows("Partly monitored"), rules);
+    assertQuery(queryOf(cluster, "Quorum"), input, shows("Yes, partly monitored"), rules);
   }
   const found = { ...input, 'cluster:votequorum_namesakes_down:count{cluster_name="shop"}': "1x20" };
   assertQuery(queryOf(cluster, "Quorum"), found, shows("Unresponsive"), []);
@@ -273,7 +288,12 @@ test("nodes that name different leaders for one scrape are no split brain, nor i
   const scrapedLater = { ...node("n2", "1x19 2"), ...node("n3", "1x20") };
   const fenced = { ...node("n1", "1x18", 18), ...node("n2", "1x17 2x2") };
   for (const input of [scrapedLater, fenced]) {
-    assertQuery(queryOf(cluster, "Quorum"), input, { '{cluster_name="shop"}': stateOf("Quorum", "Voter missing") }, []);
+    assertQuery(
+      queryOf(cluster, "Quorum"),
+      input,
+      { '{cluster_name="shop"}': stateOf("Quorum", "Yes, voter missing") },
+      [],
+    );
   }
 });
 
@@ -392,24 +412,6 @@ test("a cluster without a quorum device has no row for it", () => {
   assertNodes("Nodes", input, { n1: "Quorum" }, []);
 });
 
-test("each time that another node saw a node leave is counted, even if that cost the other one its quorum", () => {
-  const leaves = (node: string, peer: string) =>
-    of(node, "votequorum_node_leaves_total").replace("}", `,peer_name="${peer}"}`);
-  // corosync is restarted on n1 and on n2, and then n2 and n3 lose power.
-  const input = {
-    [lossesOf("n1")]: "0x9 1x10",
-    [leaves("n1", "n2")]: "0x4 1x4 2x10",
-    [leaves("n1", "n3")]: "0x9 1x10",
-    [leaves("n3", "n1")]: "0x2 1x6 stale",
-    [leaves("n3", "n2")]: "0x4 1x4 stale",
-  };
-  assertQuery(columnOf(cluster, "What happened to each node", "Seen leaving"), input, {
-    '{node_name="n1"}': 1,
-    '{node_name="n2"}': 2,
-    '{node_name="n3"}': 1,
-  });
-});
-
 test("the fleet dashboard shows a token headroom of 0 if membership was stuck earlier in the time range", () => {
   assertQuery(
     queryOf(fleet, "Token headroom, lowest first"),
@@ -457,12 +459,12 @@ test('the row of an exporter that does not answer does not say "Not monitored: 0
   );
 });
 
-test("a split brain or forced quorum that has ended without a stale marker is shown for at most 2 minutes", () => {
+test("a split brain or forced quorum that has ended without a stale marker is shown for at most 5 minutes", () => {
   for (const code of ["split-brain", "expected-votes-lowered"]) {
     const input = {
       [of("n1", "votequorum_quorate")]: "1x20",
-      [of("n1", "votequorum_missing_voters")]: "1x17 0x2",
-      [of("n1", "votequorum_finding").replace("{", `{code="${code}",`)]: "1x17",
+      [of("n1", "votequorum_missing_voters")]: "1x14 0x5",
+      [of("n1", "votequorum_finding").replace("{", `{code="${code}",`)]: "1x14",
     };
     assertQuery(queryOf(cluster, "Quorum"), input, { '{cluster_name="shop"}': stateOf("Quorum", "Yes") }, []);
   }

@@ -160,7 +160,9 @@ export function statesOf(title: string): readonly { value: number; text: string;
   const ofColumns = overrides
     .flatMap(({ properties }) => properties)
     .flatMap(({ id, value }) => (id === "mappings" ? value : []));
-  const { options } = v.parse(mappingSchema, [...defaults.mappings, ...ofColumns][0]);
+  const mappings = [...defaults.mappings, ...ofColumns];
+  const { options } =
+    mappings.find((mapping) => v.is(mappingSchema, mapping)) ?? assert.fail(`"${title}" has no states`);
   return Object.entries(options).map(([value, state]) => ({ value: Number(value), ...state }));
 }
 
@@ -170,12 +172,13 @@ export function stateOf(title: string, text: string): number {
 }
 
 /** Replaces the variables as Grafana does, for the cluster "shop". */
-export function interpolate(expr: string, step = "1s", rateInterval = "4m"): string {
+export function interpolate(expr: string, stepSeconds = 1, rateInterval = "4m"): string {
   return expr
     .replaceAll("$cluster_name", "shop")
     .replaceAll("$__range", "1h")
     .replaceAll("$__rate_interval", rateInterval)
-    .replaceAll("$__interval", step);
+    .replaceAll("$__interval_ms", String(1000 * stepSeconds))
+    .replaceAll("$__interval", `${stepSeconds}s`);
 }
 
 function read(path: string): ShippedDashboard {

@@ -28,6 +28,7 @@ type Samples = Readonly<Record<string, number>>;
 type History = (node: string, minute: number) => Samples | "stale" | "_";
 
 const LOSSES = 'votequorum_quorum_changes_total to="inquorate"';
+const LAST_LOSS = "votequorum_last_quorum_loss_timestamp_seconds";
 const TO_N3 = 'peer_name="n3",link="0"';
 
 function sees(peer: string): string {
@@ -54,7 +55,7 @@ test("the timelines show a whole cluster that is off as unreachable", () => {
 
 test("the last point, which Grafana rounds down, shows an incident that began after it", () => {
   const history: History = (node, minute) => ({ votequorum_quorate: Number(node !== "n3" || minute < 58) });
-  const expr = `max(${interpolate(queryOf(cluster, QUORUM), "5m")})`;
+  const expr = `max(${interpolate(queryOf(cluster, QUORUM), 300)})`;
   const exp_samples = [{ labels: "{}", value: stateOf(QUORUM, "No quorum") }];
   // promtool loads the samples only up to the time of a query, so a subquery stands for the point at 55 minutes.
   const promql_expr_test = [{ expr: `last_over_time((${expr})[5m:5m])`, eval_time: "59m", exp_samples }];
@@ -82,14 +83,107 @@ test("the Votes chart drops while a node is off, although that node itself never
   assertPoints("Votes", history, (query, points) => [[`min_over_time((${query})${points})`, { "{}": 2 }]]);
 });
 
-test("nodes that were rebooted in turn within one query step are each shown as 'Down'", () => {
+test("short reboots in turn are drawn one after the other, and not as all nodes down in one long step", () => {
   const history: History = (node, minute) => {
     const rebootOf = (name: string) => 32 + 2 * NODES.indexOf(name);
     const off = NODES.find((name) => rebootOf(name) === Math.floor(minute));
     if (node === off) return "stale";
     return off === undefined ? {} : { [sees(off)]: 0 };
   };
-  assertFaults(QUORUM, history, { Down: NODES });
+  assertDrawn(history, 1, { n1: { 32: "Down" }, n2: { 34: "Down" }, n3: { 36: "Down" } });
+  assertDrawn(history, 30, {});
+});
+
+test("short restarts of corosync in turn are not drawn in a long step, unlike a longer stop", () => {
+  const history: History = (node, minute) =>
+    Math.floor(minute) === 32 + 2 * NODES.indexOf(node) ? { votequorum_up: 0, votequorum_quorate: NaN } : {};
+  assertDrawn(history, 30, {});
+  const stopped: History = (node, minute) => {
+    if (!isFault(minute)) return {};
+    return node === "n3"
+      ? { votequorum_up: 0, votequorum_quorate: NaN, votequorum_total_votes: NaN }
+      : { [sees("n3")]: 0 };
+  };
+  assertDrawn(stopped, 30, { n3: { 30: "Down" } });
+});
+
+test("the last step shows that one node, most nodes or all nodes have died in it", () => {
+  const dying =
+    (...dead: readonly string[]): History =>
+    (node, minute) => {
+      if (minute < 45) return {};
+      if (dead.includes(node)) return "stale";
+      return {
+        votequorum_quorate: Number(dead.length < 2),
+        ...Object.fromEntries(dead.map((peer) => [sees(peer), 0])),
+      };
+    };
+  // The step lasts from minute 40 to 80, so half of it lies in the future.
+  assertDrawn(dying(), 40, {});
+  assertDrawn(dying("n3"), 40, { n3: { 40: "Down" } });
+  assertDrawn(dying("n2", "n3"), 40, { n1: { 40: "No quorum" }, n2: { 40: "Down" }, n3: { 40: "Down" } });
+  assertDrawn(dying(...NODES), 40, { n1: { 40: "No data" }, n2: { 40: "No data" }, n3: { 40: "No data" } });
+});
+
+test("a node that dies before the first scrape of a step is down in that step", () => {
+  // The second step begins at 31:30, between two scrapes.
+  assertDrawn(
+    (node, minute) => {
+      if (minute < 32) return {};
+      return node === "n3" ? "stale" : { [sees("n3")]: 0 };
+    },
+    31.5,
+    { n3: { 31.5: "Down" } },
+  );
+});
+
+test("a member whose exporter stops is not drawn as down because another node is cut off in the same step", () => {
+  const history: History = (node, minute) => {
+    if (!isFault(minute)) return {};
+    if (node === "n1") return "stale";
+    return node === "n3" ? { votequorum_quorate: 0, [sees("n1")]: 0, [sees("n2")]: 0 } : { [sees("n3")]: 0 };
+  };
+  assertDrawn(history, 10, { n3: { 30: "No quorum" } });
+});
+
+/** n3 loses quorum just before minute 32, is fenced before its next scrape, and is back at minute 43. */
+function fenced(clockErrorSeconds: number): History {
+  return (node, minute) => {
+    if (minute < 32) return {};
+    if (minute < 43) return node === "n3" ? "stale" : { [sees("n3")]: 0 };
+    return node === "n3" ? { [LOSSES]: 1, [LAST_LOSS]: 32 * 60 - 5 + clockErrorSeconds } : {};
+  };
+}
+
+test("the loss of a fenced node is drawn when it happened, and not when the node is back", () => {
+  assertDrawn(fenced(0), 5, { n3: { 30: "No quorum", 35: "Down", 40: "Down" } });
+});
+
+test("a wrong clock moves the mark of a fenced node's loss, and the loss is still counted", () => {
+  const down = { 30: "Down", 35: "Down", 40: "Down" };
+  assertDrawn(fenced(-20 * 60), 5, { n3: { 10: "No quorum", ...down } });
+  assertDrawn(fenced(3 * 3600), 5, { n3: down });
+  assertPoints("Quorum losses", fenced(3 * 3600), (query) => [[query, { "{}": 1 }]]);
+});
+
+test("the Votes chart drops while a node flaps, although no scrape of that node shows it", () => {
+  const history: History = (node, minute) => (node !== "n3" && minute === 32 ? { votequorum_total_votes: 2 } : {});
+  assertPoints("Votes", history, (query, points) => [[`min_over_time((${query})${points})`, { "{}": 2 }]]);
+});
+
+test("the Votes chart shows expected and needed votes that were raised or forced down within a step", () => {
+  for (const [extreme, expected, needed] of [
+    ["max", 5, 3],
+    ["min", 1, 1],
+  ] as const) {
+    const history: History = (_, minute) =>
+      isFault(minute) ? { votequorum_expected_votes: expected, votequorum_quorum_votes: needed } : {};
+    const shows = (legend: string, votes: number): Check => [
+      `${extreme}_over_time((${interpolate(queryOf(cluster, "Votes", legend), 900)})[55m:15m])`,
+      { "{}": votes },
+    ];
+    assertWithoutRules(history, [shows("Expected", expected), shows("Needed", needed)]);
+  }
 });
 
 // If a whole minute lies between the last scrapes of two nodes, the first one has been a silent member for that long.
@@ -105,8 +199,8 @@ test("a reboot is shown even if it begins before the first scrape of a step", ()
   const history: History = (node, minute) => {
     // Its own scrape is the last one before it leaves.
     if (minute < 30 || (minute === 30 && node === "n3")) return {};
-    if (minute < 33) return node === "n3" ? "stale" : { [sees("n3")]: 0 };
-    return node === "n3" ? { votequorum_unobserved_seconds_total: 170 } : {};
+    if (minute < 35) return node === "n3" ? "stale" : { [sees("n3")]: 0 };
+    return {};
   };
   assertFaults(QUORUM, history, { Down: ["n3"] });
 });
@@ -130,7 +224,11 @@ test("the timeline shows separate states for no quorum, blocked services and a c
     n2: { votequorum_sync_blocked_seconds: 40 },
     n3: { votequorum_up: 0, votequorum_quorate: NaN },
   };
-  const history: History = (node, minute) => (minute === 32 ? (faults[node] ?? {}) : {});
+  const history: History = (node, minute) => {
+    // One scrape is enough, but that of a corosync that is down has to be at the start of a step.
+    const isAffected = minute === (node === "n3" ? 30 : 32);
+    return isAffected ? (faults[node] ?? {}) : {};
+  };
   assertFaults(QUORUM, history, {
     "No quorum": ["n1"],
     "Blocked services": ["n2"],
@@ -156,7 +254,7 @@ test("a loss of quorum, of a link or of the token between two scrapes is shown, 
 test("a loss of quorum is shown although the scrapes of that node failed with it", () => {
   const history: History = (node, minute) => {
     if (node !== "n3" || minute < 30) return {};
-    return minute < 31 ? "stale" : { [LOSSES]: 1 };
+    return minute < 31 ? "stale" : { [LOSSES]: 1, [LAST_LOSS]: 30 * 60 + 5 };
   };
   assertFaults(QUORUM, history, { "No quorum": ["n3"] });
 });
@@ -209,6 +307,33 @@ function assertFaults(title: string, history: History, expected: Readonly<Record
 /** A query, and its expected values by their labels. */
 type Check = readonly [expr: string, expected: Samples];
 
+/** @param expected for each node, all its states other than "Quorum", by the minute at which their step begins */
+function assertDrawn(
+  history: History,
+  stepMinutes: number,
+  expected: Readonly<Record<string, Readonly<Record<number, string>>>>,
+): void {
+  const faults = `max by (node_name) (${interpolate(queryOf(cluster, QUORUM), 60 * stepMinutes)}) != ${stateOf(QUORUM, "Quorum")}`;
+  const withMinute = `(${faults}) * on () group_left (minute) count_values("minute", vector(time() / 60))`;
+  const points = Object.entries(expected).flatMap(([node, states]) =>
+    Object.entries(states).map(
+      ([minute, text]) => [`{node_name="${node}",minute="${minute}"}`, stateOf(QUORUM, text)] as const,
+    ),
+  );
+  assertWithoutRules(history, [
+    [`max_over_time((${withMinute})[55m:${60 * stepMinutes}s])`, Object.fromEntries(points)],
+  ]);
+}
+
+function assertWithoutRules(history: History, checks: readonly Check[]): void {
+  const promql_expr_test = checks.map(afterAnHour);
+  assertRuleTests([{ interval: "1m", input_series: seriesOf(history, 60), promql_expr_test }], "1m", []);
+}
+
+function afterAnHour([expr, expected]: Check): QueryTest {
+  return { expr, eval_time: "1h", exp_samples: Object.entries(expected).map(([labels, value]) => ({ labels, value })) };
+}
+
 /** @param checksOf gets the query of the panel, and the range of a subquery over the points that Grafana draws */
 function assertPoints(
   title: string,
@@ -219,12 +344,10 @@ function assertPoints(
   const promql_expr_test = STEP_SECONDS.map((step) => Math.max(step, shortestStep)).flatMap(
     (step): readonly QueryTest[] => {
       const rateInterval = Math.max(step + 15, 60);
-      const query = interpolate(queryOf(cluster, title), `${step}s`, `${rateInterval}s`);
-      return checksOf(query, `[35m:${step}s]`).map(([expr, expected]) => ({
-        expr: `# ${title}, steps of ${step} s\n${expr}`,
-        eval_time: "1h",
-        exp_samples: Object.entries(expected).map(([labels, value]) => ({ labels, value })),
-      }));
+      const query = interpolate(queryOf(cluster, title), step, `${rateInterval}s`);
+      return checksOf(query, `[35m:${step}s]`).map(([expr, expected]) =>
+        afterAnHour([`# ${title}, steps of ${step} s\n${expr}`, expected]),
+      );
     },
   );
   const tests = SCRAPE_SECONDS.map((seconds) => ({
@@ -257,10 +380,13 @@ function healthy(node: string): Samples {
   return {
     votequorum_up: 1,
     votequorum_total_votes: 3,
+    votequorum_quorum_votes: 2,
+    votequorum_expected_votes: 3,
     votequorum_quorate: 1,
     votequorum_sync_blocked_seconds: 0,
     votequorum_unobserved_seconds_total: 0,
     [LOSSES]: 0,
+    [LAST_LOSS]: 0,
     ...Object.fromEntries(NODES.map((peer) => [sees(peer), 1])),
     corosync_totem_token_losses_total: 0,
     corosync_qdevice_configured: 1,

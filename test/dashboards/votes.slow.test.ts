@@ -85,7 +85,7 @@ function assertAnswers(
   ruleFiles: readonly string[] = WITHOUT_PUSH_RULES,
 ): void {
   const promql_expr_test = checks.map(([expr, expected]) => ({
-    expr: interpolate(expr, "1m"),
+    expr: interpolate(expr, 60),
     eval_time: "4m",
     exp_samples: Object.entries(expected).map(([labels, value]) => ({ labels, value })),
   }));
@@ -211,7 +211,7 @@ test("nodes that are off are down, even if only a node without quorum misses the
   assertShown(
     3,
     [{ members: [1, 2] }],
-    [...headline("Voter missing", [2, 2, 3]), ...nodes("Quorum", "Quorum", "Down")],
+    [...headline("Yes, voter missing", [2, 2, 3]), ...nodes("Quorum", "Quorum", "Down")],
   );
   assertShown(3, [{ members: [1] }], [...headline("No quorum", [1, 2, 3]), ...nodes("No quorum", "Down", "Down")]);
 });
@@ -271,11 +271,18 @@ test("votes that do not fit the configuration are no plain yes, unless they are 
     3,
     [{ members, expected: 5, more: finding("expected-votes-raised") }],
     [
-      ...headline("Misconfigured votes", [3, 3, 5, 3]),
+      ...headline("Yes, misconfigured", [3, 3, 5, 3]),
       ...totals({ "Clusters that need attention now": 0, "Clusters with a warning": 1 }),
     ],
   );
   assertShown(3, [{ members, more: finding("expected-votes-overridden", "info") }], headline("Yes", [3, 2, 3]));
+});
+
+test("half of the votes are all that is needed while the tie breaker gives them quorum", withPrometheus, () => {
+  const needed = (votes: number): Check => [queryOf(cluster, "Votes", "Needed"), { "{}": votes }];
+  const winner = { members: [1], more: { votequorum_quorate: 1 } };
+  assertShown(2, [winner], [...headline("Yes, voter missing", [1, 1, 2]), needed(1)], [[]]);
+  assertShown(2, [{ members: [2] }], [...headline("No quorum", [1, 2, 2]), needed(2)], [[]]);
 });
 
 test("without quorum, wait_for_all needs all votes, and without any node the votes are unknown", withPrometheus, () => {
@@ -305,7 +312,7 @@ test("missing voters are a warning, and need attention once the next failure sto
     5,
     [{ members: upTo(4) }],
     [
-      ...headline("Voter missing", [4, 3, 5]),
+      ...headline("Yes, voter missing", [4, 3, 5]),
       ...totals({ "Clusters that need attention now": 0, "Clusters with a warning": 1 }),
     ],
   );
@@ -313,7 +320,7 @@ test("missing voters are a warning, and need attention once the next failure sto
     5,
     [{ members: upTo(3) }],
     [
-      ...headline("At risk", [3, 3, 5]),
+      ...headline("Yes, but at risk", [3, 3, 5]),
       ...totals({ "Clusters that need attention now": 1, "Clusters with a warning": 0 }),
     ],
   );
