@@ -11,10 +11,10 @@
 #include <string_view>
 
 // libqb pads an abstract name with zero bytes, which the kernel shows as "@", or unchanged before Linux 4.9. With
-// /etc/libqb/force-filesystem-sockets, the name is a path instead.
+// /etc/libqb/force-filesystem-sockets, the name is a path instead, in a folder that the distribution chooses.
 inline bool IsVotequorumSocket(std::string_view name) {
   while (name.ends_with('@') || name.ends_with('\0')) name.remove_suffix(1);
-  return name == "@votequorum" || name.ends_with("/run/votequorum");
+  return name == "@votequorum" || name.ends_with("/votequorum");
 }
 
 // Returns nothing if no corosync listens in this network namespace. The kernel numbers the sockets of all namespaces from

@@ -69,6 +69,25 @@ test("a clean stop of corosync is not reported as a crash", async () => {
   await node.corosync.start();
 });
 
+test(
+  "corosync's socket has the inode that ss shows, whether it is abstract or in the file system",
+  needs("root"),
+  async () => {
+    await using single = await startCluster({ nodes: 1, start: false });
+    const node = single.node(1);
+    // Debian's libqb puts them in /tmp, which a node shares with this host.
+    await node.run(`mkdir /var/log/upper /var/log/work
+    mount -t overlay -o lowerdir=/tmp,upperdir=/var/log/upper,workdir=/var/log/work overlay /tmp`);
+    for (const name of ["@votequorum", "/votequorum"]) {
+      await node.boot();
+      const { socketInode } = await watch(node).next("connected");
+      assert.match(await node.run("ss --unix --listening"), new RegExp(`${name}@* +${socketInode} `));
+      await node.powerOff();
+      await node.writeFile("/etc/libqb/force-filesystem-sockets", "");
+    }
+  },
+);
+
 test("a key that is set at run time is read without a reload", async () => {
   await cluster.untilComplete();
   const node = cluster.node(3);

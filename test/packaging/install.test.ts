@@ -118,6 +118,12 @@ test("apt installs the package from the signed repository, and the service then 
   assert.equal(await debian.run(verify), "");
 });
 
+test("inside its sandbox, the service finds the socket that identifies corosync", async () => {
+  await until("the journal has its inode", () =>
+    debian.run("grep socketInode /var/lib/votequorum-exporter/journal.jsonl"),
+  );
+});
+
 test("systemd shows the exporter's status, and restarts it when it hangs", async () => {
   const show = (property: string) => debian.run(`systemctl show --value --property=${property} votequorum-exporter`);
   await until("the status has the votes", async () => (await show("StatusText")).includes("3 of 3"));
