@@ -82,7 +82,11 @@ function requestFailure(target: ExporterTarget, error: RequestError): QueryFailu
   const { code, message, certifiedName } = error;
   const address = target.kind === "port" ? target.address : undefined;
   if (code === "no-permission" && target.kind === "socket") {
-    return failureForTarget(target, code, "only root and the service can open it");
+    return failureForTarget(
+      target,
+      code,
+      process.geteuid?.() === 0 ? "permission denied" : "only root and the service can open it",
+    );
   }
   // An exporter checks the client's certificate after the handshake, and then just closes the connection.
   if (code === "closed" && address?.scheme === "https") {
