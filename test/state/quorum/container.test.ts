@@ -1,6 +1,7 @@
 // In a container, corosync's process ID repeats, and its PID file is not visible.
 import assert from "node:assert/strict";
 import { test } from "node:test";
+import { hasCorosyncFailed } from "../../../src/alerting/rules/corosync-failures.ts";
 import { parseSavedState } from "../../../src/journal/saved-state.ts";
 import type { CorosyncEvent } from "../../../src/state/quorum/corosync-event.ts";
 import { lastExit } from "../../../src/state/quorum/current.ts";
@@ -42,6 +43,11 @@ test("without a PID file, shared memory that stays is a crash, and one that is r
   assert.equal(hasCrashedAfter([], crashed), true);
   assert.equal(hasCrashedAfter([absent, { ...absent, hasLeftSharedMemory: false }, absent], healthy), false);
   assert.equal(hasCrashedAfter([absent, absent], healthy), undefined);
+});
+
+test("without a PID file, a crash is an outage for alerting, and a clean stop is not", () => {
+  assert.equal(hasCorosyncFailed(crashed), true);
+  assert.equal(hasCorosyncFailed(run([absent, { ...absent, hasLeftSharedMemory: false }], healthy).state), false);
 });
 
 test("a PID file that stays shows a crash late in a stop, although the shared memory was removed", () => {
