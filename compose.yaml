@@ -5,8 +5,9 @@ services:
     image: votequorum-exporter
     container_name: votequorum-exporter
     restart: always
-    # corosync's sockets belong to the host's network.
+    # corosync's sockets belong to the host's network, and its answers come through the host's /dev/shm.
     network_mode: host
+    ipc: host
     # corosync checks the user ID, so it must not be remapped.
     userns_mode: host
     read_only: true
@@ -15,8 +16,6 @@ services:
     mem_limit: 128m
     # Never mount /run/corosync.pid. If it is missing, Docker creates a folder in its place, and corosync cannot start.
     volumes:
-      # corosync's answers come through these files. "ipc: host" shares them too, but podman-compose 1.0.3 ignores it.
-      - /dev/shm:/dev/shm
       - journal:/var/lib/votequorum-exporter
       - /etc/votequorum-exporter:/etc/votequorum-exporter:ro
 
