@@ -54,7 +54,7 @@ A node that missed scrapes is left out, because it never saw the votes without i
 
 const NEEDED_BY_EACH_NODE = anyOf(WAITING_FOR_ALL, {
   meaning: "If the number that corosync asks for falls in the step, its lowest value. Otherwise its highest.",
-  expr: `${lowestInStep("votequorum_quorum_votes")} < ${QUORUM}\nor ${highest("votequorum_quorum_votes")}`,
+  expr: `${lowestInStep("votequorum_quorum_votes")}\n  < scalar(min(${QUORUM}))\nor ${highest("votequorum_quorum_votes")}`,
 });
 
 const NEEDED_IN_STEP = `${enclosed("", NEEDED_BY_EACH_NODE)}
@@ -66,7 +66,7 @@ or ${FEWEST_WITH_QUORUM}`;
 const EXPECTED_IN_STEP = anyOf(
   {
     meaning: "If expected votes fall in the step, their lowest value.",
-    expr: `min(${lowestInStep("votequorum_expected_votes")} < ${EXPECTED})`,
+    expr: `min(${lowestInStep("votequorum_expected_votes")})\n  < min(${EXPECTED})`,
   },
   { meaning: "Otherwise their highest value.", expr: `max${highest("votequorum_expected_votes")}` },
 );

@@ -186,6 +186,19 @@ test("the Votes chart shows expected and needed votes that were raised or forced
   }
 });
 
+test("the Votes chart shows votes that were forced on a node that was not scraped at the start of the step", () => {
+  const history: History = (node, minute) => {
+    if (node !== "n3") return {};
+    if (minute === 30) return "stale";
+    return isFault(minute) ? { votequorum_expected_votes: 1, votequorum_quorum_votes: 1 } : {};
+  };
+  const dips = (legend: string): Check => [
+    `min_over_time((${interpolate(queryOf(cluster, "Votes", legend), 900)})[55m:15m])`,
+    { "{}": 1 },
+  ];
+  assertWithoutRules(history, [dips("Expected"), dips("Needed")]);
+});
+
 // If a whole minute lies between the last scrapes of two nodes, the first one has been a silent member for that long.
 test("nodes whose scrapes end and return 30 s apart in a power loss are not drawn as not monitored", () => {
   const history: History = (node, minute) => {
