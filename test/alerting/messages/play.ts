@@ -41,7 +41,8 @@ export async function playWithNtfy(incident: MessageIncident): Promise<Outcome> 
   const messages = await ntfy.messages();
   const titles = messages.map(({ priority, title }) => `${priority} ${title}\n`);
   // On a busy host, corosync-quorumtool shows a loss much later than corosync's callback.
-  const response = await exporters.at(-1)?.get("/api/v1/status");
+  const lostId = Number(steps.find((step) => step.startsWith("lost "))?.split(" ")[1] ?? nodes);
+  const response = await exporters[lostId - 1]?.get("/api/v1/status");
   const { counters } = (await response?.json()) as StatusDocument;
   const calledBackMs = Date.parse(counters?.lastQuorumLoss ?? "") || Infinity;
   const delays = lossesMs.map((seenMs) => {
