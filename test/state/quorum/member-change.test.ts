@@ -202,7 +202,7 @@ test("a membership that forms anew every 10 s is stuck within a minute, and with
   // These times were measured beside a node with an old node list.
   const { stuck } = played("gggggg....".repeat(12) + ".".repeat(30));
   for (let second = 50; second < 120; second += 1) assert.ok(stuck.includes(second), `at ${second} s`);
-  assert.ok(!stuck.includes(140));
+  assert.ok(!stuck.includes(140), "still stuck 20 s after the end");
 });
 
 test("a flapping node is not reported as stuck membership, even if it rejoins slowly or one change takes long", () => {
@@ -226,7 +226,7 @@ test("the stalls of a stuck membership leave no warning of a late token behind, 
 test("short rounds are stuck only if each ends with a consensus timeout and the same members", () => {
   // These times were measured on a member with an old node list, while the node that it lacks tried to join.
   const attempts = "gggT....".repeat(10);
-  assert.ok(played(attempts).stuck.includes(40));
+  assert.ok(played(attempts).stuck.includes(40), "not stuck after 40 s");
   assert.deepEqual(played(attempts, true).stuck, []);
   assert.deepEqual(played(`gggT....${"ggg.....".repeat(10)}`).stuck, []);
   assert.deepEqual(played("gggT..........".repeat(10)).stuck, []);
