@@ -53,6 +53,12 @@ const examples: Readonly<Record<string, History>> = {
     ...historyOf(2, ["hang in sync", [1], 197, 320], ["unplug", [1], 214, 332]),
     mode: "qdevice ffsplit",
   },
+  "a page does not expire early if its node loses power just after its clock was set forward": historyOf(
+    3,
+    ["clock behind", [3], 5, 30],
+    ["cut", [3], 10, 60],
+    ["power off", [3], 60, 9_000],
+  ),
   "a rejected page is sent again": historyOf(3, ["answers 404", RECEIVERS, 5, 30], ["cut", [3], 10, 300]),
   "a page that was rejected during a stuck sync is sent at once when corosync declares the loss": historyOf(
     2,
