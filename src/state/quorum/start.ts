@@ -3,7 +3,7 @@
 // device only once the members and the device together exceed the node list. So until the start is over, a new value is a
 // change only if the members have stayed the same, as when somebody forces the votes or reloads corosync.conf.
 import { MEMBER, type NodeInfo } from "./corosync-event.ts";
-import { isQdeviceVoting } from "./flags.ts";
+import { hasFlag, isQdeviceVoting } from "./flags.ts";
 import { nodeListVotes } from "./margin.ts";
 import type { State } from "./state.ts";
 
@@ -11,8 +11,9 @@ import type { State } from "./state.ts";
 export const UNSETTLED = 0;
 
 /** Whether a difference in expected votes between two states is only a step in the start of corosync. */
-export function isStepOfStart({ known: { membersWhileStarting } }: State, after: State): boolean {
-  if (membersWhileStarting === undefined) return false;
+export function isStepOfStart(before: State, after: State): boolean {
+  const { membersWhileStarting } = before.known;
+  if (membersWhileStarting === undefined || exceedsWhatStartCanAdd(before, after)) return false;
   return membersWhileStarting === UNSETTLED || membersWhileStarting !== settledMemberCount(after);
 }
 
@@ -23,6 +24,17 @@ export function trackStart(before: State, state: State): State {
   const hasChanged = state.known.expectedVotes !== before.known.expectedVotes && !isStepOfStart(before, state);
   const isComplete = members !== UNSETTLED && state.known.quorate === true && !mayStillAddQdeviceVotes(state);
   return { ...state, known: { ...state.known, membersWhileStarting: hasChanged || isComplete ? undefined : members } };
+}
+
+/** Once a node has quorum, its start can add only the votes of the device, for which it may wait for days. */
+function exceedsWhatStartCanAdd(before: State, { known: { expectedVotes = 0 } }: State): boolean {
+  const {
+    infos: [own],
+    config,
+  } = before;
+  if (own === undefined || config === undefined) return false;
+  const isWaitingForQdevice = hasFlag(own.flags, "quorate") && mayStillAddQdeviceVotes(before);
+  return isWaitingForQdevice && expectedVotes > nodeListVotes(config) + own.qdeviceVotes;
 }
 
 function settledMemberCount({ infos, areInfosProvisional }: State): number {

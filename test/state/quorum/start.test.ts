@@ -57,6 +57,11 @@ for (const { title, events, changes } of [
     events: [...ring([1, 2], 4, 1), ...ring(ALL, 5, 1)],
     changes: ["4 to 5"],
   },
+  {
+    title: "has quorum without expecting its device, and then meets a node with a longer list",
+    events: [...ring([1, 2], 3, 1), ...ring(ALL, 7, 1)],
+    changes: ["3 to 7"],
+  },
 ]) {
   test(`a new corosync that ${title} records ${changes.join(" and ") || "no change"}`, () => {
     assert.deepEqual(changesOf(events, alone), changes);
