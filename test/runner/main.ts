@@ -126,5 +126,9 @@ function summary(tally: Tally, fileCount: number): string {
   const { passed, failures, skippedTests, skippedFiles, skipReasons } = tally;
   const result = `Tests: ${passed} passed, ${failures.length} failed, ${skippedTests} skipped`;
   if (skipReasons.size === 0) return result;
-  return `${result}, and ${skippedFiles} of ${fileCount} files skipped (${[...skipReasons].sort().join(", ")}). To run them: "npm test" as root on Debian, outside a container or in a privileged one.`;
+  // This reason is given only if the compiler and the headers are there, so the build itself has failed.
+  const advice = skipReasons.has("needs the native addons")
+    ? "correct the error in build/addons.log"
+    : '"npm test" as root on Debian, outside a container or in a privileged one';
+  return `${result}, and ${skippedFiles} of ${fileCount} files skipped (${[...skipReasons].sort().join(", ")}). To run them: ${advice}.`;
 }
