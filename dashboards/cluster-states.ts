@@ -71,8 +71,8 @@ unless on (cluster_name) ${recent(exporters)}`,
     },
     {
       state: CLUSTER.noQuorum,
-      when: "none of the nodes that report has quorum.",
-      condition: `max by (cluster_name) (${quorate}) == 0`,
+      when: "none of the nodes that have reported in the last 2 minutes has quorum.",
+      condition: `${enclosed("max by (cluster_name)", `${quorate}\nand ${recent(quorate)}`)} == 0`,
     },
     {
       state: CLUSTER.blocked,

@@ -297,6 +297,11 @@ test("nodes that name different leaders for one scrape are no split brain, nor i
   }
 });
 
+test("the last sample of a dead node that pushed does not hide that no node has quorum", () => {
+  const input = { [of("n1", "votequorum_quorate")]: "1x17", [of("n2", "votequorum_quorate")]: "1x17 0x2" };
+  assertQuery(queryOf(cluster, "Quorum"), input, { '{cluster_name="shop"}': stateOf("Quorum", "No quorum") }, []);
+});
+
 test("the former name of a cluster is not listed as a dead cluster", () => {
   const input = {
     'up{instance="n1"}': "1x20",
