@@ -51,6 +51,8 @@ export function createAlertmanagerApi(
   const relabelling = createRelabelling(rules);
   let clockSkewSeconds: number | null = null;
   let answeredAtMs: number | undefined;
+  /** Alertmanager's time minus the monotonic clock, which stays right when the clock of this node is set. */
+  let dateOffsetMs = -Infinity;
 
   async function request(method: "GET" | "POST", path: string, body?: string): Promise<string> {
     const { url } = await endpoint.reload();
@@ -60,10 +62,12 @@ export function createAlertmanagerApi(
     return response.text;
   }
 
-  /** The header `Date` can come from a proxy with another clock, so a skew is reported but not corrected. */
+  /** The header `Date` can come from a proxy with another clock, so the start and end of an alert are not corrected. */
   function compareClocks({ date = "" }: HttpResponse): void {
+    const dateMs = Date.parse(date);
+    dateOffsetMs = Number.isNaN(dateMs) ? -Infinity : dateMs - now().monotonicMs;
     // The header is cut to whole seconds, so the true time is half a second later on average.
-    const skewMs = Date.parse(date) + 500 - now().realtimeMs;
+    const skewMs = dateMs + 500 - now().realtimeMs;
     const wasSkewed = clockSkewSeconds !== null;
     const isSkewed = Math.abs(skewMs) > MAX_CLOCK_SKEW_MS;
     clockSkewSeconds = isSkewed ? Math.round(skewMs / 1_000) : null;
@@ -73,6 +77,12 @@ export function createAlertmanagerApi(
         "The clocks of this node and Alertmanager differ: alerts may resolve late or not at all",
       );
     }
+  }
+
+  /** Counts from the later of the two clocks, because an early expiry would resolve the page of a node that is down. */
+  function expiryTimeMs(): number {
+    const { realtimeMs, monotonicMs } = now();
+    return Math.max(realtimeMs, monotonicMs + dateOffsetMs) + ALERT_EXPIRY_MS;
   }
 
   async function isFiring(labels: Labels | undefined): Promise<boolean> {
@@ -89,7 +99,7 @@ export function createAlertmanagerApi(
     async post({ labels: own, annotations, startsAtMs, endsAtMs }) {
       const labels = relabelling.labelsOf(own);
       if (labels === undefined) throw new RejectedError(DROPPED_BY_RELABEL_ERROR);
-      const untilMs = endsAtMs ?? now().realtimeMs + ALERT_EXPIRY_MS;
+      const untilMs = endsAtMs ?? expiryTimeMs();
       const alert = {
         labels,
         annotations,

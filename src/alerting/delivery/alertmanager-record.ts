@@ -130,18 +130,8 @@ export function dueAlerts(recorded: AlertmanagerRecord, realtimeMs: number): rea
     .map((alert) => ({
       ...alert,
       isFiring: alert.version.isFiring,
-      notBeforeMs: resendTimeMs(alert, realtimeMs),
+      notBeforeMs: (alert.upToDateAtMs ?? -Infinity) + resendDelayMs(alert, realtimeMs),
     }));
-}
-
-/** When the alert has to be sent again, on the monotonic clock. */
-function resendTimeMs(alert: RecordedAlert, realtimeMs: number): number {
-  const { upToDateAtMs = -Infinity, answeredAtMs = realtimeMs, accepted } = alert;
-  const delayMs = resendDelayMs(alert, realtimeMs);
-  // An open alert expires at a time of the wall clock. If that clock was behind and has been corrected, the alert would
-  // expire too early, and a node that is fenced could not renew it.
-  const isDueByWallClock = accepted.kind === "open" && realtimeMs - answeredAtMs > delayMs;
-  return isDueByWallClock ? upToDateAtMs : upToDateAtMs + delayMs;
 }
 
 interface SendAttempt {

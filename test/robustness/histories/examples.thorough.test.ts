@@ -53,9 +53,9 @@ const examples: Readonly<Record<string, History>> = {
     ...historyOf(2, ["hang in sync", [1], 197, 320], ["unplug", [1], 214, 332]),
     mode: "qdevice ffsplit",
   },
-  "a page does not expire early if its node loses power just after its clock was set forward": historyOf(
+  "a page does not expire early if its node loses power while its clock is behind": historyOf(
     3,
-    ["clock behind", [3], 5, 30],
+    ["clock behind", [3], 5, 100],
     ["cut", [3], 10, 60],
     ["power off", [3], 60, 9_000],
   ),

@@ -100,13 +100,14 @@ export function simulateAlertmanager({ nowMs }: Clock): SimulatedReceiver {
     name,
     told: { name, kind: name, words, lost: [] },
     answer({ method, url, body = "" }) {
+      const date = new Date(EPOCH_MS + nowMs()).toUTCString();
       if (method === "POST") {
         for (const alert of JSON.parse(body) as Posted[]) put(alert);
-        return {};
+        return { date };
       }
-      if (!url.endsWith("/status")) return { text: hasFiring(url) ? "[{}]" : "[]" };
+      if (!url.endsWith("/status")) return { date, text: hasFiring(url) ? "[{}]" : "[]" };
       const cluster = { name: String(restarts).padStart(26, "0") };
-      return { text: JSON.stringify({ cluster }) };
+      return { date, text: JSON.stringify({ cluster }) };
     },
     restart() {
       alerts.clear();
