@@ -203,7 +203,7 @@ const examples: Readonly<Record<string, Example>> = {
     route: "nowhere",
     says: /node3 was away for 60 s/,
   },
-  "a node that is stuck in its first sync does not say that corosync reports quorum": {
+  "a node that is stuck in its first sync neither claims quorum, nor pages again when it has joined": {
     history: historyOf(
       3,
       ["shut down", [1], 60, 150],
@@ -212,7 +212,7 @@ const examples: Readonly<Record<string, Example>> = {
       ["cut", [1], 157, 400],
     ),
     route: "nowhere",
-    says: /Cluster services on node1 are blocked even if corosync/,
+    says: /^prod: node1 has lost quorum(?![^]*(reports quorum|is stuck))/,
   },
   "with two_node, no all-clear is sent until the split has ended": {
     history: { ...historyOf(2, ["power off", [1, 2], 60, 90], ["cut", [1], 130, 600]), mode: "two_node" },
