@@ -64,11 +64,12 @@ export function tokenSamplingOptions(config: CmapValues): TokenSamplingOptions |
   return {
     map,
     // The keys are read one by one. In this order, the end of a membership change is never seen before its beginning.
+    // Nor is a timeout seen without the gathering that it starts, which would look like a loss that is already over.
     names: [
       `${totem}.orf_token_rx`,
       membershipCountKey(config),
-      `${totem}.gather_entered`,
       `${totem}.operational_token_lost`,
+      `${totem}.gather_entered`,
     ],
     signal: `${totem}.gather_entered`,
     intervalMs: Math.min(usefulMs, MAX_SAMPLE_INTERVAL_MS),

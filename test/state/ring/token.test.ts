@@ -1,6 +1,7 @@
 // The token, with a timeout of 1 s and a consensus timeout of 3.6 s.
 import assert from "node:assert/strict";
 import { test } from "node:test";
+import { parseTokenSample, tokenSamplingOptions } from "../../../src/state/cmap/token-sample.ts";
 import type { Change } from "../../../src/state/quorum/change.ts";
 import type { CorosyncEvent } from "../../../src/state/quorum/corosync-event.ts";
 import { currentQuorumState } from "../../../src/state/quorum/current.ts";
@@ -217,4 +218,31 @@ test("a membership without a ring sequence is no sign that a member has booted, 
   const lost = [poll(2900, ALL), tokenAway(3000, 1900, timedOut)];
   const formed = [nodelist(4000, ALL), quorumCallback(4000, true), poll(4100, ALL)];
   assert.equal(gapCounts(run([...known, ...lost, ...formed], sampled).state).at(-1), 1);
+});
+
+test("a node that fails is one loss and no survived gap, between whichever two keys of a sample the token times out", () => {
+  const config = { "runtime.config.totem.token": 1000 };
+  const { names } = tokenSamplingOptions(config) ?? assert.fail();
+  function valueOf(name: string, hasTimedOut: boolean): number {
+    if (name.endsWith(".gather_entered")) return hasTimedOut ? timedOut.gathers : 1;
+    if (name.endsWith(".operational_token_lost")) return hasTimedOut ? timedOut.timeouts : 0;
+    return 1;
+  }
+  for (const [firstLateKey, key] of names.entries()) {
+    const values = Object.fromEntries(names.map((name, index) => [name, valueOf(name, index >= firstLateKey)]));
+    // A resent copy of the token has just arrived.
+    const sample =
+      parseTokenSample(config, { values, movedAt: at(2800), stillMs: 0, isStalled: false }) ?? assert.fail();
+    const { state, changes } = run(
+      [
+        { kind: "token", at: at(3000), sample },
+        tokenAway(3400, 3000, timedOut),
+        poll(3500, ALL),
+        ...membership(6600, [1, 2]),
+      ],
+      sampled,
+    );
+    assert.deepEqual(gapCounts(state), [0, 0, 0, 0], key);
+    assert.deepEqual(kinds(aboutToken(changes)), ["token-lost", "token-back"], key);
+  }
 });
