@@ -3,15 +3,25 @@ import assert from "node:assert/strict";
 import { test } from "node:test";
 import { findIncidents } from "../../src/why/incidents/incidents.ts";
 import { explainIncident } from "../../src/why/text/text.ts";
-import { absence, before, clusterOf, type Lines, merged, shortName, stall, totemOf } from "../helpers/journals.ts";
+import {
+  absence,
+  before,
+  clusterOf,
+  ended,
+  type Lines,
+  merged,
+  shortName,
+  stall,
+  totemOf,
+} from "../helpers/journals.ts";
 
 const missing = before(130, absence(100, "n3"));
 
 /** The last incident, if the token is lost 30 times for 10 s. */
-function lastIncident(everySeconds: number, earlier: Lines) {
+function lastIncident(everySeconds: number, earlier: Lines, n3: Lines | null = null) {
   const starts = Array.from({ length: 30 }, (_, index) => 1000 + index * everySeconds);
   const lines = merged(earlier, ...starts.map((start) => stall(start, start + 10)));
-  const incidents = findIncidents(clusterOf({ n1: lines, n2: lines, n3: null }, totemOf(3)));
+  const incidents = findIncidents(clusterOf({ n1: lines, n2: lines, n3 }, totemOf(3)));
   const incident = incidents.at(-1) ?? assert.fail();
   return { ...incident, text: JSON.stringify(explainIncident(incident, shortName)) };
 }
@@ -25,6 +35,15 @@ test("stalls without a break are one fault with their whole length, and point to
 
 test("stalls do not point to the node lists while all nodes are members", () => {
   assert.doesNotMatch(lastIncident(10, []).text, /node lists/);
+});
+
+test("stalls point to the network if the missing node has recorded that its corosync is stopped", () => {
+  const { text } = lastIncident(10, missing, [
+    [100, "corosync-lost", ended],
+    [101, "corosync-exited", { hasCrashed: false }],
+  ]);
+  assert.match(text, /switches/);
+  assert.doesNotMatch(text, /node lists/);
 });
 
 test("stalls are not added up if the cluster works between them", () => {

@@ -121,9 +121,16 @@ function unbrokenStallFaults(known: KnownFaults): readonly Fault[] {
         { hasLinkFailed: false, isCutOff: false, mayNodeHaveLeft: mayNodeHaveLeft(stalls, timeline) },
         { ...extent, times: countStalls(stalls), blockedMs: periodLengthMs(extent) },
       );
-      const wasNodeMissing = timeline.contactLosses.during(extent.startMs, extent.startMs).length > 0;
-      return wasNodeMissing ? { ...fault, uncertainty: "may-be-joining" } : fault;
+      return mayNodeBeJoining(extent, timeline) ? { ...fault, uncertainty: "may-be-joining" } : fault;
     });
+}
+
+/** Whether a node was missing whose own journal does not show that it was down for the whole period. */
+function mayNodeBeJoining({ startMs, endMs }: Period, { contactLosses, downtimes }: Timeline): boolean {
+  // A corosync that is busy forming memberships may not answer its exporter, so "hung" proves nothing.
+  const wasDown = (node: NodeId) =>
+    downtimes.of(node, startMs, startMs).some((downtime) => downtime.endMs >= endMs && downtime.kind !== "hung");
+  return contactLosses.during(startMs, startMs).some(({ nodes }) => !nodes.some(wasDown));
 }
 
 function groupAdjoining(stalls: readonly TokenStall[]): readonly Group<TokenStall>[] {
