@@ -76,14 +76,17 @@ groups:
       # so every loss opens this ticket or keeps it open, paged or not.
       #
       # The first part gives the labels. `losses` is the node's count when the ticket opens. An open ticket keeps its labels,
-      # because each new value would be a new ticket. If you rename the alert, rename it in that part too.
+      # because each new value would be a new ticket. Only its newest series counts, because one from before an edit of the
+      # labels can outlast a restart of Prometheus. If you rename the alert, rename it in that part too.
       #
       # The second part is the condition. The count has risen in the last 15 minutes, or since the last scrape before them,
       # as on a node that was fenced. Its last clause adds other outages whose page the node did not send, such as a crash.
       - alert: CorosyncQuorumLostUnnoticed
         expr: |
           (
-            group without (alertname, alertstate, severity) (ALERTS{alertname="CorosyncQuorumLostUnnoticed"})
+            group without (alertname, alertstate, severity) (
+              topk by (job, instance, cluster_name, node_name) (1, timestamp(ALERTS{alertname="CorosyncQuorumLostUnnoticed"}))
+            )
             or on (job, instance, cluster_name, node_name)
             count_values without (to) ("losses", last_over_time(votequorum_quorum_changes_total{to="inquorate"}[15m]))
           )

@@ -234,6 +234,21 @@ tests:
           - { labels: '{node_name="n2", losses="1"}', value: 1 }
           - { labels: '{node_name="n1", losses="61"}', value: 1 }
 
+  - name: A series of the ticket from before an edit of its labels and a restart of Prometheus is no second ticket
+    interval: 1m
+    input_series:
+      - series: votequorum_quorum_changes_total{cluster_name="shop", node_name="n1", instance="n1", team="db", to="inquorate"}
+        values: 0 0 1x10
+      - series: ALERTS{alertname="CorosyncQuorumLostUnnoticed", cluster_name="shop", node_name="n1", instance="n1", losses="1"}
+        values: 1
+      - series: ALERTS{alertname="CorosyncQuorumLostUnnoticed", cluster_name="shop", node_name="n1", instance="n1", losses="1", team="db"}
+        values: _ 1
+    promql_expr_test:
+      - expr: *losses
+        eval_time: 10m
+        exp_samples:
+          - { labels: '{node_name="n1", team="db", losses="1"}', value: 1 }
+
   - name: A loss of 8 minutes whose page the node did not send stays one ticket
     interval: 1m
     input_series:
