@@ -195,7 +195,7 @@ function detectUnlistedMembers(
   const unlisted = views.filter((view) => views.every((other) => other === view || !mayListNode(other, view.nodeId)));
   const opening =
     unlisted.length > 0
-      ? `${listNames(unlisted)} may have been removed from the cluster, because no other node that answers lists it. Otherwise the`
+      ? `${listNames(unlisted)} may have been removed from the cluster, because no other node that answers lists ${unlisted.length > 1 ? "them" : "it"}. Otherwise the`
       : "The";
   return {
     ...difference,
