@@ -4,7 +4,7 @@ import { forcedFinding, LEADERS_DIFFER, leadersDiffer, splitBrainFinding } from 
 import { colours, type State } from "./fields.ts";
 import { anyOf, type Case, enclosed, firstState } from "./parts.ts";
 import { current, KNOWN_NODES, peerAsNode, recent, THIS_CLUSTER } from "./queries.ts";
-import { AT_END_OF_STEP, IN_LAST_DAY, IN_STEP, SCRAPES } from "./steps.ts";
+import { AT_END_OF_STEP, IN_LAST_DAY, IN_STEP, MINUTES_OF_STEP, SCRAPES } from "./steps.ts";
 
 /** The values are those of node:votequorum_state:code. */
 export const NODE = {
@@ -36,6 +36,7 @@ const LOSSES = `votequorum_quorum_changes_total{${THIS_CLUSTER}, to="inquorate"}
 const LAST_LOSS = `votequorum_last_quorum_loss_timestamp_seconds{${THIS_CLUSTER}}`;
 const MEMBERS = `votequorum_node_state{${THIS_CLUSTER}, state="member"}`;
 const REPORTING = current("votequorum_quorate", THIS_CLUSTER);
+const MINUTES_REPORTED = `count_over_time(${recent(QUORATE)}${MINUTES_OF_STEP} ${AT_END_OF_STEP})`;
 
 /** The condition is that of the table, and the timeline uses it for the start of each step. */
 interface NodeCase extends Case {
@@ -145,8 +146,8 @@ If shorter absences counted, reboots in turn would look like all nodes down toge
 The future has no samples either, so the silence has to begin before the last scrape of any target.`,
     isOnlyInTimeline: true,
     condition: `${QUORATE}
-and on () min_over_time((time() * absent(${QUORATE}))[$__interval:] ${AT_END_OF_STEP})
-  < scalar(max_over_time((time() * group(present_over_time(up[1m])))[$__interval:] @ end() ${AT_END_OF_STEP}))`,
+and on () min_over_time((time() * absent(${QUORATE}))${MINUTES_OF_STEP} ${AT_END_OF_STEP})
+  < scalar(max_over_time((time() * group(present_over_time(up[1m])))${MINUTES_OF_STEP} @ end() ${AT_END_OF_STEP}))`,
   },
   {
     state: NODE.unmonitored,
@@ -154,6 +155,15 @@ and on () min_over_time((time() * absent(${QUORATE}))[$__interval:] ${AT_END_OF_
     condition: silentMembers(REPORTING),
     // The nodes are scraped at different times. Without a minute to both sides, each outage would begin and end in this state.
     inTimeline: silentMembers(`present_over_time(${QUORATE}[2m] offset -1m)`),
+  },
+  {
+    state: NODE.unmonitored,
+    when: `it falls silent for over a tenth of the step, while another node reports.
+Minutes are compared instead of scrapes, because nodes can have different scrape intervals.`,
+    isOnlyInTimeline: true,
+    condition: `max by (node_name) (${MINUTES_REPORTED})
+  < 0.9 * scalar(max(${MINUTES_REPORTED})) - 1
+and on (node_name) ${QUORATE}`,
   },
   {
     state: NODE.quorum,

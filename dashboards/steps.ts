@@ -10,6 +10,9 @@ export const IN_STEP = "[$__interval] offset -$__interval";
 
 export const AT_END_OF_STEP = "offset -$__interval";
 
+/** The range of a subquery. Without a resolution, VictoriaMetrics would look only once in each step. */
+export const MINUTES_OF_STEP = "[$__interval:1m]";
+
 /** Where to find the last value of a counter. The fault that it counts can also fail the scrapes, which ends its series. */
 export const UP_TO_POINT = "[$__range]";
 

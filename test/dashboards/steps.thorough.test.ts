@@ -70,9 +70,16 @@ test("the timeline shows a node that was off as 'Down', and one whose exporter w
       return node === "n3" ? "stale" : seen;
     };
   assertFaults(QUORUM, without3({ [sees("n3")]: 0 }), { Down: ["n3"] });
-  // The node had quorum throughout, so its silence is drawn only where it includes the start of a step.
-  const silent: History = (node, minute) => (node === "n3" && minute >= 29 && minute < 38 ? "stale" : {});
+  const silent: History = (node, minute) => (node === "n3" && minute >= 31 && minute < 39 ? "stale" : {});
   assertFaults(QUORUM, silent, { "Not monitored": ["n3"] });
+});
+
+test("the last step shows that the exporter of a member has stopped in it", () => {
+  assertDrawn((node, minute) => (node === "n3" && minute >= 45 ? "stale" : {}), 40, { n3: { 40: "Not monitored" } });
+});
+
+test("a node that is scraped less often than the others is not drawn as not monitored", () => {
+  assertFaults(QUORUM, (node, minute) => (node === "n3" && !Number.isInteger(minute) ? "_" : {}), {});
 });
 
 test("the Votes chart drops while a node is off, although that node itself never reported fewer votes", () => {
@@ -143,7 +150,7 @@ test("a member whose exporter stops is not drawn as down because another node is
     if (node === "n1") return "stale";
     return node === "n3" ? { votequorum_quorate: 0, [sees("n1")]: 0, [sees("n2")]: 0 } : { [sees("n3")]: 0 };
   };
-  assertDrawn(history, 10, { n3: { 30: "No quorum" } });
+  assertDrawn(history, 10, { n1: { 30: "Not monitored" }, n3: { 30: "No quorum" } });
 });
 
 /** n3 loses quorum just before minute 32, is fenced before its next scrape, and is back at minute 43. */

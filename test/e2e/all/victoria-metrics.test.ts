@@ -1,12 +1,14 @@
-// VictoriaMetrics takes the first value of a new series for an increase. Prometheus does not.
+// Where VictoriaMetrics differs from Prometheus: it takes the first value of a new series for an increase, and has
+// another default for the resolution of a subquery.
 // @needs lab prometheus
 import assert from "node:assert/strict";
-import { test } from "node:test";
+import { test, type TestContext } from "node:test";
 import * as v from "valibot";
 import { startNetwork } from "../../../lab/network.ts";
 import { createService } from "../../../lab/service.ts";
 import { until } from "../../../lab/until.ts";
 import { rules } from "../../alerts/shipped.ts";
+import { cluster as dashboard, interpolate, queryOf, statesOf } from "../../dashboards/shipped.ts";
 
 const counterOfRule = {
   CorosyncQuorumLostUnnoticed: "votequorum_alerts_missed_total",
@@ -21,7 +23,16 @@ const answerSchema = v.object({
   data: v.object({ result: v.array(v.object({ metric: v.record(v.string(), v.string()) })) }),
 });
 
-test("VictoriaMetrics accepts all rules, and raises no ticket for a new series that starts above 0", async (t) => {
+const pointsSchema = v.object({
+  data: v.object({
+    result: v.array(
+      v.object({ metric: v.object({ node_name: v.string() }), values: v.array(v.tuple([v.number(), v.string()])) }),
+    ),
+  }),
+});
+
+/** Resolves with its URL. */
+async function startVictoriaMetrics(t: TestContext): Promise<string> {
   const { hub, hubAddress } = await startNetwork();
   t.after(() => hub.end());
   const url = `http://${hubAddress}:8428`;
@@ -30,6 +41,11 @@ test("VictoriaMetrics accepts all rules, and raises no ticket for a new series t
     ["victoria-metrics", "-storageDataPath=/run/victoria-metrics", "-httpListenAddr=:8428"],
     async () => (await fetch(`${url}/health`)).ok,
   ).start();
+  return url;
+}
+
+test("VictoriaMetrics accepts all rules, and raises no ticket for a new series that starts above 0", async (t) => {
+  const url = await startVictoriaMetrics(t);
 
   async function clustersIn(query: string): Promise<readonly unknown[]> {
     const body = new URLSearchParams({ query, nocache: "1" });
@@ -51,6 +67,45 @@ test("VictoriaMetrics accepts all rules, and raises no ticket for a new series t
     assert.deepEqual(await clustersIn(rule.expr), ["rising"], name);
   }
   for (const { expr } of rules) await clustersIn(expr);
+});
+
+test("the timeline shows silence within a step in VictoriaMetrics, and none in the rest of the last step", async (t) => {
+  const url = await startVictoriaMetrics(t);
+  const title = "Quorum on each node";
+  const step = 1200;
+  const start = (Math.floor(Date.now() / 1000 / step) - 4) * step;
+
+  async function pointsOf(query: string): Promise<v.InferOutput<typeof pointsSchema>["data"]["result"]> {
+    const range = { start: String(start), end: String(start + 2 * step), step: String(step) };
+    const body = new URLSearchParams({ query, ...range, nocache: "1" });
+    const response = await fetch(`${url}/api/v1/query_range`, { method: "POST", body });
+    return v.parse(pointsSchema, await response.json()).data.result;
+  }
+
+  function scrapeOf(node: string, minute: number): readonly string[] {
+    const isSilent = (minute >= 5 && minute < 10) || (node === "n2" && minute >= 25 && minute < 35);
+    const labels = `{cluster_name="shop",node_name="${node}"}`;
+    const reported = isSilent ? [] : [`votequorum_up${labels} 1`, `votequorum_quorate${labels} 1`];
+    return [`up{instance="${node}"} ${Number(!isSilent)}`, ...reported].map(
+      (sample) => `${sample} ${(start + 60 * minute) * 1000}\n`,
+    );
+  }
+
+  // The scrapes end at minute 50, in the middle of the third step.
+  const minutes = Array.from({ length: 4 * 50 + 1 }, (_, index) => index / 4);
+  const body = minutes.flatMap((minute) => [...scrapeOf("n1", minute), ...scrapeOf("n2", minute)]).join("");
+  await fetch(`${url}/api/v1/import/prometheus`, { method: "POST", body });
+  await until("the samples can be queried", async () => {
+    await fetch(`${url}/internal/force_flush`);
+    return (await pointsOf("votequorum_quorate and votequorum_up and on () up")).length === 2;
+  });
+
+  const rows = await pointsOf(interpolate(queryOf(dashboard, title), step));
+  const textOf = (value: string) => statesOf(title).find((state) => state.value === Number(value))?.text;
+  assert.deepEqual(
+    Object.fromEntries(rows.map(({ metric, values }) => [metric.node_name, values.map(([, value]) => textOf(value))])),
+    { n1: ["No data", "Quorum", "Quorum"], n2: ["No data", "Not monitored", "Quorum"] },
+  );
 });
 
 function samplesOf(counter: string): readonly string[] {
