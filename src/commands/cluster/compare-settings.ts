@@ -42,8 +42,8 @@ interface ComparedSetting {
   /** Returns the value, or undefined if the node does not report it. */
   readonly read: (view: NodeView) => string | undefined;
   readonly advice?: string;
-  /** Returns false if the value of this node can differ from another and still mean the same. By default it cannot. */
-  readonly isConclusive?: (view: NodeView) => boolean;
+  /** Returns false if these two nodes may be able to join although their values differ. By default they cannot. */
+  readonly isConclusive?: (a: NodeView, b: NodeView) => boolean;
 }
 
 /** knet supports no more links than this. */
@@ -99,10 +99,11 @@ const comparedSettings: readonly ComparedSetting[] = [
     code: "links-differ",
     severity: "info",
     name: "configured links",
-    read({ status }) {
-      const links = status.config?.totem?.links ?? [];
+    read(view) {
+      const links = configuredLinks(view);
       return links.length === 0 ? undefined : links.map((link) => `link ${link}`).join(" and ");
     },
+    isConclusive: (a, b) => !configuredLinks(a).some((link) => configuredLinks(b).includes(link)),
   },
   {
     code: "authentication-differs",
@@ -116,11 +117,12 @@ const comparedSettings: readonly ComparedSetting[] = [
   },
 ];
 
-/** Nodes cannot form one cluster while one of these differs between them. */
+/** Nodes cannot form one cluster while one of these differs between them conclusively. */
 const separatingCodes: readonly SettingsProblemCode[] = [
   "transports-differ",
   "authentication-differs",
   "ring-addresses-differ",
+  "links-differ",
 ];
 
 /** corosync derives these from the node list, so they add nothing where that is known to differ. */
@@ -161,7 +163,7 @@ export function detectKnownCause(nodes: readonly NodeStatus[]): Conclusion<Setti
     .filter(({ code }) => separatingCodes.includes(code))
     .filter(({ read }) => groupByValue(views, read).length > 1)
     .filter(({ read, isConclusive = () => true }) =>
-      pairs.some((pair) => groupByValue(pair, read).length > 1 && pair.every(isConclusive)),
+      pairs.some((pair) => groupByValue(pair, read).length > 1 && isConclusive(...pair)),
     )
     .flatMap((setting) => compareSetting(setting, views));
   return detectRemovedNodes(views) ?? detectUnlistedMembers(pairs, views) ?? separating;
@@ -242,10 +244,10 @@ function detectRemovedNodes(views: readonly NodeView[]): Conclusion<SettingsProb
 
 /** Each link is compared by itself, because a node whose file lacks a link still joins over the others. */
 function ringAddressSetting({ nodeId, name }: NodeStatus, link: number): ComparedSetting {
-  function addressIn({ status: { config } }: NodeView): string | undefined {
-    const links = config?.totem?.links ?? [];
+  function addressIn(view: NodeView): string | undefined {
+    const links = configuredLinks(view);
     const position = links.length === 0 ? link : links.indexOf(link);
-    const address = config?.nodes.find((node) => node.nodeId === nodeId)?.addresses[position];
+    const address = view.status.config?.nodes.find((node) => node.nodeId === nodeId)?.addresses[position];
     // Strip the zone (%eth0) from link-local addresses, because it names an interface and can differ between nodes.
     return address?.replace(/%.*/, "").toLowerCase();
   }
@@ -255,9 +257,14 @@ function ringAddressSetting({ nodeId, name }: NodeStatus, link: number): Compare
     name: `the ring addresses of ${name}`,
     read: addressIn,
     // A host name in one file can stand for the IP address in another.
-    isConclusive: (view) => v.is(ipAddressSchema, addressIn(view)),
+    isConclusive: (...pair) => pair.every((view) => v.is(ipAddressSchema, addressIn(view))),
     advice: "Compare corosync.conf on all nodes. A reload cannot change an address.",
   };
+}
+
+/** Empty if the node does not report them. */
+function configuredLinks({ status }: NodeView): readonly number[] {
+  return status.config?.totem?.links ?? [];
 }
 
 function linkNumbers(views: readonly NodeView[]): readonly number[] {

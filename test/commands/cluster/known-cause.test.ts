@@ -119,13 +119,14 @@ test("a node that no other node lists is told that it may have been removed", ()
   assert.match(compareViews(nodes, removed).conclusions[0]?.advice ?? "", /^#3 may have been removed/);
 });
 
+function withLinks(status: StatusDocument, links: readonly number[]): StatusDocument {
+  const addressesOf = (nodeId: number) => links.map((link) => `10.0.${link}.${nodeId}`);
+  const nodes = status.config?.nodes.map((node) => ({ ...node, addresses: addressesOf(node.nodeId) })) ?? [];
+  return withConfig(status, { nodes, totem: { ...TOTEM, links: [...links] } });
+}
+
 test("a link that one file lacks is mentioned, but is not blamed for a cut", () => {
   const { first, others } = apart(3, []);
-  const withLinks = (status: StatusDocument, links: readonly number[]) => {
-    const addressesOf = (nodeId: number) => links.map((link) => `10.0.${link}.${nodeId}`);
-    const nodes = status.config?.nodes.map((node) => ({ ...node, addresses: addressesOf(node.nodeId) })) ?? [];
-    return withConfig(status, { nodes, totem: { ...TOTEM, links: [...links] } });
-  };
   for (const link of [0, 1]) {
     const nodes = nodesOf([withLinks(first, [link]), ...others.map((each) => withLinks(each, [0, 1]))]);
     assert.deepEqual(codesOf(compareViews(nodes, first).conclusions), [
@@ -135,4 +136,10 @@ test("a link that one file lacks is mentioned, but is not blamed for a cut", () 
     ]);
     assert.equal(clusterRunbook(nodes, first), "CorosyncQuorumLost.md");
   }
+});
+
+test("nodes that have no link in common are told so first, and the network is not suspected", () => {
+  const { first, others } = apart(3, []);
+  const nodes = nodesOf([withLinks(first, [0]), ...others.map((each) => withLinks(each, [1]))]);
+  assert.deepEqual(codesOf(compareViews(nodes, first).conclusions), ["links-differ", "partitioned"]);
 });
