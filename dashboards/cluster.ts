@@ -6,7 +6,7 @@ import { colours, NO_DATA, withoutGreen, zeroIsGood } from "./fields.ts";
 import { networkSections } from "./network.ts";
 import {
   gone,
-  LAST_NODES,
+  NODES_IN_RANGE,
   NODE_RANK,
   NODE_STATE_IN_STEP,
   nodeCasesNow,
@@ -97,13 +97,13 @@ const MAX_NODES = 11;
 const quorumOnEachNode = timeline({
   id: 5,
   title: "Quorum on each node",
-  description: `The worst state in each step, including quorum losses between two scrapes. A node that leaves after the start of a step, for whatever reason, is drawn as down if it is away for over a tenth of that step. A loss is also marked at the time that the node's own clock showed: if that clock is off, the mark is off by as much, and can lie outside the time range. ${nodeStatesExplained} The ${MAX_NODES} nodes with the most faults have a row of their own.`,
+  description: `The worst state in each step, including quorum losses between two scrapes. A node that leaves after the start of a step is drawn as down if it is away for over a tenth of that step. A loss is also marked at the time that the node's own clock showed: if that clock is off, the mark is off by as much, and can lie outside the time range. ${nodeStatesExplained} The ${MAX_NODES} nodes with the most faults have a row of their own.`,
   expr: NODE_STATE_IN_STEP,
   by: "node_name",
   states: nodeStates,
   maxRows: MAX_NODES,
   rank: NODE_RANK,
-  candidates: LAST_NODES,
+  candidates: NODES_IN_RANGE,
   others: { name: OTHER_NODES, worst: "max" },
   axisWidth: AXIS_WIDTH,
   noValue: NO_DATA,

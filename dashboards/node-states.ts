@@ -109,6 +109,12 @@ It exports only the time of its last loss, which is read 3 minutes later and at 
     condition: `${EXPORTERS} == 0`,
   },
   {
+    state: NODE.corosyncDown,
+    when: "its exporter cannot read corosync at over a tenth of its scrapes in the step.",
+    isOnlyInTimeline: true,
+    condition: `avg_over_time(${EXPORTERS}${IN_STEP}) < 0.9`,
+  },
+  {
     state: NODE.down,
     when: "no node sees it as a member. A node that reports always sees itself.",
     condition: peerAsNode(
@@ -193,10 +199,16 @@ and on () ${QUORATE}`,
   };
 }
 
-/** The nodes that are known at the end of the time range. */
-export const LAST_NODES = `${listedIn(`last_over_time(${MEMBERS}[1h] @ end())`)}
-or present_over_time(${EXPORTERS}${IN_LAST_DAY})
-or ${RECORDED} @ end()`;
+export const NODES_IN_RANGE = anyOf(
+  {
+    meaning: "The nodes that the cluster or the full rules list at the end of the time range.",
+    expr: `${listedIn(`last_over_time(${MEMBERS}[1h] @ end())`)}\nor ${RECORDED} @ end()`,
+  },
+  {
+    meaning: "The nodes that responded at the start of any step, or in the last day.",
+    expr: `present_over_time(${EXPORTERS}[$__range:$__interval] @ end())\nor present_over_time(${EXPORTERS}${IN_LAST_DAY})`,
+  },
+);
 
 const LOSSES_AT_END = `last_over_time(${LOSSES}${IN_LAST_DAY})`;
 
@@ -215,6 +227,6 @@ export const NODE_RANK = anyOf(
   },
   {
     meaning: "A node that has reported nothing for a day comes before those.",
-    expr: enclosed("0 * group by (node_name)", LAST_NODES),
+    expr: enclosed("0 * group by (node_name)", NODES_IN_RANGE),
   },
 );

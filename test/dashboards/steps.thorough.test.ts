@@ -111,7 +111,24 @@ test("short restarts of corosync in turn are not drawn in a long step, unlike a 
       ? { votequorum_up: 0, votequorum_quorate: NaN, votequorum_total_votes: NaN }
       : { [sees("n3")]: 0 };
   };
-  assertDrawn(stopped, 30, { n3: { 30: "Down" } });
+  assertDrawn(stopped, 30, { n3: { 30: "Corosync down" } });
+});
+
+test("a stop of corosync on all nodes within a step is not drawn as missing data", () => {
+  const history: History = (_, minute) => (isFault(minute) ? { votequorum_up: 0, votequorum_quorate: NaN } : {});
+  assertDrawn(history, 30, Object.fromEntries(NODES.map((node) => [node, { 30: "Corosync down" }])));
+});
+
+test("a node keeps its row with its loss, although it has been gone for days", () => {
+  const history: History = (node, minute) => ({ votequorum_quorate: Number(node !== "n3" || !isFault(minute)) });
+  // This is an early point of a time range that ends after three days.
+  const query = queryOf(cluster, QUORUM)
+    .replaceAll("$__range", "3d")
+    .replaceAll("@ end()", `@ ${3 * 86_400}`);
+  const noQuorum = stateOf(QUORUM, "No quorum");
+  const expr = `max by (node_name) (${interpolate(query, 1800)}) == ${noQuorum}`;
+  const promql_expr_test = [{ expr, eval_time: "35m", exp_samples: [{ labels: '{node_name="n3"}', value: noQuorum }] }];
+  assertRuleTests([{ interval: "1m", input_series: seriesOf(history, 60), promql_expr_test }], "1m", []);
 });
 
 test("the last step shows that one node, most nodes or all nodes have died in it", () => {
@@ -245,7 +262,7 @@ test("the timeline shows separate states for no quorum, blocked services and a c
     n3: { votequorum_up: 0, votequorum_quorate: NaN },
   };
   const history: History = (node, minute) => {
-    // One scrape is enough, but that of a corosync that is down has to be at the start of a step.
+    // One scrape is enough, but a single one of a corosync that is down has to be at the start of a step.
     const isAffected = minute === (node === "n3" ? 30 : 32);
     return isAffected ? (faults[node] ?? {}) : {};
   };
