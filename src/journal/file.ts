@@ -1,7 +1,7 @@
 // The format of the journal: a first line that identifies the file, then one line of JSON per write.
 import { constants } from "node:fs";
-import { type FileHandle, link, mkdir, open, rename, rm, stat } from "node:fs/promises";
-import { dirname } from "node:path";
+import { type FileHandle, link, mkdir, open, readlink, realpath, rename, rm, stat } from "node:fs/promises";
+import { dirname, resolve } from "node:path";
 import { UsageError } from "../config/usage-error.ts";
 import { errorCodeOf } from "../text.ts";
 import { type JournalContent, type JournalFileEntry, parseJournalContent, type PatchEntry } from "./content.ts";
@@ -26,8 +26,17 @@ const STALE_MARKER_MTIME = new Date(0);
  * as a damaged journal only up to this size, which is about twice that of the largest journal.
  */
 const MAX_DAMAGED_FILE_BYTES = 32 * 1024 * 1024;
+/**
+ * Matches the start of a journal that was emptied under a running exporter, which then appended a line. Unlike other
+ * files of JSON, it begins with a line break.
+ */
+const HEADERLESS_START = /^\n+\{"(?:patch":\{|events":\[.*\],"saved":)/;
+/** This is enough for the events of one write. */
+const START_BYTES = 64 * 1024;
 
 interface JournalFile extends JournalContent {
+  /** The path without a symbolic link at its end. Replacing the journal there keeps the link. */
+  readonly target: string;
   /** The open journal, or undefined if it does not exist. */
   readonly file: FileHandle | undefined;
   /** If false, the file has to be replaced. */
@@ -38,8 +47,11 @@ interface JournalFile extends JournalContent {
 
 /** Reads the journal and keeps it open and locked. Rejects if the file is not a journal. */
 export async function readJournalFile(path: string, lock: FileLocker): Promise<JournalFile> {
-  if (!(await regularFileExists(path))) {
+  const isPresent = await regularFileExists(path);
+  const target = await followLinks(path);
+  if (!isPresent) {
     return {
+      target,
       file: undefined,
       canAppend: false,
       events: [],
@@ -49,21 +61,27 @@ export async function readJournalFile(path: string, lock: FileLocker): Promise<J
       isStale: false,
     };
   }
-  const { file, isWritable } = await openForAppending(path);
+  const { file, isWritable } = await openForAppending(target);
   try {
     if (!lock(file.fd)) throw new Error(IN_USE_ERROR);
     const start = await classifyFileStart(file, path);
-    const keptAs = start === "zeroes" ? await keepDamagedFile(path) : undefined;
+    const keptAs = start === "damaged" ? await keepDamagedFile(target) : undefined;
     const { mtimeMs, size } = await file.stat();
     const content = await parseJournalContent(file.createReadStream({ encoding: "utf8", start: 0, autoClose: false }));
     const canAppend = start === "header" && isWritable && size - content.eventBytes <= MAX_GROWTH_BYTES;
     // A read-only journal counts as stale, because the previous exporter could neither write to it nor mark it.
     const isStale = content.isStale || mtimeMs === STALE_MARKER_MTIME.getTime() || !isWritable;
-    return { ...content, file, canAppend, isStale, keptAs };
+    return { ...content, target, file, canAppend, isStale, keptAs };
   } catch (error) {
     await file.close();
     throw error;
   }
+}
+
+/** Whether somebody has deleted or emptied the open journal, or it has grown enough to be compacted. */
+export async function needsReplacing(file: FileHandle, compactBytes: number): Promise<boolean> {
+  const { size, nlink } = await file.stat();
+  return nlink === 0 || size < HEADER_PREFIX.length || size - compactBytes > MAX_GROWTH_BYTES;
 }
 
 /** Starts a new line first, because a power failure can truncate the last one. */
@@ -142,6 +160,13 @@ async function regularFileExists(path: string): Promise<boolean> {
   }
 }
 
+/** Unlike `realpath()`, this also follows a link to a file that does not exist yet. Linux follows at most 40 links. */
+async function followLinks(path: string, remaining = 40): Promise<string> {
+  const next = await readlink(path).catch(() => undefined);
+  if (next === undefined || remaining === 0) return path;
+  return followLinks(resolve(await realpath(dirname(path)), next), remaining - 1);
+}
+
 /** Falls back on opening the file read-only, so that a journal on a read-only disk can still be restored. */
 async function openForAppending(path: string): Promise<{ file: FileHandle; isWritable: boolean }> {
   try {
@@ -164,12 +189,14 @@ async function keepDamagedFile(path: string): Promise<string> {
 }
 
 /** Reads the start of the file, which a power failure or a bad sector can have filled with zeroes. */
-async function classifyFileStart(file: FileHandle, path: string): Promise<"header" | "empty" | "zeroes"> {
-  const { length } = HEADER_PREFIX;
-  const { buffer, bytesRead } = await file.read(Buffer.alloc(length), { position: 0 });
-  if (bytesRead === 0) return "empty";
-  if (buffer.toString("latin1") === HEADER_PREFIX) return "header";
+async function classifyFileStart(file: FileHandle, path: string): Promise<"header" | "empty" | "damaged"> {
+  const { buffer, bytesRead } = await file.read(Buffer.alloc(START_BYTES), { position: 0 });
+  const start = buffer.toString("latin1", 0, bytesRead);
+  if (start === "") return "empty";
+  if (start.startsWith(HEADER_PREFIX)) return "header";
+  // `echo >FILE` leaves a line break, and an exporter that writes on at its old position leaves zeroes after that.
+  const isBlank = /^\n?\0*$/.test(start.slice(0, HEADER_PREFIX.length));
   const { size } = await file.stat();
-  if (buffer.every((byte) => byte === 0) && size <= MAX_DAMAGED_FILE_BYTES) return "zeroes";
+  if ((isBlank || HEADERLESS_START.test(start)) && size <= MAX_DAMAGED_FILE_BYTES) return "damaged";
   throw new UsageError(`--journal.path=${path} is not a journal of this exporter; name another file`);
 }

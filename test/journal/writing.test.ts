@@ -1,6 +1,6 @@
 // What reaches the file and the subscribers, on a clock that the test sets.
 import assert from "node:assert/strict";
-import { readdirSync, readFileSync, rmSync, statSync, symlinkSync } from "node:fs";
+import { readdirSync, readFileSync, readlinkSync, rmSync, statSync, symlinkSync, writeFileSync } from "node:fs";
 import { type FileHandle, open } from "node:fs/promises";
 import { dirname } from "node:path";
 import { test, type TestContext } from "node:test";
@@ -169,4 +169,48 @@ test("a refresh adds nothing to a new file that already has that state", async (
   journal.refresh({ second: 3 });
   await journal.flushed();
   assert.equal(statSync(path).size, size);
+});
+
+test("a journal that is emptied under a running exporter is whole again after the next write", async (t) => {
+  for (const rest of ["", "\n"]) {
+    const path = emptyFile(t);
+    const journal = await opened(t, path);
+    journal.write([lost], { second: 1 });
+    await journal.flushed();
+    writeFileSync(path, rest);
+    journal.refresh({ second: 2 });
+    await journal.flushed();
+    const next = await opened(t, path);
+    await next.ready;
+    assert.deepEqual([await next.restored, next.events().length], [{ second: 2 }, 1]);
+  }
+});
+
+test("a journal that was emptied and then appended to is opened, and similar files of other programs are left alone", async (t) => {
+  for (const start of ["", "\n", '\n{"patch":{"second":1}}', `\n${"\0".repeat(99)}`]) {
+    const folder = folderOf(t, { journal: `${start}\n{"events":[],"saved":{"second":2}}` });
+    const journal = await opened(t, `${folder}/journal`);
+    await journal.ready;
+    assert.deepEqual(await journal.restored, { second: 2 });
+  }
+  for (const text of ['\n{"events":[1]}', '{"events":[],"saved":1}', '\n{"patch":3}', "\nnotes"]) {
+    const folder = folderOf(t, { other: text });
+    const journal = openJournal({ path: `${folder}/other` }, { log, now: () => at(0), lock: () => true });
+    await assert.rejects(journal.ready, /is not a journal/);
+    journal.write([lost], {});
+    await journal.close();
+    assert.deepEqual([readdirSync(folder), readFileSync(`${folder}/other`, "utf8")], [["other"], text]);
+  }
+});
+
+test("a symbolic link to the journal stays, whether its target is missing, empty or damaged", async (t) => {
+  for (const files of [{}, { target: "" }, { target: "\0".repeat(99) }]) {
+    const folder = folderOf(t, files);
+    symlinkSync("target", `${folder}/link`);
+    const journal = await opened(t, `${folder}/link`);
+    journal.write([lost], {});
+    await journal.flushed();
+    assert.equal(readlinkSync(`${folder}/link`), "target");
+    assert.equal((await opened(t, `${folder}/target`)).events().length, 1);
+  }
 });
