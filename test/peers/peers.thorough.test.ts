@@ -238,3 +238,9 @@ test("a node without a name is shown and can be selected by its host name, while
     assert.deepEqual(accepted, words);
   }
 });
+
+test("a node's name that cannot be the host of a URL is not tried as an address", async (t) => {
+  const nodes = [1, 2].map((nodeId) => ({ nodeId, name: `db.${nodeId}`, addresses: [] }));
+  const [, peer] = await askAll(t, { config: { nodes } });
+  assert.equal(peer?.failure?.code, "no-address");
+});
