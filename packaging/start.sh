@@ -20,4 +20,6 @@ case ${1-} in
     set -- "$folder/dist/main.js" "$@"
     ;;
 esac
-exec node "$@"
+# Until src/main.ts has loaded, SIGUSR1 starts the debugger of Node.js. That fails with a multicast address, on which TCP
+# cannot listen. Node.js 18 and 20 lack --disable-sigusr1.
+exec node '--inspect-port=[ff00::]:0' "$@"

@@ -16,7 +16,7 @@ import { startExporters } from "../../lab/exporter.ts";
 import { launchCommand } from "../../lab/launcher.ts";
 import type { Machine } from "../../lab/machine.ts";
 import { startAlertmanager, startWebhook } from "../../lab/monitoring.ts";
-import { run } from "../../lab/process.ts";
+import { outcomeOf, run } from "../../lab/process.ts";
 import { type MailServer, startMailServer } from "../../lab/smtp.ts";
 import { until } from "../../lab/until.ts";
 import { printsWith } from "../helpers/prints.ts";
@@ -43,6 +43,15 @@ for (const binary of new Set([oldest, process.execPath, OTHER_NODE ?? oldest])) 
     await prints(cluster.node(1), "--version", 0, new RegExp(version));
     await tryNodes(cluster);
     await tryQnetd(cluster);
+  });
+
+  test(`under Node.js ${version}, no signal opens a port or cuts the stop of a service short`, async () => {
+    await using cluster = await startCluster({ nodes: 1 });
+    const node = cluster.node(1);
+    await installNode(node, binary);
+    await trySignals(node, ["--journal.path=/run/node.jsonl"]);
+    assert.match(await node.run("tail -n 1 /run/node.jsonl"), /"isStopping":true/);
+    await trySignals(node, ["qnetd", "--journal.path=/run/qnetd.jsonl"]);
   });
 }
 
@@ -117,6 +126,24 @@ async function tryNodes(cluster: Cluster): Promise<void> {
     assert.equal(await exporter.service.stop(), 0);
     assert.doesNotMatch(exporter.service.stderr, /Warning:|unrecognized flag|illegal value|\n +at /);
   }
+}
+
+async function trySignals(node: ClusterNode, args: readonly string[]): Promise<void> {
+  // This signal arrives before the program has loaded, and so before it can have a listener.
+  await node.writeFile("/run/early.cjs", 'process.kill(process.pid, "SIGUSR1");');
+  const command = launchCommand({ launcher, env: { NODE_OPTIONS: "--require=/run/early.cjs" } });
+  const child = node.spawn([...command, ...args], { stdio: ["ignore", "pipe", "pipe"] });
+  const outcome = outcomeOf(child);
+  let log = "";
+  child.stderr?.on("data", (chunk) => (log += String(chunk)));
+  await until("it listens", () => log.includes("Listening"));
+  for (const signal of ["SIGUSR1", "SIGUSR2", "SIGHUP"] as const) child.kill(signal);
+  await until("it has handled the signals", () => /Configuration reloaded|Ignoring SIGHUP/.test(log));
+  assert.match(await node.run("ss -Hltn"), /^.*:1006[45] .*\n$/);
+  const repeating = setInterval(() => child.kill("SIGTERM"), 1);
+  const { exitCode } = await outcome.finally(() => clearInterval(repeating));
+  assert.equal(exitCode, 0, log);
+  assert.doesNotMatch(log, /Debugger listening/);
 }
 
 async function mailed({ mails }: MailServer, subject: string): Promise<void> {
