@@ -1,6 +1,5 @@
 // The client settings of Prometheus' configuration (`http_config`). Only HTTP/1.1 is supported.
 import type { OutgoingHttpHeaders } from "node:http";
-import { unescape } from "node:querystring";
 import { type ConnectionOptions, DEFAULT_CIPHERS } from "node:tls";
 import {
   readReferencedFile,
@@ -119,7 +118,12 @@ function requireSingleLine(item: YamlItem, text: string): string {
 /** The header `Authorization` for USER:PASSWORD@ in a URL. */
 export function authHeaderFromUrl({ username, password }: URL): string | undefined {
   if (username === "" && password === "") return undefined;
-  return basicAuthHeader(toByteString(unescape(username)), toByteString(unescape(password)));
+  return basicAuthHeader(percentDecoded(username), percentDecoded(password));
+}
+
+/** Returns a byte string, because the escaped bytes need not be UTF-8. A % that begins no escape stands for itself. */
+function percentDecoded(text: string): string {
+  return text.replace(/%([\da-f]{2})/gi, (_escape, digits: string) => String.fromCharCode(parseInt(digits, 16)));
 }
 
 /** Builds the `Authorization` header for basic authentication. Both arguments are byte strings (latin1). */

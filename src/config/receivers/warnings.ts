@@ -1,4 +1,6 @@
 // Settings that are valid, but will not notify anybody as their author expects.
+import { authHeaderFromUrl } from "../client/http-client.ts";
+import { hasAmbiguousLogin } from "../client/url-login.ts";
 import { allReceivers, type ReceiversConfig } from "./receivers-file.ts";
 import { externalLabelWarnings } from "./relabel-config.ts";
 import { dropsQuorumLostAlert } from "./relabel-effects.ts";
@@ -9,6 +11,8 @@ export function receiverWarnings(config: ReceiversConfig): readonly string[] {
     ...formatWarnings(config),
     ...ntfyPathWarnings(config),
     ...placeholderWarnings(config),
+    ...secondLoginWarnings(config),
+    ...ambiguousLoginWarnings(config),
     ...droppedQuorumAlertWarnings(config),
     ...externalLabelWarnings(config.externalLabels),
   ];
@@ -50,6 +54,24 @@ function placeholderWarnings(config: ReceiversConfig): readonly string[] {
       ? []
       : [`The URL for ${name} still has the placeholder ${placeholder}: replace it with your own value`];
   });
+}
+
+function secondLoginWarnings(config: ReceiversConfig): readonly string[] {
+  return allReceivers(config)
+    .filter(({ url, client }) => "Authorization" in client.headers && authHeaderFromUrl(new URL(url)) !== undefined)
+    .map(
+      ({ name }) =>
+        `The URL for ${name} has a login, so basic_auth, authorization or bearer_token of that entry is never sent: remove one of the two logins`,
+    );
+}
+
+function ambiguousLoginWarnings(config: ReceiversConfig): readonly string[] {
+  return allReceivers(config)
+    .filter(({ url }) => hasAmbiguousLogin(new URL(url)))
+    .map(
+      ({ name }) =>
+        `The URL for ${name} has an @ after that host: if the host is right, write that @ as %40, and otherwise write %2F and %3F for / and ? in the login`,
+    );
 }
 
 /**

@@ -1,0 +1,108 @@
+// A password in a URL is used as written, or refused without being shown. docs/configure.md has the exceptions.
+import assert from "node:assert/strict";
+import { test } from "node:test";
+import fc from "fast-check";
+import { authHeaderFromUrl } from "../../../src/config/client/http-client.ts";
+import { type Config, loggableSettings, readConfigWithReceivers, receiverLines } from "../../../src/config/config.ts";
+import { exporterUrlFormat } from "../../../src/config/flags/formats.ts";
+import { allReceivers, readReceiversFile } from "../../../src/config/receivers/receivers-file.ts";
+import { UsageError } from "../../../src/config/usage-error.ts";
+import { inMemory } from "../in-memory.ts";
+
+const HOST = "host.test:81";
+/** No word begins with two hexadecimal digits, with which a % before it would be an escape. */
+const WORDS = ["qzx", "zq.xq", "7"];
+const PART_OF_PASSWORD = /qzx|zq|xq|7/;
+const RUNS = { seed: 25, numRuns: 500 };
+
+const users = fc.constantFrom("bob", "ops@corp.test", "");
+const passwords = fc
+  .array(fc.constantFrom(...WORDS, "@", ":", "/", "?", "#", "%"), { minLength: 1, maxLength: 6 })
+  .map((parts) => parts.join(""))
+  .filter((password) => !password.includes("%77"));
+
+const places: Readonly<Record<string, (login: string) => object>> = {
+  webhook: (login) => ({ webhooks: [{ url: `https://${login}@${HOST}/hook` }] }),
+  heartbeat: (login) => ({ heartbeats: [{ url: `http://${login}@${HOST}` }] }),
+  phone: (login) => ({ notify: [{ url: `ntfy+https://${login}@${HOST}/topic` }] }),
+  mailbox: (login) => ({ notify: [{ url: `smtp://${login}@${HOST}?to=ops@example.org` }] }),
+  proxy: (login) => ({ webhooks: [{ url: "https://hook.test", proxy_url: `http://${login}@${HOST}` }] }),
+};
+
+async function read(file: object): Promise<Config> {
+  return readConfigWithReceivers([], {}, await readReceiversFile("file", {}, inMemory({ file: JSON.stringify(file) })));
+}
+
+function assertUsed(config: Config, login: string): void {
+  const { url, client } = allReceivers(config)[0] ?? assert.fail();
+  const header = client.proxy ? client.proxy.headers["Proxy-Authorization"] : authHeaderFromUrl(new URL(url));
+  assert.deepEqual([new URL(client.proxy?.origin ?? url).host, header], [HOST, `Basic ${btoa(login)}`]);
+  assert.doesNotMatch(JSON.stringify([receiverLines(config), loggableSettings(config)]), PART_OF_PASSWORD);
+  assert.deepEqual(config.warnings, []);
+}
+
+/**
+ * Whether the login also reads as a host, followed by a path or a query with an @, which has to stay valid. That takes a
+ * domain within the password, or both a path and a query.
+ */
+function hasSecondReading(password: string): boolean {
+  return !password.includes("#") && /^[^/?]*@[^/?]*\.[^/?]*[/?]|^[^?]*\/.*\?/.test(password);
+}
+
+for (const [place, fileWith] of Object.entries(places)) {
+  test(`a password without escapes in the URL of a ${place} is used as written, or refused without being shown`, async () => {
+    const property = fc.asyncProperty(users, passwords, async (user, password) => {
+      const login = `${user}:${password}`;
+      const result = await read(fileWith(login)).catch((error: unknown) =>
+        error instanceof UsageError ? error : assert.fail(String(error)),
+      );
+      if (result instanceof UsageError) {
+        assert.match(password, /[/?#]/);
+        assert.doesNotMatch(result.message, PART_OF_PASSWORD);
+      } else if (hasSecondReading(password) && place !== "proxy" && place !== "mailbox") {
+        assert.match(result.warnings.join(), /write %2F and %3F/);
+      } else assertUsed(result, login);
+    });
+    await fc.assert(property, RUNS);
+  });
+
+  test(`every password in the URL of a ${place} works with the escapes of the manual`, async () => {
+    const property = fc.asyncProperty(users, passwords, async (user, password) => {
+      const escaped = password.replace(/[/?#%]/g, (sign) => encodeURIComponent(sign));
+      assertUsed(await read(fileWith(`${user}:${escaped}`)), `${user}:${password}`);
+    });
+    await fc.assert(property, RUNS);
+  });
+}
+
+test("a login of which a part would become the host is refused for a receiver and in --url", async () => {
+  for (const login of ["bob:P@ssw0rd#1", "bob:P@ssw0rd?1", "ops@corp.test:2024/Winter", "ops@corp.test:443/x"]) {
+    const url = `https://${login}@${HOST}/`;
+    await assert.rejects(read({ webhooks: [{ url }] }), /in the login/);
+    assert.throws(() => exporterUrlFormat.parse(url), /in the login/);
+  }
+});
+
+test("a webhook's URL with an @ in its path or query stays valid, with a warning only if it could end a login", async () => {
+  for (const [url, warnings] of Object.entries({
+    "https://example.org/webhookb2/a@b/IncomingWebhook/c": 0,
+    "https://example.org/hook?a@b": 0,
+    "http://10.0.0.1:8080/a@b": 0,
+    "http://hook:8080/?to=ops@example.org": 0,
+    "https://bob:s3cret@example.org/hook?to=ops@example.org": 0,
+    "https://bob:s3cret@example.org:8443/a@b": 1,
+    "http://hook:8080/hook?a@b": 1,
+  })) {
+    const config = await read({ webhooks: [{ url }] });
+    assert.deepEqual([config.webhooks[0]?.url, config.warnings.length], [url, warnings]);
+  }
+});
+
+test("an entry with a login in its URL and another beside it loads with a warning", async () => {
+  for (const login of [{ bearer_token: "qzx" }, { basic_auth: { password: "qzx" } }]) {
+    const { warnings } = await read({ webhooks: [{ url: `https://:qzx@${HOST}`, ...login }] });
+    assert.match(warnings.join(), /remove one of the two logins$/);
+    assert.doesNotMatch(warnings.join(), PART_OF_PASSWORD);
+    assert.deepEqual((await read({ webhooks: [{ url: `https://${HOST}`, ...login }] })).warnings, []);
+  }
+});
