@@ -11,12 +11,13 @@ import { controlSocketPath } from "../config/control-socket.ts";
 import { type FlagsOf, flagTable } from "../config/flags/flag-table.ts";
 import { readServerFlags, type ServerConfig } from "../config/flags/server-flags.ts";
 import { UsageError } from "../config/usage-error.ts";
-import { readWebConfig } from "../config/web/web-config.ts";
+import { protectionLines } from "../config/web/protection.ts";
+import { readWebConfig, unrestrictedWebConfig } from "../config/web/web-config.ts";
 import { now } from "../runtime/clock.ts";
 import { loadAddon, type ProcessAddon } from "../corosync/addon.ts";
 import { type AddRoutes, sendMetrics, sendText } from "../service/http/app.ts";
 import { loadDocsAndAssetRoutes } from "../service/http/runbooks.ts";
-import { startServer } from "../service/http/server.ts";
+import { type Server, startServer } from "../service/http/server.ts";
 import { openJournal } from "../journal/journal.ts";
 import type { Log } from "../runtime/log.ts";
 import { runService, type Service } from "../service/lifecycle.ts";
@@ -72,8 +73,9 @@ async function checkFiles(
   { print }: CommandDeps,
   options: ReadOptions = {},
 ): Promise<void> {
-  if (webConfigFile) await readWebConfig(webConfigFile, options);
+  const web = webConfigFile === undefined ? unrestrictedWebConfig : await readWebConfig(webConfigFile, options);
   print("The flags and files are valid");
+  for (const line of protectionLines(web)) print(line);
 }
 
 function readFlags(line: CommandLine<FlagsOf<"qnetd">>, { env }: CommandDeps): Config {
@@ -110,12 +112,11 @@ async function startQnetdExporter(
   await journal.ready;
   await Promise.race([device.poll(), delay(FIRST_POLL_TIMEOUT_MS)]);
   const timer = setInterval(() => void device.poll(), POLL_INTERVAL_MS);
-  let addressProblems = (): readonly string[] => [];
-  const addRoutes = createQnetdRoutes(device, build, config.telemetryPath, () => addressProblems());
-  const server = await startServer(config, { addRoutes, log });
-  ({ addressProblems } = server);
+  const addRoutes = createQnetdRoutes(device, build, config.telemetryPath, () => starting);
+  const starting: Promise<Server> = startServer(config, { addRoutes, log });
+  const server = await starting;
   return {
-    summary: () => [device.summary(), ...addressProblems()].join("; "),
+    summary: () => [device.summary(), ...server.addressProblems(), ...server.configProblems()].join("; "),
     ready: Promise.resolve(),
     async close() {
       clearInterval(timer);
@@ -128,7 +129,7 @@ function createQnetdRoutes(
   device: QnetdMonitor,
   build: CommandDeps["build"],
   telemetryPath: string,
-  addressProblems: () => readonly string[],
+  server: () => Promise<Server>,
 ): AddRoutes {
   const addDocsAndAssetRoutes = loadDocsAndAssetRoutes();
   return (app, { isControl }) => {
@@ -140,9 +141,16 @@ function createQnetdRoutes(
     });
     addDocsAndAssetRoutes(app);
     if (!isControl) return;
-    app.get("/-/status", (_request, response) => {
+    app.get("/-/status", async (_request, response) => {
+      const { addressProblems, configProblems, configWarnings } = await server();
       const findings = missingAddressFindings(addressProblems());
-      response.json({ up: device.clusters() !== undefined, summary: device.summary(), findings });
+      response.json({
+        up: device.clusters() !== undefined,
+        summary: device.summary(),
+        findings,
+        problems: configProblems(),
+        warnings: await configWarnings(),
+      });
     });
     app.post("/-/forget/:name", (request, response) => {
       response.json({ error: device.forget(request.params.name) });

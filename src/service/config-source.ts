@@ -8,11 +8,13 @@ import {
   readExporterConfig,
   readConfigWithReceivers,
 } from "../config/config.ts";
+import { exists } from "../config/files/read.ts";
 import { type Environment, readCommandLine } from "../config/flags/command-line.ts";
 import { flagTable } from "../config/flags/flag-table.ts";
 import { readReceiversFile, type ReceiversFile } from "../config/receivers/receivers-file.ts";
 import { UsageError } from "../config/usage-error.ts";
-import { configCopyPath, readConfigCopy, saveConfigCopy } from "./last-valid-config.ts";
+import type { Log } from "../runtime/log.ts";
+import { configCopyPath, hasNoSettings, readConfigCopy, saveConfigCopy } from "./last-valid-config.ts";
 
 /**
  * If reading takes longer at startup, the last valid copy is used. The file may be on a cluster file system that hangs,
@@ -25,8 +27,8 @@ export interface ConfigSource {
   readonly start: () => Promise<StartupConfig>;
   /** Reads the configuration for a reload. Rejects with a `UsageError` if any file is missing or invalid. */
   readonly read: () => Promise<Config>;
-  /** Saves a copy of the valid `--config.file`, as a fallback for the next start. */
-  readonly keep: (config: Config) => Promise<void>;
+  /** Saves a copy of the valid `--config.file`, as a fallback for the next start. Warns if that file has lost its settings. */
+  readonly keep: (config: Config, log: Pick<Log, "warn">) => Promise<void>;
 }
 
 export interface StartupConfig {
@@ -88,11 +90,14 @@ export function createConfigSource(argv: readonly string[], env: Environment): C
       if (config.missingFile !== undefined) throw new UsageError(missing);
       return config;
     },
-    keep: ({ receiverFiles }) =>
-      saveConfigCopy(
-        copyPath,
-        receiverFiles.find((file) => file.path === path),
-      ),
+    async keep({ receiverFiles }, log) {
+      const file = receiverFiles.find((each) => each.path === path);
+      if ((file === undefined || hasNoSettings(file)) && (await exists(copyPath)))
+        log.warn(
+          `${path} is empty or missing, so the earlier receivers and labels are gone. If that is not intended, restore the file and reload.`,
+        );
+      await saveConfigCopy(copyPath, file);
+    },
   };
 }
 

@@ -34,7 +34,7 @@ async function runExporter(argv: readonly string[], { env, addonDirectory, build
   return runService(config, { env, addon, build }, async (log) => {
     log.info(loggableSettings(config), "Settings");
     // Validate the web config first. systemd retries a failed start, so it must fail before alerts or events are written.
-    if (config.webConfigFile !== undefined) await readWebConfig(config.webConfigFile);
+    const webConfig = config.webConfigFile === undefined ? undefined : await readWebConfig(config.webConfigFile);
     await loadLibraries(config);
     loadCmapAddon(addonDirectory);
     const journal = openJournal({ path: config.journalPath }, { log, now, lock: addon.flock });
@@ -48,6 +48,7 @@ async function runExporter(argv: readonly string[], { env, addonDirectory, build
       controlSocket: existsSync(dirname(controlSocket)) ? controlSocket : undefined,
       configSource: { read: () => configSource.read().then(loadLibraries), keep: configSource.keep },
       configRefusal,
+      webConfig,
       journal,
       log,
       now,

@@ -26,7 +26,7 @@ export interface Reloader {
   readonly reload: () => Promise<ConfigReport>;
   /** Reads the files without applying them. Never rejects. */
   readonly check: () => Promise<ConfigReport>;
-  /** Whether the last attempt to load the configuration succeeded, at the start or in a reload. */
+  /** Whether the last attempt to load the configuration succeeded, at the start, in a reload or in the hourly read. */
   readonly isLoaded: () => boolean;
   /** Messages for operators. They omit the error's details, because the status may be readable without a login. */
   readonly problems: () => readonly string[];
@@ -42,13 +42,15 @@ interface ReloaderDeps extends Pick<ConfigSource, "read" | "keep"> {
 export function createReloader(first: StartupConfig, { read, keep, apply, log }: ReloaderDeps): Reloader {
   let { config, refusal } = first;
   let isRequested = false;
+  /** Whether a start or a reload has failed. Only then are the files applied without a request, once they are valid. */
+  let isLoadPending = refusal !== undefined;
   let timer: NodeJS.Timeout | undefined;
   let isClosed = false;
   // Run one read at a time, so that reads do not pile up on a stuck disk. The fallback copy is written by a separate
   // task, so that it cannot delay a reload.
   const reading = createSerialTask(readAgain);
   const copying = createSerialTask(() =>
-    keep(config).catch((error: unknown) => {
+    keep(config, log).catch((error: unknown) => {
       log.warn(
         { error: errorText(error) },
         "Cannot update the copy of the configuration beside the journal, which a start with an invalid file would use",
@@ -59,7 +61,7 @@ export function createReloader(first: StartupConfig, { read, keep, apply, log }:
   async function readAgain(): Promise<void> {
     const wasRequested = isRequested;
     isRequested = false;
-    if (wasRequested || refusal !== undefined) await load({ wasRequested });
+    if (wasRequested || isLoadPending) await load({ wasRequested });
     else await renewCopy();
     schedule();
   }
@@ -71,21 +73,34 @@ export function createReloader(first: StartupConfig, { read, keep, apply, log }:
       apply(next);
       config = next;
       refusal = undefined;
+      isLoadPending = false;
       for (const warning of config.warnings) log.warn(warning);
       log.info(loggableSettings(config), "Configuration reloaded");
       copying.start();
     } catch (error) {
-      const reason = errorText(error);
-      const isNews = wasRequested || reason !== refusal?.reason;
-      refusal = { reason, inForce: refusal?.inForce ?? "last valid file" };
-      if (isNews) logRefusal(refusal);
+      isLoadPending = true;
+      refuse(error, { wasRequested });
     }
   }
 
+  /** This also reports a new secret that cannot be read, for which its receiver goes on using the old one. */
   async function renewCopy(): Promise<void> {
-    const next = await read().catch(() => config);
-    if (!hasConfigFileChanged(config, next)) config = next;
-    copying.start();
+    try {
+      const next = await read();
+      if (!hasConfigFileChanged(config, next)) config = next;
+      if (refusal !== undefined) log.info("The configuration is valid again");
+      refusal = undefined;
+      copying.start();
+    } catch (error) {
+      refuse(error, { wasRequested: false });
+    }
+  }
+
+  function refuse(error: unknown, { wasRequested }: { readonly wasRequested: boolean }): void {
+    const reason = errorText(error);
+    const isNews = wasRequested || reason !== refusal?.reason;
+    refusal = { reason, inForce: refusal?.inForce ?? "last valid file" };
+    if (isNews) logRefusal(refusal);
   }
 
   function schedule(): void {

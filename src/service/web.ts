@@ -2,6 +2,7 @@
 // watched from the start.
 import type { StatusListener } from "../api/status.ts";
 import type { Config } from "../config/config.ts";
+import type { WebConfig } from "../config/web/web-config.ts";
 import type { TlsConfig } from "../config/web/web-tls.ts";
 import type { Log } from "../runtime/log.ts";
 import { configFindings, missingAddressFindings } from "../state/health/exporter-findings.ts";
@@ -18,6 +19,7 @@ export interface Web {
   readonly statusPageUrl: () => string;
   /** Whether the last attempt to load the web config succeeded, or undefined without one. */
   readonly isConfigLoaded: () => boolean | undefined;
+  readonly configWarnings: Server["configWarnings"];
   readonly problems: () => readonly string[];
   readonly findings: () => readonly Finding[];
   readonly close: () => Promise<void>;
@@ -27,10 +29,12 @@ export interface WebDeps {
   readonly hostname: string;
   /** Path of a Unix socket for root and this user. */
   readonly controlSocket: string | undefined;
+  /** The content of `--web.config.file`, if it has been read already. */
+  readonly webConfig?: WebConfig | undefined;
   readonly log: Log;
 }
 
-export function createWeb(config: Config, { hostname, controlSocket, log }: WebDeps): Web {
+export function createWeb(config: Config, { hostname, controlSocket, webConfig, log }: WebDeps): Web {
   let server: Server | undefined;
   const configProblems = () => server?.configProblems() ?? [];
 
@@ -43,12 +47,13 @@ export function createWeb(config: Config, { hostname, controlSocket, log }: WebD
 
   return {
     async listen(addRoutes) {
-      server = await startServer({ ...config, controlSocket }, { addRoutes, log });
+      server = await startServer({ ...config, controlSocket, webConfig }, { addRoutes, log });
     },
     listeners: () => server?.listeners() ?? [],
     tls: () => server?.tls(),
     statusPageUrl: () => config.externalUrl ?? ownUrl(),
     isConfigLoaded: () => (config.webConfigFile === undefined ? undefined : configProblems().length === 0),
+    configWarnings: async () => server?.configWarnings() ?? [],
     problems: () => server?.problems() ?? [],
     findings: () => [...configFindings(configProblems()), ...missingAddressFindings(server?.addressProblems() ?? [])],
     close: async () => server?.close(),

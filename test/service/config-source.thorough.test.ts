@@ -16,12 +16,15 @@ const COPY = "last-valid-config.json";
 function hostWith(t: TestContext, text: string) {
   const folder = folderOf(t, { "config.yml": text, secret: URL });
   const env = { CONFIGURATION_DIRECTORY: folder, STATE_DIRECTORY: folder };
+  const warnings: unknown[] = [];
   return {
+    warnings,
     path: (name = "config.yml") => join(folder, name),
     async start(...argv: readonly string[]): Promise<StartupConfig> {
       const source = createConfigSource(argv, env);
       const started = await source.start();
-      if (started.refusal === undefined) await source.keep(started.config);
+      if (started.refusal === undefined)
+        await source.keep(started.config, { warn: (line: unknown) => void warnings.push(line) });
       return started;
     },
   };
@@ -112,4 +115,16 @@ test("at startup, a missing --config.file falls back to the last valid copy, but
   rmSync(host.path());
   assert.deepEqual(urlsOf(await host.start(flag)), [URL]);
   await assert.rejects(createConfigSource([flag], {}).read(), /does not exist/);
+});
+
+test("a start with an emptied config.yml warns once that the receivers are gone, unless there were none", async (t) => {
+  const host = hostWith(t, "");
+  const counts = [];
+  for (const text of ["", VALID, VALID, "", ""]) {
+    writeFileSync(host.path(), text);
+    await host.start();
+    counts.push(host.warnings.length);
+  }
+  assert.deepEqual(counts, [0, 0, 0, 1, 1]);
+  assert.match(String(host.warnings), /config\.yml is empty or missing, .* receivers .* are gone/);
 });

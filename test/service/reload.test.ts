@@ -88,3 +88,13 @@ test("a renewed secret needs no reload, and reaches the copy of the last valid c
   await pass(3_601);
   assert.equal(kept.at(-1), "http://renewed");
 });
+
+test("a new secret that cannot be used is reported within an hour, and its repair applies no edit without a reload", async (t) => {
+  const { reloader, applied, errors, write, pass } = await start(t, "webhooks: [{ url_file: secret }]");
+  await write("", "secret");
+  await pass(3_700);
+  assert.deepEqual([reloader.isLoaded(), reloader.problems().length, errors.length], [false, 1, 1]);
+  await write(hook("draft"));
+  await pass(16);
+  assert.deepEqual([reloader.isLoaded(), reloader.problems(), applied], [true, [], []]);
+});

@@ -10,19 +10,18 @@ import {
   readString,
   readChoice,
 } from "../files/item.ts";
-import { readTls, type TlsConfig } from "./web-tls.ts";
+import { type Access, protectionWarnings } from "./protection.ts";
+import { readTls } from "./web-tls.ts";
 import { type ReadOptions, readYaml } from "../files/yaml.ts";
 
-export interface WebConfig {
-  /** The TLS settings, or undefined for plain HTTP. */
-  readonly tls: TlsConfig | undefined;
-  /** Bcrypt hashes by user name. If empty, no login is required. */
-  readonly users: ReadonlyMap<string, string>;
+export interface WebConfig extends Access {
   /** These headers are added to every response. */
   readonly headers: Readonly<Record<string, string>>;
   readonly rateLimit: RateLimit | undefined;
   /** The contents of the web config file, and of the certificates and keys that it refers to, by path. */
   readonly files: ReadonlyMap<string, Buffer>;
+  /** Warnings about a file that is valid, but probably protects less than intended. */
+  readonly warnings: readonly string[];
 }
 
 /** A token bucket: `burst` requests at once, then one per interval. */
@@ -38,18 +37,20 @@ export const unrestrictedWebConfig: WebConfig = {
   headers: {},
   rateLimit: undefined,
   files: new Map(),
+  warnings: [],
 };
 
 /** Rejects with a `UsageError`, also if a certificate or key cannot be used. */
 export async function readWebConfig(path: string, options: Pick<ReadOptions, "read"> = {}): Promise<WebConfig> {
   const file = await readYaml(path, options);
   const map = readKnownKeys(file, ["tls_server_config", "http_server_config", "basic_auth_users", "rate_limit"]);
+  const access = { tls: await readTls(map.tls_server_config), users: readUsers(map.basic_auth_users) };
   return {
-    tls: await readTls(map.tls_server_config),
-    users: readUsers(map.basic_auth_users),
+    ...access,
     headers: readHeaders(map.http_server_config),
     rateLimit: readRateLimit(map.rate_limit),
     files: file.files,
+    warnings: protectionWarnings(path, access, [...readMapEntries(file).keys()]),
   };
 }
 

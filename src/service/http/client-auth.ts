@@ -3,6 +3,7 @@ import type { X509Certificate } from "node:crypto";
 import type { Server } from "node:http";
 import { isIP } from "node:net";
 import type { TLSSocket } from "node:tls";
+import { isDeepStrictEqual } from "node:util";
 import type { TlsConfig } from "../../config/web/web-tls.ts";
 import type { Warn } from "./http-error.ts";
 
@@ -22,6 +23,12 @@ export function enforceClientCertificates(server: Server, tls: TlsConfig, warn: 
     // ECONNRESET only means that the client closed the connection, so it is not logged as a refusal.
     if (code !== "ECONNRESET") refuse(client, code);
   });
+}
+
+/** Whether two settings ask the same of a client. A renewed certificate of the server changes nothing about that. */
+export function admitSameClients(a: TlsConfig | undefined, b: TlsConfig | undefined): boolean {
+  const demands = (tls: TlsConfig | undefined) => tls && [tls.clientAuth, tls.clientAllowedSans, tls.options.ca];
+  return a === b || isDeepStrictEqual(demands(a), demands(b));
 }
 
 /** Returns undefined if the client is allowed. */

@@ -8,20 +8,17 @@ import type { TlsConfig } from "../../config/web/web-tls.ts";
 import type { Log } from "../../runtime/log.ts";
 import { errorText } from "../../text.ts";
 import { type AddRoutes, createApp } from "./app.ts";
-import { enforceClientCertificates } from "./client-auth.ts";
+import { admitSameClients, enforceClientCertificates } from "./client-auth.ts";
 import { NonPipelinedRequest } from "./connection-limit.ts";
 import { createRateLimitedWarn, type Warn } from "./http-error.ts";
 import { type BoundListener, listen } from "./listen.ts";
 import { startListeners } from "./listeners.ts";
-import { watchWebConfig } from "./web-config-watch.ts";
+import { watchWebConfig, type WebConfigOptions } from "./web-config-watch.ts";
 
-export interface ServerOptions {
+export interface ServerOptions extends WebConfigOptions {
   readonly listen: readonly ListenAddress[];
-  readonly webConfigFile?: string | undefined;
   /** Path of a Unix socket for root and this user, without login and with POST /-/test-alert and /-/reload. */
   readonly controlSocket?: string | undefined;
-  /** How often to check the web config; tests shorten it. */
-  readonly webConfigIntervalMs?: number;
 }
 
 export interface Server {
@@ -32,6 +29,8 @@ export interface Server {
   readonly tls: () => TlsConfig | undefined;
   /** The messages of `problems` that are about an invalid web config. */
   readonly configProblems: () => readonly string[];
+  /** Warnings about the web config as it is on the disk now. They name files, unlike `problems`. */
+  readonly configWarnings: () => Promise<readonly string[]>;
   /** Messages for operators, for example about an invalid web config. */
   readonly problems: () => readonly string[];
   /** For each listen address that is still missing, why it cannot be bound. */
@@ -51,15 +50,24 @@ export async function startServer(
   { addRoutes, log }: { readonly addRoutes: AddRoutes; readonly log: Log },
 ): Promise<Server> {
   const warn = createRateLimitedWarn(log);
-  const { webConfigFile, webConfigIntervalMs = 3_000 } = options;
-  const web = await watchWebConfig(webConfigFile, webConfigIntervalMs, log, () => {
-    const next = createHttpServer(app, web.current().tls, warn);
+  const web = await watchWebConfig(options, log, ({ tls }) => {
+    const next = createPublicServer(tls);
     // New connections use the new settings. Existing ones are closed after their next response.
     server.keepAliveTimeout = 1;
     server = next;
   });
   const app = createApp({ web: web.current, isControl: false }, warn, addRoutes);
-  let server = createHttpServer(app, web.current().tls, warn);
+  let server = createPublicServer(web.current().tls);
+
+  function createPublicServer(tls: TlsConfig | undefined): HttpServer {
+    const serve: RequestListener = (request, response) => {
+      // A certificate is checked once for each connection, and a password for each request. After a move from passwords
+      // to certificates, a connection from before would need neither, so its client has to connect again.
+      if (admitSameClients(tls, web.current().tls)) app(request, response);
+      else request.socket.destroy();
+    };
+    return createHttpServer(serve, tls, warn);
+  }
 
   const problems: string[] = [];
   const listeners = await startListeners(options.listen, {
@@ -100,6 +108,7 @@ export async function startServer(
     isTls,
     tls: () => web.current().tls,
     configProblems: web.problems,
+    configWarnings: web.warnings,
     problems: () => [...web.problems(), ...problems],
     addressProblems: listeners.problems,
     async close() {

@@ -29,7 +29,7 @@ async function tlsOf(keys: string): Promise<TlsConfig> {
 
 test("a web config without certificates, users or limits restricts nothing", async () => {
   for (const file of ["", "tls_server_config: { min_version: TLS13 }", "rate_limit: { burst: 5 }"])
-    assert.deepEqual({ ...(await read(file)), files: new Map() }, unrestrictedWebConfig);
+    assert.deepEqual({ ...(await read(file)), files: new Map(), warnings: [] }, unrestrictedWebConfig);
 });
 
 test("a rate limit has an interval and a whole number of requests", async () => {

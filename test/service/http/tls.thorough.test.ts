@@ -191,9 +191,16 @@ test("TLS can be enabled at runtime, and an invalid or empty file does not disab
     );
   await until(isServed);
   // The status can be read without a login, and a key can be at the wrong place.
-  const problem =
+  const invalid =
     "The web config is invalid, so the last valid one is still used: see the log. The exporter would not start with it.";
-  for (const broken of [pem("server.key"), "tls_server_config: [", "", "# a"]) {
+  const weaker =
+    "The web config has lost TLS or authentication, so the last valid one is still used: see the log. A restart would turn that protection off.";
+  for (const [broken, problem] of [
+    [pem("server.key"), invalid],
+    ["tls_server_config: [", invalid],
+    ["", weaker],
+    ["# a", weaker],
+  ] as const) {
     writeFileSync(webConfigFile, broken);
     await until(() => server.problems().length > 0);
     assert.deepEqual(server.problems(), [problem]);
