@@ -126,6 +126,44 @@ test("both dashboards count each quorum loss in the time range, across a reboot 
   assertQuery(columnOf(cluster, "Nodes", "Losses"), input, ofEach, []);
 });
 
+/** @param values of the counters of one node, by a further label of its target */
+function assertCounted(values: Readonly<Record<string, string>>, times: number): void {
+  const counters = [lossesOf("n1"), changesOf("n1", "up"), of("n1", "corosync_totem_token_losses_total")];
+  const input = Object.fromEntries(
+    counters.flatMap((series) =>
+      Object.entries(values).map(([label, each]) => [series.replace("}", `,${label}}`), each] as const),
+    ),
+  );
+  for (const query of [
+    queryOf(cluster, "Quorum losses"),
+    queryOf(cluster, "Expected votes changed"),
+    columnOf(cluster, "What happened to each node", "Token lost"),
+  ]) {
+    assertQuery(`sum(${query.replaceAll("$__range", "20m")})`, input, { "{}": times }, []);
+  }
+}
+
+test("a node keeps its counts when a label of its target changes, also one that rose between the two series", () => {
+  assertCounted({ 'pod="a"': "4x2 5x2 6x3 stale", 'pod="b"': "_x10 6x4 7x5" }, 3);
+  assertCounted({ 'pod="a"': "4x9 stale", 'pod="b"': "_x12 5x8" }, 1);
+});
+
+test("a node that two replicas of Prometheus scrape counts once, also with a new journal or a new label", () => {
+  assertCounted({ 'replica="a"': "4x9 5x10", 'replica="b"': "4x10 5x9" }, 1);
+  assertCounted({ 'replica="a"': "_ 7x4 0x4 1x9", 'replica="b"': "_ 7x4 0x4 1x9" }, 1);
+  const relabelled = (replica: string) => ({
+    [`replica="${replica}",pod="a"`]: "4x4 5x4 stale",
+    [`replica="${replica}",pod="b"`]: "_x10 5x4 6x5",
+  });
+  assertCounted({ ...relabelled("a"), ...relabelled("b") }, 2);
+});
+
+test("nothing is counted for a new target with a new journal, or for two quiet nodes with the same names", () => {
+  assertCounted({ 'pod="a"': "7x9 stale", 'pod="b"': "_x10 0x10" }, 0);
+  assertCounted({ 'site="a"': "7x20", 'site="b"': "0x9 stale" }, 0);
+  assertCounted({ 'site="a"': "_x10 7x10", 'site="b"': "0x20" }, 0);
+});
+
 test("a change of expected votes counts once, whether one node or all have seen it", () => {
   // All nodes see them raised and restored. Then n2 is off while they are forced down on n1, and restored again.
   const input = {

@@ -183,6 +183,46 @@ test("the loss of a fenced node is drawn when it happened, and not when the node
   assertDrawn(fenced(0), 5, { n3: { 30: "No quorum", 35: "Down", 40: "Down" } });
 });
 
+/** n3 loses quorum just before the minutes 14 and 44, and is fenced each time. */
+function fencedTwice(awayMinutes: number, clockErrorSeconds = 0): History {
+  return (node, minute) => {
+    const fences = [14, 44].filter((fence) => fence <= minute);
+    const last = fences.at(-1);
+    if (last === undefined) return {};
+    if (minute < last + awayMinutes) return node === "n3" ? "stale" : { [sees("n3")]: 0 };
+    return node === "n3" ? { [LOSSES]: fences.length, [LAST_LOSS]: last * 60 - 5 + clockErrorSeconds } : {};
+  };
+}
+
+test("each loss of a node that is fenced twice is drawn, after a short or a long absence", () => {
+  const twice = { 10: "No quorum", 15: "Down", 40: "No quorum", 45: "Down" };
+  assertDrawn(fencedTwice(2), 5, { n3: twice });
+  assertDrawn(fencedTwice(10), 5, { n3: { ...twice, 20: "Down", 50: "Down" } });
+});
+
+test("an earlier loss is drawn although the clock of the fenced node is behind by a step", () => {
+  assertDrawn(fencedTwice(1, -60), 1, { n3: { 12: "No quorum", 14: "Down", 42: "No quorum", 44: "Down" } });
+});
+
+test("a stop of Prometheus is not drawn as not monitored, although it scraped the nodes at different times", () => {
+  const history: History = (node, minute) => {
+    const delay = node === "n3" ? 0.5 : 0.25;
+    return minute >= 31 + delay && minute < 38 + delay ? "_" : {};
+  };
+  assertFaults(QUORUM, history, { "No data": NODES });
+});
+
+test("in a large cluster, the nodes that were off for a part of one step have a row, although that was days ago", () => {
+  const input_series = Array.from({ length: 20 }, (_, index) => ({
+    series: `votequorum_quorate{cluster_name="shop",node_name="n${index + 10}"}`,
+    values: index < 15 ? "1x300" : "1x6 stale _x3 1x289",
+  }));
+  const query = interpolate(queryOf(cluster, QUORUM).replaceAll("$__range", "7d"), 3600);
+  const expr = `count((${query}) and on (node_name) votequorum_quorate{node_name=~"n2[5-9]"})`;
+  const promql_expr_test = [{ expr, eval_time: "50h", exp_samples: [{ labels: "{}", value: 5 }] }];
+  assertRuleTests([{ interval: "10m", input_series, promql_expr_test }], "10m", []);
+});
+
 test("a wrong clock moves the mark of a fenced node's loss, and the loss is still counted", () => {
   const down = { 30: "Down", 35: "Down", 40: "Down" };
   assertDrawn(fenced(-20 * 60), 5, { n3: { 10: "No quorum", ...down } });
