@@ -249,6 +249,19 @@ tests:
         exp_samples:
           - { labels: '{node_name="n1", team="db", losses="1"}', value: 1 }
 
+  - name: The ticket has the labels that its target got shortly before the loss
+    interval: 1m
+    input_series:
+      - series: votequorum_quorum_changes_total{cluster_name="shop", node_name="n1", instance="n1", team="db", to="inquorate"}
+        values: 0x4 stale
+      - series: votequorum_quorum_changes_total{cluster_name="shop", node_name="n1", instance="n1", team="web", to="inquorate"}
+        values: _x5 0x4 1x20
+    promql_expr_test:
+      - expr: group by (team, losses) (last_over_time(ALERTS[1h]))
+        eval_time: 30m
+        exp_samples:
+          - { labels: '{team="web", losses="1"}', value: 1 }
+
   - name: A loss of 8 minutes whose page the node did not send stays one ticket
     interval: 1m
     input_series:
