@@ -3,7 +3,7 @@ import { readdirSync } from "node:fs";
 import { fileURLToPath } from "node:url";
 import js from "@eslint/js";
 import { defineConfig } from "eslint/config";
-import { importX } from "eslint-plugin-import-x";
+import { createNodeResolver, importX } from "eslint-plugin-import-x";
 import n from "eslint-plugin-n";
 import globals from "globals";
 import tseslint from "typescript-eslint";
@@ -120,7 +120,11 @@ export default defineConfig(
   {
     files: ["src/**/*.{js,ts}"],
     plugins: { "import-x": importX },
-    settings: { "import-x/extensions": [".js", ".ts"] },
+    settings: {
+      "import-x/extensions": [".js", ".ts"],
+      // The compiler accepts NAME.js for NAME.ts, and the rules skip an import that they cannot resolve.
+      "import-x/resolver-next": [createNodeResolver({ extensionAlias: { ".js": [".ts", ".js"] } })],
+    },
     rules: {
       "import-x/no-restricted-paths": ["error", { basePath: root, zones }],
       "import-x/no-cycle": ["error", { includeTypes: true, ignoreExternal: true }],

@@ -9,8 +9,8 @@ check() {
   "$@" || status=1
 }
 check npx --no-install prettier --check --log-level warn .
-check npx --no-install tsc -p .
-check npx --no-install eslint --max-warnings 0 .
+check npm run --silent typecheck
+check npm run --silent lint
 check npx --no-install tsx scripts/generate.ts --check
 # Addresses of a registry do not belong in the lock file.
 check sh -c '! grep -n "\"resolved\"" package-lock.json'

@@ -17,6 +17,12 @@ const refused = [
     message: /state\/ cannot import metrics\//,
   },
   {
+    what: "such an import that is written with .js",
+    filePath: "src/state/ring/token.ts",
+    code: 'import "../../metrics/section.js";',
+    message: /state\/ cannot import metrics\//,
+  },
+  {
     what: "an import from a higher-ranked folder of the same layer",
     filePath: "src/state/cmap/cluster-config.ts",
     code: 'import type {} from "../health/finding.ts";',
