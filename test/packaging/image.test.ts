@@ -136,6 +136,19 @@ test("started from compose.yaml, the image pages once for a cut, tells a clean s
   assert.equal(await engine.run("docker volume ls --quiet"), "votequorum-exporter\n");
 });
 
+test("the steps without Compose end with a test alert that is delivered", async () => {
+  await using cluster = await startCluster({ nodes: 1 });
+  using phone = await startRecorder(cluster.hostAddress);
+  const node = cluster.node(1);
+  await using engine = await startEngine(node);
+  await node.run("test ! -e /etc/votequorum-exporter");
+  await engine.run(allow + dockerRun);
+  await engine.prints(status, /quorate, 1 of 1 votes/);
+  await node.writeFile("/etc/votequorum-exporter/config.yml", `notify:\n  - url: ntfy+${phone.url}/lab\n`);
+  await engine.run(stepsOf("Configure it").join(""));
+  assert.equal(phone.requests.length, 1);
+});
+
 test("the image names a missing option and what it cannot check, and has one user, its manual and its labels", async () => {
   await using cluster = await startCluster({ nodes: 1 });
   const node = cluster.node(1);
