@@ -64,6 +64,12 @@ test("the reference of metrics lists the values that a scrape has for each label
   }
 });
 
+test("each line of the README's sample of metrics is one that a scrape has", () => {
+  const scrape = readFileSync(join(ROOT, "test/metrics/golden.prom"), "utf8").split("\n");
+  const sample = readFileSync(join(ROOT, "README.md"), "utf8").match(/^votequorum_.*/gm) ?? assert.fail("no sample");
+  for (const line of sample) assert.ok(scrape.includes(line.replace('"demo"', '"recording"')), line);
+});
+
 interface Link {
   readonly from: string;
   readonly to: string;

@@ -1,4 +1,4 @@
-// The tour in the README, typed at the prompt of the demo while watching its status page.
+// The tours in README.md and demo/README.md, typed at the prompt of the demo while watching its status page.
 // @needs lab prometheus
 import assert from "node:assert/strict";
 import { readFileSync } from "node:fs";
@@ -7,14 +7,17 @@ import { until } from "../../../lab/until.ts";
 import { startDemo } from "../../demo/demo.ts";
 import { assertExample, exampleOf } from "../../helpers/example.ts";
 
-test("the README's tour prints what the README shows, and the status page shows the cut and the recovery", async (t) => {
+test("the tour prints what both READMEs show, and the status page shows the cut and the recovery", async (t) => {
   const { urls, type } = await startDemo(t, ["--mode=cluster"]);
   assert.equal(urls.length, 3);
   const [first, ...others] = urls;
+  const lastOutputs = new Map<string, string>();
+  function outputsOf(name: string): readonly string[] {
+    return exampleOf(name).steps.map(({ command }) => lastOutputs.get(command) ?? assert.fail(`Not typed: ${command}`));
+  }
   async function play(name: string): Promise<readonly string[]> {
-    const outputs: string[] = [];
-    for (const { command } of exampleOf(name).steps) outputs.push(await type(command));
-    return outputs;
+    for (const { command } of exampleOf(name).steps) lastOutputs.set(command, await type(command));
+    return outputsOf(name);
   }
 
   for (const url of urls) {
@@ -23,7 +26,7 @@ test("the README's tour prints what the README shows, and the status page shows 
     await until(`${url} has read its configuration`, async () => /^corosync_config_hash/m.test(await metricsOf(url)));
   }
   const served = await metricsOf(first);
-  for (const name of readFileSync("README.md", "utf8").match(/(?<=^\| `)votequorum_\w+/gm) ?? assert.fail()) {
+  for (const name of readFileSync("README.md", "utf8").match(/^votequorum_\w+/gm) ?? assert.fail()) {
     assert.ok(served.includes(`\n${name}{`), name);
   }
   assert.match(await type("doctor"), /^ok +No Prometheus has scraped/m, "a look at the metrics is no scrape");
@@ -35,6 +38,7 @@ test("the README's tour prints what the README shows, and the status page shows 
 
   for (const url of urls) await headline(url, "Quorate");
   assertExample("tour-why", ...(await play("tour-why")));
+  assertExample("readme-why", ...outputsOf("readme-why"));
 
   const page = await headline(first, "Quorate");
   assert.match(page, /aria-label="Quorum: [^"]*No quorum 1×"/);
