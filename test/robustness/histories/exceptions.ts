@@ -1,5 +1,5 @@
-// Where the judge does not apply a rule. Each exception is listed in README.md, covers only the node, receiver and
-// incident that it is about, and has a test in exceptions.thorough.test.ts.
+// Where the judge does not apply a rule. Each exception covers only the node, receiver and incident that it is about,
+// and has a test in exceptions.thorough.test.ts.
 import { isDeepStrictEqual } from "node:util";
 import { canTell, covers, during, factsOf, incidentStartMs, momentAt, outageStartMs, periods } from "./periods.ts";
 import type { Moment, Recording, Told, Word } from "./recording.ts";
