@@ -202,7 +202,7 @@ export const recoveryRows: readonly Row[] = [
       await stage.stop([first]);
       await dropLastNodeFromConf(stage, first);
       await first.corosync.start();
-      const cause = `Node lists differ: .* The list on ${first.name} lacks a node that is running`;
+      const cause = `Node lists differ: ${first.name}'s list lacks \\S+ The list on ${first.name} lacks a node that is running`;
       const firstLines = {
         why: cause,
         doctor: `ok The exporter answers at \\S+ FAIL ${cause}`,
@@ -213,7 +213,10 @@ export const recoveryRows: readonly Row[] = [
         const pattern = new RegExp(`^(?!.*firewall for)${start}.*#if-the-node-lists-differ \\d$`);
         steps = await runbookAfter(member, command, pattern);
       }
-      assert.match(steps, /Copy the right `\/etc\/corosync\/corosync\.conf`[^]*started later[^]*power off the chosen/);
+      assert.match(
+        steps,
+        /Copy the right `\/etc\/corosync\/corosync\.conf`[^]*whose file you replaced[^]*power off the chosen/,
+      );
       await first.writeFile(CONF, await member.run(`cat ${CONF}`));
       await first.powerOff();
       await says(member, "status", /^VOTEQUORUM WARNING: quorate, 2 of 3 votes/);

@@ -1,0 +1,48 @@
+// What can be said about nodes that some node lists have, and others lack.
+import { hasFinding } from "../../api/health.ts";
+import { listNames, listText } from "../../text.ts";
+import { groupByValue, mayListNode, type NodeStatus, type NodeView } from "./compare.ts";
+
+/**
+ * Returns clauses such as "node2's list lacks node3". There are none if the lists disagree about which name has which
+ * ID, because only the whole lists show that.
+ */
+export function describeNodeLists(views: readonly NodeView[]): readonly string[] {
+  const entries = views.flatMap(({ status }) => status.config?.nodes ?? []);
+  const all = [...new Map(entries.map((node) => [`${node.nodeId} ${node.name}`, node])).values()];
+  if (all.some((a) => all.some((b) => a !== b && (a.nodeId === b.nodeId || a.name === b.name)))) return [];
+  function lackedBy(view: NodeView): string | undefined {
+    const names = all
+      .filter(({ nodeId }) => !mayListNode(view, nodeId))
+      .map(({ nodeId, name }) => (name === String(nodeId) ? `node ${name}` : name));
+    return names.length === 0 ? undefined : listText(names);
+  }
+  return groupByValue(views, lackedBy).map(({ value, items }) =>
+    items.length === 1 ? `${listNames(items)}'s list lacks ${value}` : `the lists of ${listNames(items)} lack ${value}`,
+  );
+}
+
+/**
+ * Returns the nodes whose attempts to join may be what blocks this one. A command asks only the nodes in the list of its
+ * own node. So if that list lacks a node, only the links to it can show whether it runs, and during a block they often
+ * cannot be read.
+ */
+export function possiblyJoiningIds({ status }: NodeView, asked: readonly NodeStatus[]): readonly number[] {
+  if (!hasFinding(status, "membership-stuck")) return [];
+  const links = asked.flatMap((node) => node.status?.links ?? []);
+  return (status.config?.nodes ?? [])
+    .map(({ nodeId }) => nodeId)
+    .filter((id) => {
+      const toNode = links.filter(({ nodeId }) => nodeId === id);
+      return toNode.length > 0 ? toNode.some(({ connected }) => connected) : asked.every(({ nodeId }) => nodeId !== id);
+    });
+}
+
+/**
+ * Whether no other node lists this one. Without config_version, nothing shows which file is the newer one, so a single
+ * other list is no evidence against a node that has quorum.
+ */
+export function mayHaveBeenRemoved(view: NodeView, views: readonly NodeView[]): boolean {
+  const others = views.filter((other) => other !== view);
+  return others.every((other) => !mayListNode(other, view.nodeId)) && (others.length > 1 || !view.quorum.quorate);
+}
