@@ -2,7 +2,7 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import { findIncidents } from "../../src/why/incidents/incidents.ts";
-import { clusterOf, ended, type Lines, type Nodes, totemOf } from "../helpers/journals.ts";
+import { absence, before, clusterOf, ended, type Lines, merged, type Nodes, totemOf } from "../helpers/journals.ts";
 
 const down: Lines = [
   [100, "corosync-lost", ended],
@@ -27,4 +27,34 @@ test("all nodes were down even if another was added afterwards, but not if it wa
 test("a node that was removed afterwards may have run while the others were down", () => {
   assert.equal(impactOf({ n1: down, n2: down }), "all-down");
   assert.equal(impactOf({ n1: [...down, ...removed], n2: [...down, ...removed] }), "unknown");
+});
+
+const observing = (seconds: number, ...members: readonly number[]): Lines => [
+  [seconds, "observation-started", { quorate: true, members }],
+];
+
+test("a node that starts with a list of only itself does not take its own downtime for that of all nodes", () => {
+  const lines = merged(observing(10, 1, 2), down, observing(160, 1));
+  assert.equal(impactOf({ n1: lines }), "unknown");
+  assert.equal(impactOf({ n1: merged(observing(10, 1), down) }), "all-down");
+});
+
+test("all nodes were down while another was removed, even if that one has returned since", () => {
+  const later: Lines = [
+    [2000, "corosync-lost", ended],
+    [2060, "corosync-back"],
+  ];
+  const lines = merged(observing(10, 1, 2, 3), removed, later, added(3000));
+  const incidents = findIncidents(clusterOf({ n1: lines, n2: lines, n3: observing(10, 1, 2, 3) }, totemOf(3)));
+  assert.equal(incidents.at(-1)?.impact.kind, "all-down");
+});
+
+test("a new machine with the ID and name of a removed node is another node, even if its clock was behind", () => {
+  const joined = (seconds: number, nodeName: string): Lines => [[seconds, "node-joined", { nodeName, ringId: "1.20" }]];
+  const left = before(150, absence(100, "n3"));
+  const lines = merged(observing(10, 1, 2, 3), left, removed, joined(3000, "n3"), added(3003));
+  for (const n3 of [joined(3000, "n1"), joined(5, "n1"), observing(3500, 1, 2, 3), observing(5, 3)]) {
+    const [fault] = findIncidents(clusterOf({ n1: lines, n2: lines, n3 }, totemOf(3)))[0]?.faults ?? [];
+    assert.deepEqual([fault?.cause, fault?.nodes.includes(3), fault?.endMs], ["vanished", false, Infinity]);
+  }
 });

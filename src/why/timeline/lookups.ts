@@ -1,7 +1,8 @@
 // Queries on the timeline about a node or a pair of nodes, each for one moment or for the range `fromMs` to `untilMs`.
 import { CMAP_INTERVAL_MS } from "../../state/cmap/cmap-stats.ts";
 import type { ClockPause } from "../clocks/pauses.ts";
-import { involvesAllNodes, latestEndMs, type Period } from "../periods.ts";
+import { originalNodeId } from "../former-nodes.ts";
+import { involvesAllNodes, latestEndMs, nodesOf, type Period } from "../periods.ts";
 import type { NodeId } from "../records.ts";
 import { QUORUM_LAG_MS } from "../tolerances.ts";
 import type { LossPeriod } from "./losses.ts";
@@ -23,17 +24,29 @@ const MAX_EXIT_TO_SHUTDOWN_MS = 8_000;
  */
 const NODE_LIST_LAG_MS = 2 * CMAP_INTERVAL_MS;
 
-/** Leaves out the nodes that were added to the cluster only after this time. */
-export function withoutLaterNodes({ addedAtMs }: Timeline, nodes: readonly NodeId[], atMs: number): readonly NodeId[] {
-  return nodes.filter((node) => (addedAtMs.get(node) ?? -Infinity) <= atMs + NODE_LIST_LAG_MS);
+/**
+ * Leaves out the nodes that were added to the cluster only after this time. The earliest record counts, because a node
+ * that was off, or had an old file, records the addition late.
+ */
+export function withoutLaterNodes(timeline: Timeline, nodes: readonly NodeId[], atMs: number): readonly NodeId[] {
+  const { listed, unlisted } = timeline.nodeLists;
+  const untilMs = atMs + NODE_LIST_LAG_MS;
+  const wasListedSince = (node: NodeId, fromMs: number) =>
+    listed.of(node, fromMs, untilMs).some((listing) => listing.startMs > fromMs || listing.endMs > atMs);
+  return nodes.filter((node) => unlisted.of(node, atMs, atMs).every(({ startMs }) => wasListedSince(node, startMs)));
 }
 
 /** The nodes that were configured at this time, including those that have been removed since. */
 export function configuredNodesAt(timeline: Timeline, atMs: number): readonly NodeId[] {
-  const removedLater = timeline.configChanges.all
-    .filter(({ edit, startMs }) => edit.subject === "node" && edit.action === "removed" && startMs > atMs)
-    .flatMap(({ edit }) => edit.nodeId ?? []);
-  return [...withoutLaterNodes(timeline, timeline.nodeIds, atMs), ...removedLater];
+  const { configChanges, expectedVotes, nodeIds, nodeLists } = timeline;
+  const removals = configChanges.all.filter(({ edit }) => edit.subject === "node" && edit.action === "removed");
+  const removedLater = removals.filter(({ startMs }) => startMs > atMs).flatMap(({ edit }) => edit.nodeId ?? []);
+  // A host that boots with a shorter list records no removal. Nor do older exporters, but they see expected votes fall.
+  const mayBeRemoved = ({ nodes, startMs }: Period) =>
+    expectedVotes.during(startMs, atMs).some(({ isDecrease }) => isDecrease) ||
+    removals.some(({ edit }) => nodes.some((node) => originalNodeId(node) === edit.nodeId));
+  const stillListed = nodesOf(nodeLists.listed.during(atMs, atMs).filter((listing) => !mayBeRemoved(listing)));
+  return [...withoutLaterNodes(timeline, nodeIds, atMs), ...removedLater, ...stillListed];
 }
 
 /** Whether corosync ran on a node, by that node's own journal. */

@@ -5,10 +5,11 @@ import { hasMonotonicTime } from "../clocks/clues.ts";
 import type { MergedJournals } from "../clocks/merge.ts";
 import type { JournalEntry } from "../clocks/segments.ts";
 import type { TotemTimersLookup } from "../clocks/timers.ts";
-import { getOrAdd, periodLengthMs, type Period } from "../periods.ts";
+import { getOrAdd, nodesOf, periodLengthMs, type Period } from "../periods.ts";
 import type { ClusterRecords, CurrentNodeView, NodeId } from "../records.ts";
 import { RECORDING_LAG_MS, CROSS_NODE_SKEW_MS } from "../tolerances.ts";
 import { type LossHistory, type LossTracker, type TokenStateBeforeDrop, createLossTracker } from "./losses.ts";
+import type { NodeListHistory } from "./node-lists.ts";
 import type { ConfigChange, NetworkDegradation, Downtime, TokenStall, ExpectedVotesChange } from "./timeline.ts";
 
 interface Observations {
@@ -113,6 +114,7 @@ const UNRESPONSIVE_AT_EXIT_MS = 3_000;
 export function periodsFromEvents(
   { entries, clockPauses, timersAt }: MergedJournals,
   { records, nodeIds }: ClusterRecords,
+  nodeLists: NodeListHistory,
 ): Observations {
   const nodes = new Map<NodeId, NodeScanState>();
   const links = new Map<number, LossTracker>();
@@ -137,7 +139,7 @@ export function periodsFromEvents(
     qdevice: track(),
     link: (link) => getOrAdd(links, link, track),
     node,
-    peersAt: createPeerLookup(entries, nodeIds),
+    peersAt: createPeerLookup(nodeLists, nodeIds),
     isBeforeExit: createBeforeExitCheck(entries),
     timersAt,
   };
@@ -188,12 +190,9 @@ export function periodsFromEvents(
  * Returns a lookup of a node's peers at the time of an entry. Nodes that were added to the cluster later are left out,
  * because they would otherwise be reported as missing before they existed.
  */
-function createPeerLookup(entries: readonly JournalEntry[], nodeIds: readonly NodeId[]): JournalScanState["peersAt"] {
-  const additions = entries.filter(({ event }) => event.kind === "node-added");
+function createPeerLookup({ unlisted }: NodeListHistory, nodeIds: readonly NodeId[]): JournalScanState["peersAt"] {
   return ({ by, atMs }) => {
-    const addedLater = additions
-      .filter((each) => each.by === by && each.atMs > atMs)
-      .flatMap(({ event }) => ("nodeId" in event ? event.nodeId : []));
+    const addedLater = nodesOf(unlisted.during(atMs, atMs).filter((each) => each.by === by && each.endMs > atMs));
     return nodeIds.filter((id) => id !== by && !addedLater.includes(id));
   };
 }

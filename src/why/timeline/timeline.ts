@@ -10,6 +10,7 @@ import type { Period, PeriodIndex } from "../periods.ts";
 import type { NodeId } from "../records.ts";
 import type { LinkState, NodePairLinks } from "./links.ts";
 import type { LossPeriod } from "./losses.ts";
+import type { NodeListHistory } from "./node-lists.ts";
 
 /**
  * Every list of periods is indexed by node and time, because 32 full journals have 320,000 events. lookups.ts has the
@@ -19,8 +20,7 @@ export interface Timeline {
   readonly nodeIds: readonly NodeId[];
   /** The nodes whose journal was read. */
   readonly answering: readonly NodeId[];
-  /** When each node was added to the node list. The map has no entry for a node whose addition no journal records. */
-  readonly addedAtMs: ReadonlyMap<NodeId, number>;
+  readonly nodeLists: NodeListHistory;
   /** The answering nodes whose exporter is new enough to record boots and pauses. */
   readonly recordingDowntimes: ReadonlySet<NodeId>;
   /** The nodes whose exporter is new enough to record `observation-started` on connecting to corosync. */
