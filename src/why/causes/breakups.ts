@@ -1,9 +1,10 @@
 // Groups separations into breakups, one for each membership change. For each breakup, it finds which dropped nodes may
 // have been down, and which were running but lost contact.
-import { groupByTime, periodLengthMs, nodesOf } from "../periods.ts";
+import { earliestStartMs, groupByTime, periodLengthMs, nodesOf } from "../periods.ts";
 import type { NodePairSeparation, Timeline } from "../timeline/timeline.ts";
-import { CROSS_NODE_SKEW_MS } from "../tolerances.ts";
+import { CROSS_NODE_SKEW_MS, RECORDING_LAG_MS } from "../tolerances.ts";
 import { type NodeDeparture, findNodeDeparture } from "./departure.ts";
+import { lastTokenTimeMs } from "./extent.ts";
 import { findSignOfLife } from "./signs-of-life.ts";
 
 /** One membership change in which nodes lost contact with each other at about the same time. */
@@ -20,7 +21,9 @@ export interface MembershipBreakup {
 const TRANSIENT_MEMBERSHIP_MS = 3_000;
 
 export function findMembershipBreakups(timeline: Timeline): readonly MembershipBreakup[] {
-  return groupSeparations(timeline).map((group) => classifySeparations(withoutTransientSeparations(group), timeline));
+  return groupSeparations(timeline).map((group) =>
+    classifySeparations(withoutTransientSeparations(group, timeline), timeline),
+  );
 }
 
 /** Groups losses of contact by time. If two nodes rejoin and lose contact again, the second loss starts a new group. */
@@ -39,10 +42,19 @@ function groupSeparations({ separations }: Timeline): readonly (readonly NodePai
 /**
  * If the links between some nodes failed, leaves out the brief separations of other pairs of nodes whose links stayed
  * up. These are only a side effect: if the failed links come back just as corosync forms the new membership, it can
- * separate unaffected nodes for a moment.
+ * separate unaffected nodes for a moment. The other side may have formed its membership much earlier, so every
+ * separation counts that began since the token was last seen.
  */
-function withoutTransientSeparations(separations: readonly NodePairSeparation[]): readonly NodePairSeparation[] {
-  const haveLinksFailed = separations.some(({ links }) => links.kind === "down");
+function withoutTransientSeparations(
+  separations: readonly NodePairSeparation[],
+  timeline: Timeline,
+): readonly NodePairSeparation[] {
+  const droppedMs = earliestStartMs(separations);
+  const lastTokenMs = lastTokenTimeMs(separations, timeline) ?? droppedMs;
+  const earlier = timeline.separations
+    .during(lastTokenMs, droppedMs)
+    .filter(({ startMs }) => startMs > lastTokenMs + RECORDING_LAG_MS);
+  const haveLinksFailed = [...earlier, ...separations].some(({ links }) => links.kind === "down");
   const isOfBystanders = (each: NodePairSeparation) =>
     each.links.kind === "up" && each.token === "lost" && periodLengthMs(each) < TRANSIENT_MEMBERSHIP_MS;
   return haveLinksFailed ? separations.filter((each) => !isOfBystanders(each)) : separations;
