@@ -28,13 +28,14 @@ export function describeNodeLists(views: readonly NodeView[]): readonly string[]
  * cannot be read.
  */
 export function possiblyJoiningIds({ status }: NodeView, asked: readonly NodeStatus[]): readonly number[] {
-  if (!hasFinding(status, "membership-stuck")) return [];
+  const isStuck = hasFinding(status, "membership-stuck");
   const links = asked.flatMap((node) => node.status?.links ?? []);
   return (status.config?.nodes ?? [])
     .map(({ nodeId }) => nodeId)
     .filter((id) => {
       const toNode = links.filter(({ nodeId }) => nodeId === id);
-      return toNode.length > 0 ? toNode.some(({ connected }) => connected) : asked.every(({ nodeId }) => nodeId !== id);
+      if (toNode.length > 0) return toNode.some(({ connected }) => connected);
+      return isStuck && asked.every(({ nodeId }) => nodeId !== id);
     });
 }
 

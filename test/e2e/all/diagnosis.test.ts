@@ -111,7 +111,7 @@ test("doctor and status --cluster report a ring address that no interface of its
   await startExporters(cluster);
   for (const command of ["doctor", "status --cluster"]) {
     await says(wrong, command, /10.0.0.77 is not on this host/);
-    await says(other, command, /addresses of node1 differ: 10.0.0.77 on node1; 10.0.0.1 on node2/);
+    await says(other, command, /addresses of node1 on link 0 differ: 10.0.0.77 on node1; 10.0.0.1 on node2/);
   }
 });
 
