@@ -35,7 +35,7 @@ export function findNodeListHistory(entries: readonly JournalEntry[]): NodeListH
     delete peer.listedSinceMs;
   }
 
-  for (const { event, by, atMs } of entries) {
+  for (const { event, by, atMs, sinceMs = atMs } of entries) {
     const peers = getOrAdd(peersByJournal, by, () => new Map<NodeId, PeerScanState>());
     const peerOf = (node: NodeId) => getOrAdd(peers, node, (): PeerScanState => ({}));
     if (event.kind === "observation-started") {
@@ -52,7 +52,7 @@ export function findNodeListHistory(entries: readonly JournalEntry[]): NodeListH
       const peer = peerOf(event.nodeId);
       endListing(event.nodeId, peer, atMs);
       // If this ID was never seen before, the removed node is a former one, which has been renumbered.
-      if (peer.listedUntilMs !== undefined) peer.listedUntilMs = atMs;
+      if (peer.listedUntilMs !== undefined) peer.listedUntilMs = sinceMs;
     }
   }
   for (const peers of peersByJournal.values()) {
