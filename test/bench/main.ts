@@ -17,6 +17,7 @@ import { fullSection, manualHead, manualSection } from "./report.ts";
 import { measureScrapes } from "./scrapes.ts";
 import { measureSizes } from "./sizes.ts";
 import { measureStart } from "./start.ts";
+import { measureTimeline } from "./timeline.ts";
 import { measureWhy } from "./why.ts";
 
 const PAGE = "docs/reference/performance.md";
@@ -49,6 +50,7 @@ const parts: Readonly<Record<string, () => Promise<Section>>> = {
   sizes: measureSizes,
   why: measureWhy,
   fleet: measureFleet,
+  timeline: measureTimeline,
 };
 
 // Checked first, so that a mistyped name does not show only after an hour.
