@@ -79,7 +79,10 @@ export async function startMachine(name: string): Promise<Machine> {
   let isPaused = false;
   const powerOff = async (): Promise<void> => {
     isPaused = false;
-    await Promise.all([...processes].map(kill));
+    // All are stopped first, because an exporter that outlived corosync for a moment would record a crash. That does not
+    // reach into a container, so the last one to be started is also killed first.
+    for (const child of processes) child.kill("SIGSTOP");
+    await Promise.all([...processes].reverse().map(kill));
   };
   const path = (inside: string) => `/proc/${pid}/root${inside}`;
   function setPaused(wanted: boolean): void {

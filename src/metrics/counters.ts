@@ -25,7 +25,7 @@ export const countersSection: MetricSection = {
       read: ({ counters, state, at }) => counters && unobservedMs(state, at) / 1000,
     },
     votequorum_expected_votes_changes_total: {
-      help: "How often expected votes changed on a running corosync; values that it has only while it starts and joins are not a change (expected votes callback, votequorum_getinfo).",
+      help: "How often expected votes settled on another value than before, even across restarts; those of a starting corosync settle when it has quorum and expects its quorum device, or when somebody sets them (expected votes callback, votequorum_getinfo).",
       read: ({ counters }) =>
         counters && [
           { labels: { direction: "up" }, value: counters.expectedVotesUp },
@@ -34,13 +34,17 @@ export const countersSection: MetricSection = {
       labelNames: ["direction"],
     },
     votequorum_total_votes_changes_total: {
-      help: "How often total votes changed (votequorum_getinfo).",
+      help: "How often total votes changed; values during a sync count too, so one join can add more than 1 (votequorum_getinfo).",
       read: ({ counters }) =>
         counters && [
           { labels: { direction: "up" }, value: counters.totalVotesUp },
           { labels: { direction: "down" }, value: counters.totalVotesDown },
         ],
       labelNames: ["direction"],
+    },
+    corosync_crashes_total: {
+      help: "How often corosync crashed or was killed while the exporter was connected to it (shared memory, PID file).",
+      read: ({ counters }) => counters && counters.crashes,
     },
     votequorum_last_quorum_loss_timestamp_seconds: {
       help: "When quorum was last lost, as Unix time; 0 if never (quorum callback).",

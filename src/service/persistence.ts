@@ -4,7 +4,7 @@ import type { Instant } from "../instant.ts";
 import type { Journal } from "../journal/journal.ts";
 import { parseSavedState, type SavedParts, parseSavedParts } from "../journal/saved-state.ts";
 import type { Change } from "../state/quorum/change.ts";
-import { toSavedState } from "../state/quorum/state.ts";
+import { mustBeSavedAtOnce, toSavedState } from "../state/quorum/state.ts";
 import type { Store } from "../state/store.ts";
 import type { AttachedParts } from "./attached-parts.ts";
 
@@ -37,9 +37,12 @@ export function startPersistence({ journal, store, parts, now, isStopping }: Per
     return { ...parts.saved(), state };
   }
 
-  store.subscribe((changes, _state, revised) => {
+  let previous = store.state();
+  store.subscribe((changes, state, revised) => {
+    const isDue = changes.length > 0 || (store.isRestored() && mustBeSavedAtOnce(previous, state));
+    previous = state;
     if (revised !== undefined) journal.revise(revised, saved());
-    else if (changes.length > 0) journal.write(changes, saved());
+    else if (isDue) journal.write(changes, saved());
   });
   void journal.restored.then((restored) => {
     const options = { isStale: journal.wasStale() };

@@ -41,7 +41,7 @@ test("a scrape never shows old links or configuration, even if corosync still an
   const ms = 1000 + CMAP_INTERVAL_MS + FRESH_MS + 1;
   const text = await scrape(run([poll(ms, [1, 2, 3])], named).state, ms);
   assert.match(text, /^votequorum_up\{.*\} 1$/m);
-  assert.doesNotMatch(text, /^corosync_/m);
+  assert.doesNotMatch(text, /^corosync_(?!crashes_total)/m);
 });
 
 test("a scrape contains no values of the previous one", async () => {

@@ -34,7 +34,7 @@ export type ChangePayload =
        */
       readonly isTokenLost?: boolean;
     } & MemberEventFields)
-  /** The node list has a new entry. What was recorded about its ID before belongs to an earlier node. */
+  /** The node list has a new entry. What was recorded about its ID before may belong to an earlier node. */
   | ({
       readonly kind: "node-added";
       /** Whether the new node is already a member, since it can join before the exporter reads the node list again. */

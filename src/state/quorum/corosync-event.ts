@@ -69,14 +69,15 @@ export type CorosyncEvent = { readonly at: Instant } &
         readonly kind: "disconnected";
         /** Whether corosync's PID file exists: after a crash, but also for a moment while corosync starts or stops. */
         readonly hasPidFile?: boolean;
-        /**
-         * Whether corosync left the files of the last connection in /dev/shm when it exited, as it does only in a crash.
-         * Only the first failure to connect after that exit has this field.
-         */
-        readonly hasLeftSharedMemory?: boolean;
         /** Absent until it has been read, which takes until the next attempt to connect. */
         readonly installation?: Installation;
       } & ConnectionFailure)
+    /** Follows the end of a connection at once if corosync has also stopped listening. */
+    | {
+        readonly kind: "exited";
+        /** Whether corosync has left the files of that connection in /dev/shm, as it does only in a crash. */
+        readonly hasLeftSharedMemory: boolean;
+      }
     /** The token is late or has just come back, or totem's state has changed. */
     | { readonly kind: "token"; readonly sample: TokenSample }
     /** A read of cmap has timed out, as happens while it waits for a membership sync to end. */

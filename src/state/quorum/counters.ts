@@ -8,6 +8,7 @@ export interface Counters {
   readonly expectedVotesDown: number;
   readonly totalVotesUp: number;
   readonly totalVotesDown: number;
+  readonly crashes: number;
   /** The counters of each node, by node ID. */
   readonly nodes: Readonly<Record<number, NodeCounters>>;
   /** The time of the last loss, as CLOCK_REALTIME in milliseconds; 0 if never. */
@@ -32,6 +33,7 @@ export const zeroCounters: Counters = {
   expectedVotesDown: 0,
   totalVotesUp: 0,
   totalVotesDown: 0,
+  crashes: 0,
   nodes: {},
   lastQuorumLossMs: 0,
   lastQuorumGainMs: 0,
@@ -65,6 +67,7 @@ export function rebaseCounters(counters: Counters, from: Counters, to: Counters)
     expectedVotesDown: sum("expectedVotesDown"),
     totalVotesUp: sum("totalVotesUp"),
     totalVotesDown: sum("totalVotesDown"),
+    crashes: sum("crashes"),
     nodes: Object.fromEntries(nodeIds.map((id) => [id, ofNode(id)])),
     lastQuorumLossMs: latest("lastQuorumLossMs"),
     lastQuorumGainMs: latest("lastQuorumGainMs"),

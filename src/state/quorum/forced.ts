@@ -100,7 +100,7 @@ function findLoweredExpectedVotes(own: NodeInfo, config: ClusterConfig): VotesDi
   return expectedVotes < configured ? { votes: expectedVotes, configured } : undefined;
 }
 
-function wereExpectedVotesTypedLower(config: ClusterConfig): boolean {
+export function wereExpectedVotesTypedLower(config: ClusterConfig): boolean {
   return (typedExpectedVotes(config) ?? Infinity) < leastRegularExpectedVotes(config);
 }
 

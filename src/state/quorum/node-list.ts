@@ -15,6 +15,7 @@ export function applyConfig(state: State, read: ClusterConfig, at: Instant): Sta
   return {
     ...state,
     ...(!isUnlisted && { config, configAt: at, expectedVotesAtConfig: state.known.expectedVotes }),
+    ...(!isSame && { known: { ...state.known, settledExpectedVotes: undefined } }),
     names,
     isUnlisted,
   };

@@ -37,7 +37,7 @@ export function applyPoll(state: State, infos: readonly [NodeInfo, ...NodeInfo[]
 }
 
 /** Whether cmap has answered since the exporter connected. That proves the sync has ended, because a sync blocks cmap. */
-function hasCmapAnswered({ configAt, connectedAt }: State): boolean {
+export function hasCmapAnswered({ configAt, connectedAt }: State): boolean {
   return configAt !== undefined && configAt.monotonicMs > connectedAt.monotonicMs;
 }
 

@@ -57,6 +57,37 @@ for (const ipcType of ["shm", "socket"]) {
   });
 }
 
+for (const [place, wrapper] of Object.entries({ "on the host": [], "in a container": AS_IN_IMAGE })) {
+  test(`${place}, each kill counts although corosync is started again at once, and no clean restart or reset does`, async () => {
+    await using cluster = await startCluster({ nodes: 1 });
+    const node = cluster.node(1);
+    const exporter = await startExporter(node, [], { wrapper });
+    await untilConfigured(exporter);
+    async function restartAfter(end: () => Promise<unknown>): Promise<void> {
+      const connections = () => exporter.service.stderr.split("Connected to corosync").length;
+      const before = connections();
+      await end();
+      await node.corosync.start();
+      await until("the exporter has connected again", () => connections() > before);
+    }
+    async function crashes(): Promise<number | undefined> {
+      const scrape = await exporter.shows("its counters", ({ all }) => all("corosync_crashes_total").length > 0);
+      return scrape.value("corosync_crashes_total");
+    }
+
+    for (let kills = 0; kills < 4; kills++) await restartAfter(node.corosync.kill);
+    assert.equal(await crashes(), 4);
+    await restartAfter(node.corosync.stop);
+    await exporter.service.stop();
+    await exporter.service.start();
+    await untilConfigured(exporter);
+    await node.powerOff();
+    await node.boot();
+    await exporter.service.start();
+    assert.equal(await crashes(), 4);
+  });
+}
+
 test("neither a dropped connection nor a stop that stalls before it removes the shared memory is a crash", async () => {
   const library = "/etc/corosync/misbehaves.so";
   await using cluster = await startCluster({

@@ -88,7 +88,7 @@ test("callbacks that repeat the same members and quorum state record no changes"
 });
 
 test("changes of votes and of the quorum device's vote are recorded from polls, without a callback", () => {
-  const votes = { expectedVotes: 5, totalVotes: 5 };
+  const votes = { votes: 3, expectedVotes: 5, totalVotes: 5 };
   const { quorate, qdevice_registered, qdevice_cast_vote } = flagBits;
   const voting = quorate | qdevice_registered | qdevice_cast_vote;
   const members = [1, 2, 3];

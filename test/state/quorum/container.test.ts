@@ -33,7 +33,12 @@ for (const { title, earlier, next, losses } of [
 }
 
 const absent = { ...disconnected(2_000), hasPidFile: false };
-const crashed = run([absent, { ...absent, hasLeftSharedMemory: true }, absent], healthy).state;
+const exited = (hasLeftSharedMemory: boolean): CorosyncEvent => ({
+  kind: "exited",
+  at: absent.at,
+  hasLeftSharedMemory,
+});
+const crashed = run([absent, exited(true), absent], healthy).state;
 
 function hasCrashedAfter(events: readonly CorosyncEvent[], from: State): boolean | undefined {
   return lastExit(run(events, from).state)?.hasCrashed;
@@ -41,26 +46,37 @@ function hasCrashedAfter(events: readonly CorosyncEvent[], from: State): boolean
 
 test("without a PID file, shared memory that stays is a crash, and one that is removed is a clean stop", () => {
   assert.equal(hasCrashedAfter([], crashed), true);
-  assert.equal(hasCrashedAfter([absent, { ...absent, hasLeftSharedMemory: false }, absent], healthy), false);
+  assert.equal(hasCrashedAfter([absent, exited(false), absent], healthy), false);
   assert.equal(hasCrashedAfter([absent, absent], healthy), undefined);
 });
 
 test("without a PID file, a crash is an outage for alerting, and a clean stop is not", () => {
   assert.equal(hasCorosyncFailed(crashed), true);
-  assert.equal(hasCorosyncFailed(run([absent, { ...absent, hasLeftSharedMemory: false }], healthy).state), false);
+  assert.equal(hasCorosyncFailed(run([absent, exited(false)], healthy).state), false);
 });
 
 test("a PID file that stays shows a crash late in a stop, although the shared memory was removed", () => {
   const left = (ms: number) => ({ ...disconnected(ms), hasPidFile: true });
-  assert.equal(
-    hasCrashedAfter([left(2_000), { ...left(2_250), hasLeftSharedMemory: false }, left(20_000)], healthy),
-    true,
-  );
+  assert.equal(hasCrashedAfter([left(2_000), exited(false), left(20_000)], healthy), true);
 });
 
 test("a crash is remembered after a restart of the exporter, but not after a boot or a later run of corosync", () => {
   assert.equal(hasCrashedAfter([absent], throughJournal(crashed)), true);
   assert.equal(hasCrashedAfter([absent], throughJournal(crashed, "next boot")), undefined);
   assert.equal(hasCrashedAfter([absent], throughJournal(connectTo(11, [1], crashed))), undefined);
-  assert.equal(hasCrashedAfter([{ ...absent, code: "CS_ERR_ACCESS" }, absent], crashed), undefined);
+});
+
+test("a crash stays one if the next corosync refuses the exporter and dies, but a clean stop is forgotten", () => {
+  const refusedAndGone = [{ ...absent, code: "CS_ERR_ACCESS" }, absent];
+  assert.equal(hasCrashedAfter(refusedAndGone, crashed), true);
+  assert.equal(hasCrashedAfter([absent, exited(false), ...refusedAndGone], healthy), undefined);
+});
+
+test("a crash counts once, also after a restart of the exporter, and a slow clean stop does not count", () => {
+  const left = (ms: number) => ({ ...disconnected(ms), hasPidFile: true });
+  const crashesAfter = (events: readonly CorosyncEvent[], from = healthy) => run(events, from).state.counters.crashes;
+  assert.equal(crashesAfter([absent], throughJournal(crashed)), 1);
+  assert.equal(crashesAfter([left(2_000), exited(true), left(20_000)]), 1);
+  assert.equal(crashesAfter([left(2_000), left(20_000), left(21_000)]), 1);
+  assert.equal(crashesAfter([left(2_000), exited(false), left(20_000)]), 0);
 });

@@ -1,10 +1,10 @@
-// Expected votes that corosync has only while it starts are no change.
+// Expected votes that corosync has only while it starts are no change, and those that settle on another value are one.
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import { parseSavedState } from "../../../src/journal/saved-state.ts";
 import type { CorosyncEvent } from "../../../src/state/quorum/corosync-event.ts";
 import { resumeFromSavedState, type State } from "../../../src/state/quorum/state.ts";
-import { cmap, connected, nodelist, poll, quorum, run, saved, started } from "../../helpers/events.ts";
+import { cmap, config, connected, nodelist, poll, quorum, run, saved, started } from "../../helpers/events.ts";
 
 const ALL = [1, 2, 3];
 
@@ -12,7 +12,7 @@ function ring(members: readonly number[], expectedVotes: number, qdeviceVotes = 
   return [nodelist(0, members), quorum(0, members.length > 1), poll(0, members, { expectedVotes, qdeviceVotes })];
 }
 
-const alone = run([connected(0), ...ring([1], 3), cmap(0)]).state;
+const alone = run([connected(0), ...ring([1], 3), cmap(1)]).state;
 
 function changesOf(events: readonly CorosyncEvent[], from: State): readonly string[] {
   return run(events, from).changes.flatMap((change) =>
@@ -57,11 +57,6 @@ for (const { title, events, changes } of [
     events: [...ring([1, 2], 4, 1), ...ring(ALL, 5, 1)],
     changes: ["4 to 5"],
   },
-  {
-    title: "has quorum without expecting its device, and then meets a node with a longer list",
-    events: [...ring([1, 2], 3, 1), ...ring(ALL, 7, 1)],
-    changes: ["3 to 7"],
-  },
 ]) {
   test(`a new corosync that ${title} records ${changes.join(" and ") || "no change"}`, () => {
     assert.deepEqual(changesOf(events, alone), changes);
@@ -71,4 +66,33 @@ for (const { title, events, changes } of [
 test("a restart of the exporter does not end the start of corosync", () => {
   const { state } = resumeFromSavedState(started(0), parseSavedState(saved(alone), { isStale: false }));
   assert.deepEqual(changesOf([connected(0), ...ring(ALL, 4)], state), []);
+});
+
+function countsAfter(events: readonly CorosyncEvent[], from: State): string {
+  const { expectedVotesUp, expectedVotesDown } = run(events, from).state.counters;
+  return `${expectedVotesUp} up, ${expectedVotesDown} down`;
+}
+
+const settled = run(ring(ALL, 3), alone).state;
+
+test("a node that has quorum without expecting its device counts the longer list of a node that it meets", () => {
+  assert.equal(countsAfter([...ring([1, 2], 3, 1), ...ring(ALL, 7, 1)], alone), "1 up, 0 down");
+});
+
+test("a change that a node has missed counts when it is back, and is no event from which why could make an incident", () => {
+  const events = [connected(2, "boot/2"), ...ring([1], 3), cmap(3), ...ring(ALL, 4)];
+  assert.equal(countsAfter(events, settled), "1 up, 0 down");
+  assert.deepEqual(changesOf(events, settled), []);
+});
+
+test("the value that a reload sets before corosync adds the device is no change", () => {
+  const reload = [3, 4].map((expectedVotes) => poll(0, ALL, { expectedVotes, qdeviceVotes: 1 }));
+  assert.equal(countsAfter([...ring(ALL, 4, 1), ...reload], alone), "0 up, 0 down");
+});
+
+test("a move to another cluster counts nothing, even before its name has been read", () => {
+  const joined = [connected(2, "boot/2"), ...ring(ALL, 5)];
+  const named = { ...cmap(3), config: config([1, 2, 3, 4, 5], "other") };
+  assert.equal(countsAfter(joined, settled), "0 up, 0 down");
+  assert.equal(countsAfter([...joined, named, ...ring(ALL, 5)], settled), "0 up, 0 down");
 });
