@@ -429,6 +429,34 @@ tests:
               description: "Node n1 of cluster c is still running with its old configuration, and corosync may fail to start with the new one."
               runbook_url: CorosyncReloadFailed.md
 
+  - name: CorosyncCrashed fires for an hour after a crash, also if the node is fenced before a scrape, but not for an old count
+    interval: 1m
+    input_series:
+      - series: 'corosync_crashes_total{cluster_name="c",node_name="restarted"}'
+        values: "0x4 1x90"
+      - series: 'corosync_crashes_total{cluster_name="c",node_name="fenced"}'
+        values: "2x4 stale _x20 3x70"
+      - series: 'corosync_crashes_total{cluster_name="c",node_name="new-target"}'
+        values: "_x4 5x90"
+      - series: 'corosync_crashes_total{cluster_name="c",node_name="new-journal"}'
+        values: "5x4 0x90"
+    alert_rule_test:
+      - { eval_time: 4m, alertname: CorosyncCrashed, exp_alerts: [] }
+      - eval_time: 30m
+        alertname: CorosyncCrashed
+        exp_alerts:
+          - exp_labels: { severity: warning, cluster_name: c, node_name: restarted }
+            exp_annotations:
+              summary: Corosync crashed on a node of cluster c.
+              description: Corosync on node restarted of cluster c crashed or was killed. It may be running again.
+              runbook_url: CorosyncCrashed.md
+          - exp_labels: { severity: warning, cluster_name: c, node_name: fenced }
+            exp_annotations:
+              summary: Corosync crashed on a node of cluster c.
+              description: Corosync on node fenced of cluster c crashed or was killed. It may be running again.
+              runbook_url: CorosyncCrashed.md
+      - { eval_time: 67m, alertname: CorosyncCrashed, exp_alerts: [] }
+
   - name: CorosyncNotScheduled fires for three scheduling pauses within an hour, but not for one
     interval: 15s
     input_series:

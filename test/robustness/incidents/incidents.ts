@@ -178,8 +178,17 @@ export const incidents: readonly Incident[] = [
     pages: 1,
     within: [180],
     resolved: 1,
-    tickets: 0,
+    tickets: 1,
     names: ["node1"],
+  },
+  {
+    name: "crashed-briefly",
+    what: "corosync crashes on one node, and is back within seconds",
+    cluster: { nodes: 3 },
+    steps: ["kill 2", "start 2", "wait 240"],
+    pages: 0,
+    tickets: 1,
+    firstTicket: ["CorosyncCrashed node2"],
   },
   {
     name: "qnetd",
