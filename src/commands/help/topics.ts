@@ -97,7 +97,7 @@ export const topics: Readonly<Record<ProgramMode, HelpTopic>> = {
       "Makes the running exporter send a test alert, so that its own configuration, user and network are tested. Run it as root.",
     exitCodes: {
       0: "Every receiver accepted the alert",
-      1: "A receiver did not accept it or answered with a web page, none is configured, or the exporter does not answer",
+      1: "A receiver did not accept it or answered with a web page, none is configured, the service cannot load its files, or the exporter does not answer",
       2: "Invalid flag",
     },
     example: {
