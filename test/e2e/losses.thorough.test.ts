@@ -121,7 +121,9 @@ test("a clean stop of corosync is recorded even if the exporter stops before its
   const node = cluster.node(3);
   const own = await startExporter(node);
   await own.shows("votequorum_up 1", (scrape) => scrape.value("votequorum_up") === 1);
-  // Like a clean stop, which closes the connections before it removes the PID file.
+  // Like a clean stop, which closes the connections and removes their files before it removes the PID file.
+  node.corosync.freeze();
+  await node.run("rm -r /dev/shm/qb-*");
   await node.corosync.kill();
   await own.shows("votequorum_up 0", (scrape) => scrape.value("votequorum_up") === 0);
   rmSync(node.path("/run/corosync.pid"));
