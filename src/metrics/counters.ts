@@ -44,7 +44,7 @@ export const countersSection: MetricSection = {
     },
     corosync_crashes_total: {
       help: "How often corosync crashed or was killed while the exporter was connected to it (shared memory, PID file).",
-      read: ({ counters }) => counters && counters.crashes,
+      read: ({ counters }) => counters?.crashes,
     },
     votequorum_last_quorum_loss_timestamp_seconds: {
       help: "When quorum was last lost, as Unix time; 0 if never (quorum callback).",
