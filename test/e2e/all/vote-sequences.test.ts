@@ -4,7 +4,8 @@
 import { describe, test } from "node:test";
 import { describeSequence, playSequence, randomSequence } from "../../robustness/planned-work/sequences.ts";
 
-const { SEEDS: seeds = "1,2,3", LAUNCHER: launcher } = process.env;
+// The sample starts with three nodes, with five in containers, and with a pair that has a quorum device.
+const { SEEDS: seeds = "1,3,4", LAUNCHER: launcher } = process.env;
 
 describe("the counter of expected votes agrees with corosync, whatever was stopped", { concurrency: 2 }, () => {
   for (const seed of seeds.split(",").map(Number)) {

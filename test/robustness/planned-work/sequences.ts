@@ -235,7 +235,9 @@ function untilSettled(stage: Stage, { node }: Host): Promise<QuorumStatus> {
   return until(`${node.name} has the votes of ${members} members`, async () => {
     const status = await node.quorumtool();
     const hasAllVotes = status.totalVotes >= members && status.expectedVotes >= members + Number(stage.hasDevice);
-    return status.members.length === members && hasAllVotes && status;
+    // corosync-quorumtool asks for quorum first, so after a join it can print the old answer beside the new members.
+    const isConsistent = status.quorate === status.flags.includes("Quorate");
+    return status.members.length === members && hasAllVotes && isConsistent && status;
   });
 }
 
