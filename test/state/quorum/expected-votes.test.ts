@@ -96,3 +96,21 @@ test("a move to another cluster counts nothing, even before its name has been re
   assert.equal(countsAfter(joined, settled), "0 up, 0 down");
   assert.equal(countsAfter([...joined, named, ...ring(ALL, 5)], settled), "0 up, 0 down");
 });
+
+for (const { title, starting, expectedVotes, counts } of [
+  { title: "counts nothing by itself", starting: {}, expectedVotes: 3, counts: "0 up, 0 down" },
+  { title: "counts a change that was made meanwhile", starting: {}, expectedVotes: 4, counts: "1 up, 0 down" },
+  {
+    title: "does not end the start of corosync",
+    starting: { membersWhileStarting: 2 },
+    expectedVotes: 4,
+    counts: "0 up, 0 down",
+  },
+]) {
+  test(`an upgrade from 0.13.0 ${title}`, () => {
+    const known = { quorate: true, hadQuorum: true, expectedVotes: 3, members: [1, 2], ...starting };
+    const old = parseSavedState({ ...saved(settled), known }, { isStale: false });
+    const { state } = resumeFromSavedState(started(0), old);
+    assert.equal(countsAfter([connected(0), ...ring(ALL, expectedVotes), cmap(1)], state), counts);
+  });
+}
