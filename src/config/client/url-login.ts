@@ -4,32 +4,43 @@
 import { isIP } from "node:net";
 import { InvalidValueError } from "../usage-error.ts";
 
-/** Throws an `InvalidValueError` if an @ after the host can hardly be meant as a part of path or query. */
+/**
+ * Shapes that a login without escapes leaves, and that nobody gives to an address. Each matches the text after the //,
+ * because the parser drops an empty port and the default one, and adds a missing slash.
+ */
+const MISREAD_LOGINS: readonly RegExp[] = [
+  // The port or the login is empty, as in bob:/secret@host and :@sec.ret/1@host.
+  /^[^/?#]*:[/?]|^:?@/,
+  // A fragment directly follows the host, as in bob:P@ssw0rd#1@host.
+  /^[^/?#]*#/,
+  // A login and a query have only one word between them, as in bob:P@ssw0rd?1@host.
+  /^[^/?#]*@[^/?#.:]+\?/,
+  // A mail address is followed by a password that begins like a port, as in ops@example.org:2024/Winter@host.
+  /^[^/?#:@]+@[^/?#:@]+:\d+\/[^/?#]*@/,
+];
+
+/** Throws an `InvalidValueError` if an @ after the host can hardly be meant as a part of the address. */
 export function refuseMisreadLogin(text: string): void {
-  const { username, password, hostname, pathname, search, hash } = new URL(text);
-  // The parser drops an empty port and the default one, and adds a missing slash.
-  const [, authority = "", rest = ""] = /\/\/([^/\\?#]*)(.*)/s.exec(text) ?? [];
-  const hasNoDomain = /^[^.:]+$/.test(hostname);
-  // In ops@example.org:2024/Winter@host, the user is a mail address, and the password begins like a port.
-  const isMailUser = username !== "" && password === "" && /:\d+$/.test(authority);
-  const isHostDoubtful = hasNoDomain || isMailUser;
-  // Nobody writes an empty port or an empty login, but a password that begins with such a sign leaves one.
-  if (/:$|^:?@/.test(authority) && (pathname.includes("@") || hasAtBeforeValues(search)))
-    throw new InvalidValueError("%2F, %3F and %23 for /, ? and # in the login");
-  if (isHostDoubtful && pathname.includes("@"))
+  const url = new URL(text);
+  if (hasNoDomain(url) && url.pathname.includes("@"))
     throw new InvalidValueError("%2F for a / in the login, or %40 for an @ in the path");
-  if (hash.includes("@") || (isHostDoubtful && rest.startsWith("?") && hasAtBeforeValues(search)))
-    throw new InvalidValueError("%3F and %23 for ? and # in the login, or %40 for an @ after the host");
+  const written = text.slice(text.indexOf("//") + 2);
+  if (hasAtAfterHost(url) && MISREAD_LOGINS.some((shape) => shape.test(written)))
+    throw new InvalidValueError("%2F, %3F and %23 for /, ? and # in the login, or %40 for an @ after the host");
 }
 
-/** Whether a valid URL can also be read as one with a longer password, as https://bob:p@ss.word/1@example.org can. */
-export function hasAmbiguousLogin({ username, password, hostname, port, pathname, search }: URL): boolean {
-  const couldBeLogin =
-    username !== "" || password !== "" || (port !== "" && isIP(hostname.replace(/[[\]]/g, "")) === 0);
-  return couldBeLogin && (pathname.includes("@") || hasAtBeforeValues(search));
+/** Whether a valid URL can also be read as one with a longer login, as https://bob:p@ss.word/1@example.org can. */
+export function hasAmbiguousLogin(url: URL): boolean {
+  const { username, password, hostname, port } = url;
+  const isNameWithPort = port !== "" && isIP(hostname.replace(/[[\]]/g, "")) === 0;
+  return (username !== "" || password !== "" || isNameWithPort || hasNoDomain(url)) && hasAtAfterHost(url);
 }
 
-/** An @ in the value of a parameter is usual, as in ?to=ops@example.org. */
-function hasAtBeforeValues(search: string): boolean {
-  return /^[^=]*@/.test(search);
+function hasNoDomain({ hostname }: URL): boolean {
+  return /^[^.:]+$/.test(hostname);
+}
+
+/** An @ in the value of a parameter does not count, because it is usual, as in ?to=ops@example.org. */
+function hasAtAfterHost({ pathname, search, hash }: URL): boolean {
+  return pathname.includes("@") || /^[^=]*@/.test(search) || hash.includes("@");
 }

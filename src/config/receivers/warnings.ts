@@ -70,7 +70,7 @@ function ambiguousLoginWarnings(config: ReceiversConfig): readonly string[] {
     .filter(({ url }) => hasAmbiguousLogin(new URL(url)))
     .map(
       ({ name }) =>
-        `The URL for ${name} has an @ after that host: if the host is right, write that @ as %40, and otherwise write %2F and %3F for / and ? in the login`,
+        `The URL for ${name} has an @ after that host: if the host is right, write that @ as %40, and otherwise write %2F, %3F and %23 for /, ? and # in the login`,
     );
 }
 

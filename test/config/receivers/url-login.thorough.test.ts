@@ -42,11 +42,11 @@ function assertUsed(config: Config, login: string): void {
 }
 
 /**
- * Whether the login also reads as a host, followed by a path or a query with an @, which has to stay valid. That takes a
- * domain within the password, or both a path and a query.
+ * Whether the login also reads as an ordinary address, which has to stay valid. That takes a port or a domain before the
+ * first / or ?, or a path before a query or a fragment.
  */
-function hasSecondReading(password: string): boolean {
-  return !password.includes("#") && /^[^/?]*@[^/?]*\.[^/?]*[/?]|^[^?]*\/.*\?/.test(password);
+function hasSecondReading(login: string): boolean {
+  return /^[^/?#]*(?::\d+|@[^/?#:@]*\.[^/?#:@]*)[/?]|^[^?#]*\/.*[?#]/.test(login);
 }
 
 for (const [place, fileWith] of Object.entries(places)) {
@@ -59,8 +59,8 @@ for (const [place, fileWith] of Object.entries(places)) {
       if (result instanceof UsageError) {
         assert.match(password, /[/?#]/);
         assert.doesNotMatch(result.message, PART_OF_PASSWORD);
-      } else if (hasSecondReading(password) && place !== "proxy" && place !== "mailbox") {
-        assert.match(result.warnings.join(), /write %2F and %3F/);
+      } else if (hasSecondReading(login) && place !== "proxy" && place !== "mailbox") {
+        assert.match(result.warnings.join(), /write %2F, %3F and %23/);
       } else assertUsed(result, login);
     });
     await fc.assert(property, RUNS);
@@ -76,14 +76,22 @@ for (const [place, fileWith] of Object.entries(places)) {
 }
 
 test("a login of which a part would become the host is refused for a receiver and in --url", async () => {
-  for (const login of ["bob:P@ssw0rd#1", "bob:P@ssw0rd?1", "ops@corp.test:2024/Winter", "ops@corp.test:443/x"]) {
+  for (const login of [
+    "bob:/x",
+    "b.ob:?x",
+    "bob:12#x",
+    "bob:P@ssw0rd#1",
+    "bob:P@ssw0rd?1",
+    "ops@corp.test:2024/Winter",
+    "ops@corp.test:443/x",
+  ]) {
     const url = `https://${login}@${HOST}/`;
     await assert.rejects(read({ webhooks: [{ url }] }), /in the login/);
     assert.throws(() => exporterUrlFormat.parse(url), /in the login/);
   }
 });
 
-test("a webhook's URL with an @ in its path or query stays valid, with a warning only if it could end a login", async () => {
+test("a webhook's URL with an @ after its host stays valid, with a warning only if it could end a login", async () => {
   for (const [url, warnings] of Object.entries({
     "https://example.org/webhookb2/a@b/IncomingWebhook/c": 0,
     "https://example.org/hook?a@b": 0,
@@ -92,9 +100,15 @@ test("a webhook's URL with an @ in its path or query stays valid, with a warning
     "https://bob:s3cret@example.org/hook?to=ops@example.org": 0,
     "https://bob:s3cret@example.org:8443/a@b": 1,
     "http://hook:8080/hook?a@b": 1,
+    "http://relay:8080?ops@example.org": 1,
+    "http://relay?ops@example.org": 1,
+    "http://bob:s3cret@relay:8080?ops@example.org": 1,
+    "https://token@example.org:8443/rooms/ops@example.org": 1,
+    "https://example.org/hook#a@b": 0,
+    "https://bob:s3cret@example.org/hook#a@b": 1,
   })) {
     const config = await read({ webhooks: [{ url }] });
-    assert.deepEqual([config.webhooks[0]?.url, config.warnings.length], [url, warnings]);
+    assert.deepEqual([config.webhooks[0]?.url, config.warnings.length], [new URL(url).href, warnings]);
   }
 });
 
