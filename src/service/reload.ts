@@ -26,7 +26,7 @@ export interface Reloader {
   readonly reload: () => Promise<ConfigReport>;
   /** Reads the files without applying them. Never rejects. */
   readonly check: () => Promise<ConfigReport>;
-  /** Whether the last attempt to load the configuration succeeded, at the start, in a reload or in the hourly read. */
+  /** False while the files cannot be loaded: at the start, in a reload, or in both the hourly read and its retry. */
   readonly isLoaded: () => boolean;
   /** Messages for operators. They omit the error's details, because the status may be readable without a login. */
   readonly problems: () => readonly string[];
@@ -44,6 +44,8 @@ export function createReloader(first: StartupConfig, { read, keep, apply, log }:
   let isRequested = false;
   /** Whether a start or a reload has failed. Only then are the files applied without a request, once they are valid. */
   let isLoadPending = refusal !== undefined;
+  /** Whether the hourly read, or its last retry, has failed. */
+  let hasRenewalFailed = false;
   let timer: NodeJS.Timeout | undefined;
   let isClosed = false;
   // Run one read at a time, so that reads do not pile up on a stuck disk. The fallback copy is written by a separate
@@ -74,6 +76,7 @@ export function createReloader(first: StartupConfig, { read, keep, apply, log }:
       config = next;
       refusal = undefined;
       isLoadPending = false;
+      hasRenewalFailed = false;
       for (const warning of config.warnings) log.warn(warning);
       log.info(loggableSettings(config), "Configuration reloaded");
       copying.start();
@@ -87,13 +90,17 @@ export function createReloader(first: StartupConfig, { read, keep, apply, log }:
   async function renewCopy(): Promise<void> {
     try {
       const next = await read();
-      if (!hasConfigFileChanged(config, next)) config = next;
-      if (refusal !== undefined) log.info("The configuration is valid again");
+      const needsReload = hasConfigFileChanged(config, next);
+      if (!needsReload) config = next;
+      if (refusal !== undefined) logRepair({ needsReload });
       refusal = undefined;
-      copying.start();
+      hasRenewalFailed = false;
     } catch (error) {
-      refuse(error, { wasRequested: false });
+      // One failure does not count, because the read may have met a file that was just being replaced.
+      if (hasRenewalFailed) refuse(error, { wasRequested: false });
+      hasRenewalFailed = true;
     }
+    if (refusal === undefined) copying.start();
   }
 
   function refuse(error: unknown, { wasRequested }: { readonly wasRequested: boolean }): void {
@@ -105,11 +112,17 @@ export function createReloader(first: StartupConfig, { read, keep, apply, log }:
 
   function schedule(): void {
     clearTimeout(timer);
-    if (!isClosed) timer = setTimeout(reading.start, refusal ? RETRY_MS : CONFIG_COPY_INTERVAL_MS);
+    if (!isClosed)
+      timer = setTimeout(reading.start, isLoadPending || hasRenewalFailed ? RETRY_MS : CONFIG_COPY_INTERVAL_MS);
   }
 
   function logRefusal({ reason, inForce }: ConfigLoadFailure): void {
     log.error(`${configFallbackText(inForce)}: ${reason}`);
+  }
+
+  function logRepair({ needsReload }: Pick<ConfigReport, "needsReload">): void {
+    if (needsReload) log.warn("The configuration can be loaded again, but its changes are not applied until a reload");
+    else log.info("The configuration is valid again");
   }
 
   function report(): ConfigReport {

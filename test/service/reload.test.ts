@@ -20,6 +20,8 @@ async function start(t: TestContext, text: string) {
   const applied: string[] = [];
   const kept: string[] = [];
   const errors: unknown[] = [];
+  const notes: unknown[] = [];
+  const note = (line: unknown) => void notes.push(line);
   const namesIn = ({ webhooks }: Config) => webhooks.map(({ name }) => name).join();
   const ignore = () => undefined;
   const reloader = createReloader(
@@ -31,7 +33,7 @@ async function start(t: TestContext, text: string) {
         kept.push(namesIn(next));
         return Promise.resolve();
       },
-      log: { debug: ignore, info: ignore, warn: ignore, error: (line: unknown) => void errors.push(line) },
+      log: { debug: ignore, info: note, warn: note, error: (line: unknown) => void errors.push(line) },
     },
   );
   reloader.start();
@@ -40,6 +42,7 @@ async function start(t: TestContext, text: string) {
     applied,
     kept,
     errors,
+    notes,
     pass: (seconds: number) => clock.runUntil(clock.nowMs() + seconds * 1_000),
     write: async (content: string, name = "config.yml") => {
       writeFileSync(join(folder, name), content);
@@ -90,11 +93,24 @@ test("a renewed secret needs no reload, and reaches the copy of the last valid c
 });
 
 test("a new secret that cannot be used is reported within an hour, and its repair applies no edit without a reload", async (t) => {
-  const { reloader, applied, errors, write, pass } = await start(t, "webhooks: [{ url_file: secret }]");
+  const { reloader, applied, errors, notes, write, pass } = await start(t, "webhooks: [{ url_file: secret }]");
   await write("", "secret");
   await pass(3_700);
   assert.deepEqual([reloader.isLoaded(), reloader.problems().length, errors.length], [false, 1, 1]);
   await write(hook("draft"));
   await pass(16);
   assert.deepEqual([reloader.isLoaded(), reloader.problems(), applied], [true, [], []]);
+  assert.match(notes.join(), /not applied until a reload$/);
+});
+
+test("a secret that is just being replaced at the hourly read is not reported, however often that happens", async (t) => {
+  const { reloader, kept, errors, notes, write, pass } = await start(t, "webhooks: [{ url_file: secret }]");
+  for (const url of ["http://second", "http://third"]) {
+    await write("", "secret");
+    await pass(3_601);
+    assert.deepEqual([reloader.isLoaded(), reloader.problems()], [true, []]);
+    await write(url, "secret");
+    await pass(15);
+    assert.deepEqual([kept.at(-1), errors, notes], [url, [], []]);
+  }
 });
