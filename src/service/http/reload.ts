@@ -1,13 +1,10 @@
 // POST /-/reload and GET /-/config. Their answers can name files, so they belong on the control socket only.
 import type { Express } from "express";
 import type { ConfigReport } from "../../api/config.ts";
-import { clientFileWarnings } from "../../config/client/client-file.ts";
-import { resultWithin } from "../../runtime/background.ts";
+import { clientFileWarnings, DEFAULT_CLIENT_FILE } from "../../config/client/client-file.ts";
 import type { Reloader } from "../reload.ts";
 import type { AppOptions } from "./app.ts";
-
-/** A client file that hangs must not hold up the report about the receivers. */
-const CLIENT_FILE_TIMEOUT_MS = 6_000;
+import { warnIfStuck } from "./file-warnings.ts";
 
 export function addReloadRoutes(
   app: Express,
@@ -16,11 +13,11 @@ export function addReloadRoutes(
   webWarnings: () => Promise<readonly string[]>,
 ): void {
   if (!isControl) return;
+  const clientWarnings = warnIfStuck(DEFAULT_CLIENT_FILE, clientFileWarnings);
 
   /** The web config and the client file need no reload, but whoever asks has to hear if they cannot be used. */
   async function withOtherFiles(reading: Promise<ConfigReport>): Promise<ConfigReport> {
-    const checkingClient = resultWithin(CLIENT_FILE_TIMEOUT_MS, clientFileWarnings(), []);
-    const [report, ofWeb, ofClient] = await Promise.all([reading, webWarnings(), checkingClient]);
+    const [report, ofWeb, ofClient] = await Promise.all([reading, webWarnings(), clientWarnings()]);
     return { ...report, warnings: [...report.warnings, ...ofWeb, ...ofClient] };
   }
 

@@ -86,6 +86,19 @@ test("doctor and reload warn of a web config that protects nothing, and the chec
   assert.match(await said("--config.check"), /^0 .*Warning: .*client\.yml:1/);
 });
 
+test("reload warns of a client file that hangs, and any number of requests leaves threads for other files", async (t) => {
+  await write("config.yml", "");
+  await start(t, `--config.file=${ETC}/config.yml`);
+  await cluster.node(1).run(`rm -f ${ETC}/client.yml; mkfifo ${ETC}/client.yml`);
+  t.after(() => cluster.node(1).run(`rm ${ETC}/client.yml`));
+  const socketPath = cluster.node(1).path("/run/service/control.sock");
+  // The service has 16 threads for files.
+  for (let count = 0; count < 20; count += 1) {
+    assert.match((await ask({ socketPath, path: "/-/config" })).body, /client\.yml .*check their disk/);
+  }
+  assert.match(await said("reload"), /^0 .*Warning: Cannot read \S+client\.yml/);
+});
+
 test("test-alert fails while the service uses an older secret than that in its file", async (t) => {
   const { url } = await startWebhook(cluster.hostAddress);
   await write("url", url);
