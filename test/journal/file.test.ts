@@ -72,3 +72,9 @@ test("a journal on a read-only file system counts as stale, because its last exp
   });
   assert.deepEqual(await opened(), { isStale: true, canAppend: false });
 });
+
+test("a directory or a device in place of the journal is refused as what it is", async (t) => {
+  const read = (path: string) => readJournalFile(path, () => true);
+  await assert.rejects(read(folderOf(t, {})), /is a directory; name a file$/);
+  await assert.rejects(read("/dev/null"), /is not a regular file; name a file$/);
+});

@@ -26,3 +26,27 @@ test("an internal error in the timer of a request is reported, so that a node th
   await clock.runUntil(startMs + 2_000);
   assert.deepEqual(errors, [bug]);
 });
+
+test("the end of an outage clears its delivery error once, so that a later error, as of a test, stays", async (t) => {
+  using clock = startClock();
+  const target = notifyUrlFormat.parse("ntfy+http://phone/topic") ?? assert.fail();
+  const forgetError = t.mock.fn();
+  let isWorking = false;
+  const dispatcher = startDispatcher(
+    {
+      due: () => (isWorking ? [] : [{ key: "page" }]),
+      send: () => Promise.resolve({ kind: "failed", reason: "no route" } as const),
+      record: () => undefined,
+      isWorking: () => isWorking,
+    },
+    { waitMs: () => 0, forgetError, target: () => target, onError: assert.ifError },
+    clock.nowMs,
+  );
+  dispatcher.wake();
+  await clock.runUntil(clock.nowMs() + 1_000);
+  assert.equal(forgetError.mock.callCount(), 0);
+  isWorking = true;
+  dispatcher.wake();
+  dispatcher.wake();
+  assert.equal(forgetError.mock.callCount(), 1);
+});
