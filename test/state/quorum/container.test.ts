@@ -1,12 +1,16 @@
 // In a container, corosync's process ID repeats, and its PID file is not visible.
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { hasCorosyncFailed } from "../../../src/alerting/rules/corosync-failures.ts";
+import {
+  hasCorosyncFailed,
+  noCorosyncFailures,
+  updateCorosyncFailures,
+} from "../../../src/alerting/rules/corosync-failures.ts";
 import { parseSavedState } from "../../../src/journal/saved-state.ts";
 import type { CorosyncEvent } from "../../../src/state/quorum/corosync-event.ts";
 import { lastExit } from "../../../src/state/quorum/current.ts";
 import { resumeFromSavedState, type State } from "../../../src/state/quorum/state.ts";
-import { connected, disconnected, healthy, membership, run, saved, started } from "../../helpers/events.ts";
+import { at, connected, disconnected, healthy, membership, run, saved, started } from "../../helpers/events.ts";
 
 function connectTo(socketInode: number | undefined, members: readonly number[], from?: State): State {
   return run([{ ...connected(5_000), ...(socketInode && { socketInode }) }, ...membership(5_000, members)], from).state;
@@ -79,4 +83,20 @@ test("a crash counts once, also after a restart of the exporter, and a slow clea
   assert.equal(crashesAfter([left(2_000), exited(true), left(20_000)]), 1);
   assert.equal(crashesAfter([left(2_000), left(20_000), left(21_000)]), 1);
   assert.equal(crashesAfter([left(2_000), exited(false), left(20_000)]), 0);
+});
+
+test("a clean stop does not count if it is so slow that the exporter gives up waiting for the socket to go", () => {
+  const events = [6_000, 17_000].map((ms) => ({ ...disconnected(ms), hasPidFile: true }));
+  assert.equal(run(events, connectTo(10, [1, 2, 3])).state.counters.crashes, 0);
+});
+
+test("a hang that ends with a kill is one failure, and one that ends with an unexplained exit does not last", () => {
+  const hung: State = { ...healthy, connection: { kind: "timeout" } };
+  const begun = updateCorosyncFailures(noCorosyncFailures, hung, at(5_000));
+  const counted = updateCorosyncFailures(begun, hung, at(20_000));
+  const gone = run([{ ...absent, at: at(21_000) }], hung).state;
+  const undecided = updateCorosyncFailures(counted, gone, at(21_000));
+  const killed = run([{ ...exited(true), at: at(21_100) }], gone).state;
+  assert.equal(updateCorosyncFailures(undecided, killed, at(21_100)).inARow, 1);
+  assert.equal(updateCorosyncFailures(undecided, gone, at(60_000)).present, undefined);
 });
