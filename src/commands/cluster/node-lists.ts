@@ -40,10 +40,15 @@ export function possiblyJoiningIds({ status }: NodeView, asked: readonly NodeSta
 }
 
 /**
- * Whether no other node lists this one. Without config_version, nothing shows which file is the newer one, so a single
- * other list is no evidence against a node that has quorum.
+ * Returns a sentence about the nodes that no other node lists, if there are any. Without config_version, nothing shows
+ * which file is the newer one. So a single other list is no evidence against a node that has quorum, and only the reader
+ * knows whether it was removed.
  */
-export function mayHaveBeenRemoved(view: NodeView, views: readonly NodeView[]): boolean {
-  const others = views.filter((other) => other !== view);
-  return others.every((other) => !mayListNode(other, view.nodeId)) && (others.length > 1 || !view.quorum.quorate);
+export function removalHint(views: readonly NodeView[]): string | undefined {
+  const unlisted = views.filter((view) => views.every((other) => other === view || !mayListNode(other, view.nodeId)));
+  if (unlisted.length === 0) return undefined;
+  const suspected = unlisted.filter(({ quorum }) => views.length > 2 || !quorum.quorate);
+  return suspected.length > 0
+    ? `${listNames(suspected)} may have been removed from the cluster, because no other node that answers lists ${suspected.length > 1 ? "them" : "it"}.`
+    : `If ${unlisted.map(({ name }) => name).join(" or ")} was removed on purpose, do not let it rejoin.`;
 }
