@@ -58,3 +58,23 @@ test("a new machine with the ID and name of a removed node is another node, even
     assert.deepEqual([fault?.cause, fault?.nodes.includes(3), fault?.endMs], ["vanished", false, Infinity]);
   }
 });
+
+test("all nodes were down although one of them has a new journal, and was added again to one list", () => {
+  const later: Lines = [
+    [5000, "corosync-lost", ended],
+    [5060, "corosync-back"],
+  ];
+  const n1 = merged(observing(10, 1, 2, 3), absence(500, "n3"), later);
+  const nodes = { n1, n2: merged(n1, added(3000)), n3: merged(observing(4000, 1, 2, 3), later) };
+  assert.equal(findIncidents(clusterOf(nodes, totemOf(3))).at(-1)?.impact.kind, "all-down");
+});
+
+test("a node that is off while one list is repaired is not reported as missing a second time", () => {
+  const n1 = merged(observing(10, 1, 2, 3), before(550, absence(500, "n3")));
+  const repaired = merged(n1, [[3000, "node-added", { nodeName: "n3", isMember: false }]]);
+  const faults = findIncidents(clusterOf({ n1, n2: repaired, n3: null }, totemOf(3))).flatMap((each) => each.faults);
+  assert.deepEqual(
+    faults.map(({ cause }) => cause),
+    ["vanished"],
+  );
+});

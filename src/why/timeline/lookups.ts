@@ -46,7 +46,8 @@ export function configuredNodesAt(timeline: Timeline, atMs: number): readonly No
     expectedVotes.during(startMs, atMs).some(({ isDecrease }) => isDecrease) ||
     removals.some(({ edit }) => nodes.some((node) => originalNodeId(node) === edit.nodeId));
   const stillListed = nodesOf(nodeLists.listed.during(atMs, atMs).filter((listing) => !mayBeRemoved(listing)));
-  return [...withoutLaterNodes(timeline, nodeIds, atMs), ...removedLater, ...stillListed];
+  // A list has each ID only once, so a former node is not configured beside the one that has its ID now.
+  return [...withoutLaterNodes(timeline, nodeIds, atMs), ...removedLater, ...stillListed.map(originalNodeId)];
 }
 
 /** Whether corosync ran on a node, by that node's own journal. */

@@ -5,6 +5,7 @@ import { hasMonotonicTime } from "../clocks/clues.ts";
 import type { MergedJournals } from "../clocks/merge.ts";
 import type { JournalEntry } from "../clocks/segments.ts";
 import type { TotemTimersLookup } from "../clocks/timers.ts";
+import { originalNodeId } from "../former-nodes.ts";
 import { getOrAdd, nodesOf, periodLengthMs, type Period } from "../periods.ts";
 import type { ClusterRecords, CurrentNodeView, NodeId } from "../records.ts";
 import { RECORDING_LAG_MS, CROSS_NODE_SKEW_MS } from "../tolerances.ts";
@@ -378,8 +379,10 @@ function handleObservationStarted(
   if (isQuorate) reading.quorumSightings.push(periodEndingAtEntry(entry, atMs));
   reading.gaps.push(periodEndingAtEntry(entry, sinceMs));
   delete node.waitingSinceMs;
+  // While a former node was a member, the node that has its ID now was not missing.
+  const memberIds = members.map(originalNodeId);
   for (const peer of reading.peersAt(entry)) {
-    if (!members.includes(peer)) reading.contact.find(entry, peer);
+    if (!memberIds.includes(peer)) reading.contact.find(entry, peer);
     else if (!isStaleMember(reading, by, peer)) reading.contact.settle(false, by, peer);
   }
 }
