@@ -212,15 +212,24 @@ test("a stop of Prometheus is not drawn as not monitored, although it scraped th
   assertFaults(QUORUM, history, { "No data": NODES });
 });
 
-test("in a large cluster, the nodes that were off for a part of one step have a row, although that was days ago", () => {
+/** Five of 20 nodes are off for a part of the second hour, and the time range ends after 50 hours. */
+function assertAbsentNodesHaveRows(range: string): void {
   const input_series = Array.from({ length: 20 }, (_, index) => ({
     series: `votequorum_quorate{cluster_name="shop",node_name="n${index + 10}"}`,
     values: index < 15 ? "1x300" : "1x6 stale _x3 1x289",
   }));
-  const query = interpolate(queryOf(cluster, QUORUM).replaceAll("$__range", "7d"), 3600);
+  const query = interpolate(queryOf(cluster, QUORUM).replaceAll("$__range", range), 3600);
   const expr = `count((${query}) and on (node_name) votequorum_quorate{node_name=~"n2[5-9]"})`;
   const promql_expr_test = [{ expr, eval_time: "50h", exp_samples: [{ labels: "{}", value: 5 }] }];
   assertRuleTests([{ interval: "10m", input_series, promql_expr_test }], "10m", []);
+}
+
+test("in a large cluster, the nodes that were off for a part of one step have a row, although that was days ago", () => {
+  assertAbsentNodesHaveRows("7d");
+});
+
+test("in a large cluster, an absence in the first step earns a row too", () => {
+  assertAbsentNodesHaveRows("49h");
 });
 
 test("a wrong clock moves the mark of a fenced node's loss, and the loss is still counted", () => {
