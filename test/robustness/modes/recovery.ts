@@ -215,7 +215,7 @@ export const recoveryRows: readonly Row[] = [
       }
       assert.match(
         steps,
-        /Copy the right `\/etc\/corosync\/corosync\.conf`[^]*whose file you replaced[^]*power off the chosen/,
+        /Copy the right `\/etc\/corosync\/corosync\.conf`[^]*whose list lacks the other[^]*power off the chosen/,
       );
       await first.writeFile(CONF, await member.run(`cat ${CONF}`));
       await first.powerOff();
