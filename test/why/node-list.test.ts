@@ -53,7 +53,11 @@ test("a new machine with the ID and name of a removed node is another node, even
   const joined = (seconds: number, nodeName: string): Lines => [[seconds, "node-joined", { nodeName, ringId: "1.20" }]];
   const left = before(150, absence(100, "n3"));
   const lines = merged(observing(10, 1, 2, 3), left, removed, joined(3000, "n3"), added(3003));
-  for (const n3 of [joined(3000, "n1"), joined(5, "n1"), observing(3500, 1, 2, 3), observing(5, 3)]) {
+  const clockSetLater: Lines = [
+    [20, "observation-started", { quorate: true, members: [1, 2, 3], monotonicSeconds: 600 }],
+    [3600, "observation-started", { quorate: true, members: [1, 2, 3], monotonicSeconds: 700 }],
+  ];
+  for (const n3 of [joined(3000, "n1"), joined(5, "n1"), observing(3500, 1, 2, 3), observing(5, 3), clockSetLater]) {
     const [fault] = findIncidents(clusterOf({ n1: lines, n2: lines, n3 }, totemOf(3)))[0]?.faults ?? [];
     assert.deepEqual([fault?.cause, fault?.nodes.includes(3), fault?.endMs], ["vanished", false, Infinity]);
   }
