@@ -5,7 +5,10 @@ import { run } from "../../lab/process.ts";
 import type { Service } from "../../lab/service.ts";
 
 /** The flags that the launcher gives Node.js for a service. */
-export const serviceFlags: readonly string[] = readFileSync("packaging/start.sh", "utf8").match(/--[a-z]\S+/g) ?? [];
+export const serviceFlags: readonly string[] =
+  readFileSync("packaging/start.sh", "utf8")
+    .replace(/^ *#.*/gm, "")
+    .match(/--[a-z][^\s']+/g) ?? [];
 
 /** A part of docs/reference/performance.md. */
 export interface Section {
