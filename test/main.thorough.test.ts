@@ -102,6 +102,31 @@ test("the exporter answers commands, reloads on SIGHUP, and exits with 0 on SIGT
   assert.equal(await ended(exporter), 0);
 });
 
+test("the port offers no reload and shows no receiver's secret, and SIGINT stops cleanly", HANG_GUARD, async (t) => {
+  const folder = folderOf(t);
+  const exporter = start(
+    t,
+    folder,
+    "--web.listen-address=127.0.0.1:0",
+    `--journal.path=${join(folder, "journal.jsonl")}`,
+    "--webhook.url=http://bob:s3cret@127.0.0.1:1/s3cret?key=s3cret",
+  );
+  let log = "";
+  exporter.stderr.on("data", (chunk) => (log += String(chunk)));
+  await until(() => log.includes("Listening"));
+  const [, address] = /addresses=(\S+)/.exec(log) ?? [];
+  assert.equal((await fetch(`http://${address}/-/reload`, { method: "POST" })).status, 404);
+  assert.equal((await fetch(`http://${address}/-/config`)).status, 404);
+  for (const path of ["/metrics", "/api/v1/status"]) {
+    const body = await (await fetch(`http://${address}${path}`)).text();
+    assert.match(body, /"http:\/\/127\.0\.0\.1:1"/);
+    assert.doesNotMatch(body, /s3cret/);
+  }
+  exporter.kill("SIGINT");
+  assert.equal(await ended(exporter), 0);
+  assert.doesNotMatch(log, /s3cret/);
+});
+
 test("SIGHUP does not end the exporter of the quorum device", HANG_GUARD, async (t) => {
   const folder = folderOf(t);
   const exporter = start(

@@ -174,6 +174,18 @@ test("a peer without TLS is accepted on a cluster with TLS only as long as the c
   assert.equal((await ask({ tls_config: { min_version: "TLS12" } })).failure?.code, "not-tls");
 });
 
+test("with a tls_config, a peer without TLS is reached by an http:// URL under peers", async (t) => {
+  const peers = { 2: `http://127.0.0.2:${await listen(t, http.createServer(answers(second)))}` };
+  const [, peer] = await askAll(t, { scheme: "https", client: { peers, tls_config: { min_version: "TLS12" } } });
+  assert.equal(peer?.failure, null);
+});
+
+test("a login in --url comes before that of the client file", async (t) => {
+  const url = `http://bob:s3cret@127.0.0.2:${await listen(t, http.createServer(guarded()))}`;
+  const { failures } = await find(t, { url, client: { basic_auth: { username: "eve", password: "wrong" } } });
+  assert.equal(failures, undefined);
+});
+
 test("--url keeps its login and path, and switches to TLS if the port requires it", needs("openssl"), async (t) => {
   const tls = certify(t, "IP:127.0.0.2");
   const paths: unknown[] = [];

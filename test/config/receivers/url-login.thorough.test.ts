@@ -112,6 +112,19 @@ test("a webhook's URL with an @ after its host stays valid, with a warning only 
   }
 });
 
+test("a URL with two readings is read as the manual's table says", async () => {
+  for (const [login, host, warnings] of [
+    ["bob:p@ss.word/1", "ss.word", 1],
+    ["bob:12?ab", "bob:12", 1],
+    ["bob:12/a#b", "bob:12", 1],
+    ["bob:12?a=b", "bob:12", 0],
+  ] as const) {
+    const config = await read({ webhooks: [{ url: `https://${login}@${HOST}` }] });
+    assert.deepEqual([config.webhooks[0]?.name, config.warnings.length], [`https://${host}`, warnings], login);
+  }
+  assertUsed(await read({ webhooks: [{ url: `https://bob:50%41%2541%5C@${HOST}` }] }), "bob:50A%41\\");
+});
+
 test("an entry with a login in its URL and another beside it loads with a warning", async () => {
   for (const login of [{ bearer_token: "qzx" }, { basic_auth: { password: "qzx" } }]) {
     const { warnings } = await read({ webhooks: [{ url: `https://:qzx@${HOST}`, ...login }] });

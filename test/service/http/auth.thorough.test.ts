@@ -99,3 +99,12 @@ test("requests beyond rate_limit get status 429, except on /-/healthy", async (t
   }
   assert.deepEqual(statuses, [200, 200, 200, 200, 429]);
 });
+
+test("a rate_limit that is added needs no restart, and refuses everything without a burst", async (t) => {
+  const webConfigFile = join(folderOf(t, { "web.yml": "" }), "web.yml");
+  const { get, log } = await serve(t, { webConfigFile, webConfigIntervalMs: 20 });
+  assert.equal((await get("/metrics")).status, 200);
+  writeFileSync(webConfigFile, "rate_limit: { interval: 1ms }");
+  await until(() => log.join().includes("Web config reloaded"));
+  assert.equal((await get("/metrics")).status, 429);
+});

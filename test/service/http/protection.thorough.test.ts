@@ -25,8 +25,8 @@ async function start(t: TestContext, first: readonly string[]) {
     log,
     server,
     certificate: { cert: pem("client.pem"), key: pem("client.key") },
-    admits: (options: AskOptions = {}) =>
-      get("/metrics", { tls: true, ca: pem("server.pem"), ...options }).then(
+    admits: (options: AskOptions = {}, path = "/metrics") =>
+      get(path, { tls: true, ca: pem("server.pem"), ...options }).then(
         ({ status }) => status === 200,
         () => false,
       ),
@@ -78,6 +78,13 @@ test("a certificate that is optional or not verified does not replace a password
     await change([...TLS, `  client_auth_type: ${type}`, "  client_ca_file: client.pem"]);
     assert.equal(await admits(certificate), false, type);
   }
+});
+
+test("/-/healthy needs a client certificate if those are required, but no password", async (t) => {
+  const { admits, change, certificate } = await start(t, [...TLS, ...USERS]);
+  assert.ok(await admits({}, "/-/healthy"));
+  await change([...TLS, ...CERTIFICATES, ...USERS]);
+  assert.deepEqual([await admits({}, "/-/healthy"), await admits(certificate, "/-/healthy")], [false, true]);
 });
 
 test("one user among several is removed without a restart", async (t) => {

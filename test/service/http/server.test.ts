@@ -131,6 +131,12 @@ test("the control socket needs no login, is only for this user, and can send a t
   assert.deepEqual(JSON.parse(sent.body), results);
 });
 
+test("a Content-Security-Policy in the web config replaces the default", async (t) => {
+  const folder = folderOf(t, { "web.yml": "http_server_config: { headers: { Content-Security-Policy: sandbox } }" });
+  const { get } = await serve(t, { webConfigFile: join(folder, "web.yml") });
+  assert.equal((await get("/")).headers["content-security-policy"], "sandbox");
+});
+
 test("a test alert cannot be sent over the network", async (t) => {
   const { get } = await serve(t);
   assert.equal((await get("/-/test-alert", { method: "POST" })).status, 404);
