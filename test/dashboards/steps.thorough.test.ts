@@ -212,12 +212,24 @@ test("a stop of Prometheus is not drawn as not monitored, although it scraped th
   assertFaults(QUORUM, history, { "No data": NODES });
 });
 
-/** Five of 20 nodes are off for a part of the second hour, and the time range ends after 50 hours. */
-function assertAbsentNodesHaveRows(range: string): void {
-  const input_series = Array.from({ length: 20 }, (_, index) => ({
-    series: `votequorum_quorate{cluster_name="shop",node_name="n${index + 10}"}`,
-    values: index < 15 ? "1x300" : "1x6 stale _x3 1x289",
-  }));
+/** The values of a node's series, by a label of its target. */
+type Targets = Readonly<Record<string, string>>;
+
+const ALWAYS_ON = "1x300";
+const OFF_IN_SECOND_HOUR = "1x6 stale _x3 1x289";
+
+/** Five of 20 nodes are off for a part of an hour, and the time range ends after 50 hours. */
+function assertAbsentNodesHaveRows(
+  range: string,
+  healthy: Targets = { 'job="a"': ALWAYS_ON },
+  absent: Targets = { 'job="a"': OFF_IN_SECOND_HOUR },
+): void {
+  const input_series = Array.from({ length: 20 }, (_, index) =>
+    Object.entries(index < 15 ? healthy : absent).map(([label, values]) => ({
+      series: `votequorum_quorate{cluster_name="shop",node_name="n${index + 10}",${label}}`,
+      values,
+    })),
+  ).flat();
   const query = interpolate(queryOf(cluster, QUORUM).replaceAll("$__range", range), 3600);
   const expr = `count((${query}) and on (node_name) votequorum_quorate{node_name=~"n2[5-9]"})`;
   const promql_expr_test = [{ expr, eval_time: "50h", exp_samples: [{ labels: "{}", value: 5 }] }];
@@ -230,6 +242,23 @@ test("in a large cluster, the nodes that were off for a part of one step have a 
 
 test("in a large cluster, an absence in the first step earns a row too", () => {
   assertAbsentNodesHaveRows("49h");
+});
+
+test("in a large cluster, an absence earns a row after a label of all targets has changed", () => {
+  const before = { 'pod="a"': "1x199 stale" };
+  assertAbsentNodesHaveRows(
+    "7d",
+    { ...before, 'pod="b"': "_x200 1x100" },
+    { ...before, 'pod="b"': "_x200 1x46 stale _x3 1x49" },
+  );
+});
+
+test("in a large cluster, a second job that scrapes a node does not make up for its absence", () => {
+  assertAbsentNodesHaveRows(
+    "7d",
+    { 'job="a"': ALWAYS_ON },
+    { 'job="a"': OFF_IN_SECOND_HOUR, 'job="b"': OFF_IN_SECOND_HOUR },
+  );
 });
 
 test("a wrong clock moves the mark of a fenced node's loss, and the loss is still counted", () => {
