@@ -2,6 +2,8 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import { findIncidents } from "../../src/why/incidents/incidents.ts";
+import { buildTimeline } from "../../src/why/timeline/build.ts";
+import { configuredNodesAt } from "../../src/why/timeline/lookups.ts";
 import { absence, before, clusterOf, ended, type Lines, merged, type Nodes, totemOf } from "../helpers/journals.ts";
 
 const down: Lines = [
@@ -81,4 +83,12 @@ test("a node that is off while one list is repaired is not reported as missing a
     faults.map(({ cause }) => cause),
     ["vanished"],
   );
+});
+
+test("the changes of expected votes are not searched again for each pair of nodes", (t) => {
+  const lines = observing(10, 1, 2, 3);
+  const timeline = buildTimeline(clusterOf({ n1: lines, n2: lines, n3: lines }, totemOf(3)));
+  const search = t.mock.method(timeline.expectedVotes, "during");
+  assert.deepEqual(new Set(configuredNodesAt(timeline, timeline.nowMs)), new Set([1, 2, 3]));
+  assert.equal(search.mock.callCount(), 1);
 });

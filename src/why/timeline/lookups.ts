@@ -42,9 +42,10 @@ export function configuredNodesAt(timeline: Timeline, atMs: number): readonly No
   const removals = configChanges.all.filter(({ edit }) => edit.subject === "node" && edit.action === "removed");
   const removedLater = removals.filter(({ startMs }) => startMs > atMs).flatMap(({ edit }) => edit.nodeId ?? []);
   // A host that boots with a shorter list records no removal. Nor do older exporters, but they see expected votes fall.
+  const lastDecreaseMs = latestEndMs(expectedVotes.during(-Infinity, atMs).filter(({ isDecrease }) => isDecrease));
+  const removedIds = new Set(removals.map(({ edit }) => edit.nodeId));
   const mayBeRemoved = ({ nodes, startMs }: Period) =>
-    expectedVotes.during(startMs, atMs).some(({ isDecrease }) => isDecrease) ||
-    removals.some(({ edit }) => nodes.some((node) => originalNodeId(node) === edit.nodeId));
+    startMs <= lastDecreaseMs || nodes.some((node) => removedIds.has(originalNodeId(node)));
   const stillListed = nodesOf(nodeLists.listed.during(atMs, atMs).filter((listing) => !mayBeRemoved(listing)));
   // A list has each ID only once, so a former node is not configured beside the one that has its ID now.
   return [...withoutLaterNodes(timeline, nodeIds, atMs), ...removedLater, ...stillListed.map(originalNodeId)];
