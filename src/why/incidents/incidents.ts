@@ -48,6 +48,8 @@ export interface Incident {
 
 /** Faults that begin less than this apart are one incident. */
 const INCIDENT_GAP_MS = 60_000;
+/** Shorter series of stalls can recur for days on a bad network, and must not grow into one incident. */
+const LONG_BLOCK_MS = 30_000;
 
 /** Runs the whole analysis on the journals of all nodes, and returns the incidents, oldest first. */
 export function findIncidents(cluster: ClusterRecords): readonly Incident[] {
@@ -57,16 +59,32 @@ export function findIncidents(cluster: ClusterRecords): readonly Incident[] {
   // Two faults that are up to token + consensus apart can end in the same membership change. If those timeouts are
   // long, widen the gap to keep such faults in one incident.
   const gapAt = (atMs: number) => Math.max(INCIDENT_GAP_MS, timeline.timersAt(atMs).detectionMs + CROSS_NODE_SKEW_MS);
+  const observed = faults.all.filter((fault) => !isUnobservedDeparture(fault));
   const groups = [
-    ...groupByTime(
-      faults.all.filter((fault) => !isUnobservedDeparture(fault)),
-      gapAt,
-    ),
+    ...joinBlocksWithRepairs(groupByTime(observed, gapAt)),
     ...groupByTime(faults.all.filter(isUnobservedDeparture), gapAt),
   ];
   return groups
     .sort((a, b) => a[0].startMs - b[0].startMs)
     .map((group) => createIncident(group, effectsOf(group), timeline));
+}
+
+/**
+ * A node that fails to join blocks the others until somebody stops it. As an incident of its own, that stop would be the
+ * latest one, and would be explained instead of the block.
+ */
+function joinBlocksWithRepairs(groups: readonly Group<Fault>[]): readonly Group<Fault>[] {
+  const isLongBlock = (fault: Fault) =>
+    fault.uncertainty === "may-be-joining" && fault.endMs < Infinity && periodLengthMs(fault) >= LONG_BLOCK_MS;
+  const joined: [Fault, ...Fault[]][] = [];
+  let blockEndMs = -Infinity;
+  for (const group of groups) {
+    const previous = joined.at(-1);
+    if (previous && group[0].startMs < blockEndMs + INCIDENT_GAP_MS) previous.push(...group);
+    else joined.push([...group]);
+    blockEndMs = latestEndMs(group.filter(isLongBlock));
+  }
+  return joined;
 }
 
 /**
