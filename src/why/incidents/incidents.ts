@@ -1,6 +1,6 @@
 // Groups faults that began at about the same time into incidents, and adds what they did to the cluster.
 import type { Group } from "../../groups.ts";
-import type { Fault } from "../causes/fault.ts";
+import { canBeNetworkFailure, type Fault } from "../causes/fault.ts";
 import { findFaults } from "../causes/faults.ts";
 import {
   earliestStartMs,
@@ -76,13 +76,15 @@ export function findIncidents(cluster: ClusterRecords): readonly Incident[] {
 function joinBlocksWithRepairs(groups: readonly Group<Fault>[]): readonly Group<Fault>[] {
   const isLongBlock = (fault: Fault) =>
     fault.uncertainty === "may-be-joining" && fault.endMs < Infinity && periodLengthMs(fault) >= LONG_BLOCK_MS;
+  // A member that was powered off has vanished for as long as it stays off.
+  const mayBeRepair = ({ cause }: Fault) => cause === "vanished" || !canBeNetworkFailure[cause];
   const joined: [Fault, ...Fault[]][] = [];
   let blockEndMs = -Infinity;
   for (const group of groups) {
     const previous = joined.at(-1);
-    if (previous && group[0].startMs < blockEndMs + INCIDENT_GAP_MS) previous.push(...group);
+    if (previous && group.some(mayBeRepair) && group[0].startMs < blockEndMs + INCIDENT_GAP_MS) previous.push(...group);
     else joined.push([...group]);
-    blockEndMs = latestEndMs(group.filter(isLongBlock));
+    blockEndMs = Math.max(blockEndMs, latestEndMs(group.filter(isLongBlock)));
   }
   return joined;
 }
