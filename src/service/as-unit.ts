@@ -75,7 +75,9 @@ function rerunAsUnitUser({ name, user }: SystemdUnit, env: Environment): number 
   const groups = `${programOutput("id", "-G", user)} ${programOutput("id", "-g", SERVICE_NAME)}`.trim().split(" ");
   const identity = [`--reuid=${user}`, `--regid=${programOutput("id", "-g", user)}`, `--groups=${groups.join()}`];
   const sandbox = programOutput("systemctl", "show", "--property=ProtectHome,PrivateTmp", name);
-  const { status, error } = spawnSync("setpriv", [...identity, ...process.argv], {
+  // Without the launcher's flags for Node.js, an early SIGUSR1 would open the debugger of the new process.
+  const command = [process.execPath, ...process.execArgv, ...process.argv.slice(1)];
+  const { status, error } = spawnSync("setpriv", [...identity, ...command], {
     env: { ...env, USER: user, [SANDBOX_VARIABLE]: sandbox },
     cwd: "/",
     stdio: "inherit",
