@@ -72,6 +72,13 @@ test("a file that loses client_allowed_sans does not admit the other certificate
   assert.match(String(await server.configWarnings()), /web\.yml has no client_allowed_sans any more/);
 });
 
+test("client_allowed_sans can be removed without a restart if clients need a password", async (t) => {
+  const others = "  client_allowed_sans: [other]";
+  const { admits, change, certificate } = await start(t, [...TLS, ...CERTIFICATES, others, ...USERS]);
+  await change([...TLS, ...CERTIFICATES, ...USERS]);
+  assert.deepEqual([await admits(certificate), await admits({ ...certificate, auth: "ann:a" })], [false, true]);
+});
+
 test("a certificate that is optional or not verified does not replace a password", async (t) => {
   for (const type of ["RequestClientCert", "RequireAnyClientCert", "VerifyClientCertIfGiven"]) {
     const { admits, change, certificate } = await start(t, [...TLS, ...USERS]);
