@@ -33,6 +33,8 @@ const MAX_DAMAGED_FILE_BYTES = 32 * 1024 * 1024;
 const HEADERLESS_START = /^\n+\{"(?:patch":\{|events":\[.*\],"saved":)/;
 /** This is enough for the events of one write. */
 const START_BYTES = 64 * 1024;
+/** Unlike a full disk, these errors say that the service cannot create files in a folder at all. */
+const UNUSABLE_FOLDER_CODES: readonly string[] = ["EACCES", "EPERM", "EROFS", "ENOENT"];
 
 interface JournalFile extends JournalContent {
   /** The path without a symbolic link at its end. Replacing the journal there keeps the link. */
@@ -65,7 +67,7 @@ export async function readJournalFile(path: string, lock: FileLocker): Promise<J
   try {
     if (!lock(file.fd)) throw new Error(IN_USE_ERROR);
     const start = await classifyFileStart(file, path);
-    const keptAs = start === "damaged" ? await keepDamagedFile(target) : undefined;
+    const keptAs = start === "damaged" ? await atTargetOrLink(target, path, keepDamagedFile) : undefined;
     const { mtimeMs, size } = await file.stat();
     const content = await parseJournalContent(file.createReadStream({ encoding: "utf8", start: 0, autoClose: false }));
     const canAppend = start === "header" && isWritable && size - content.eventBytes <= MAX_GROWTH_BYTES;
@@ -95,6 +97,23 @@ export async function appendEntry(file: FileHandle, entry: JournalFileEntry | Pa
  */
 export async function markJournalStale(file: FileHandle): Promise<void> {
   await file.utimes(STALE_MARKER_MTIME, STALE_MARKER_MTIME);
+}
+
+/**
+ * Runs `create` for the file that the symbolic link at `path` leads to. If the folder of that file is unusable, runs it
+ * for the link itself, because saving the journal matters more than keeping the link.
+ */
+export async function atTargetOrLink<Result>(
+  target: string,
+  path: string,
+  create: (path: string) => Promise<Result>,
+): Promise<Result> {
+  try {
+    return await create(target);
+  } catch (error) {
+    if (target === path || !UNUSABLE_FOLDER_CODES.includes(errorCodeOf(error))) throw error;
+    return create(path);
+  }
 }
 
 /** Replaces the file atomically. */

@@ -1,7 +1,18 @@
 // What reaches the file and the subscribers, on a clock that the test sets.
 import assert from "node:assert/strict";
-import { readdirSync, readFileSync, readlinkSync, rmSync, statSync, symlinkSync, writeFileSync } from "node:fs";
+import {
+  lstatSync,
+  promises as fs,
+  readdirSync,
+  readFileSync,
+  readlinkSync,
+  rmSync,
+  statSync,
+  symlinkSync,
+  writeFileSync,
+} from "node:fs";
 import { type FileHandle, open } from "node:fs/promises";
+import { syncBuiltinESMExports } from "node:module";
 import { dirname } from "node:path";
 import { test, type TestContext } from "node:test";
 import { markJournalStale, replaceJournal } from "../../src/journal/file.ts";
@@ -213,4 +224,63 @@ test("a symbolic link to the journal stays, whether its target is missing, empty
     assert.equal(readlinkSync(`${folder}/link`), "target");
     assert.equal((await opened(t, `${folder}/target`)).events().length, 1);
   }
+});
+
+/** Lets the creation of files beside `target` fail. The mode of the folder would not keep root from it. */
+function failBeside(t: TestContext, target: string, code: string): void {
+  const { link, open: openFile } = fs;
+  const isBeside = (path: string) => path.startsWith(`${target}.`);
+  const fail = () => Promise.reject(Object.assign(new Error(code), { code }));
+  const mocks = [
+    t.mock.method(fs, "open", (path: string, flags: string | number, mode?: number) =>
+      isBeside(path) ? fail() : openFile(path, flags, mode),
+    ),
+    t.mock.method(fs, "link", (from: string, to: string) => (isBeside(to) ? fail() : link(from, to))),
+  ];
+  syncBuiltinESMExports();
+  t.after(() => {
+    for (const { mock } of mocks) mock.restore();
+    syncBuiltinESMExports();
+  });
+}
+
+function linkTo(t: TestContext, target: string): string {
+  const link = `${folderOf(t)}/link`;
+  symlinkSync(target, link);
+  return link;
+}
+
+test("the journal replaces its symbolic link, with a warning and all events, once the target's folder refuses it", async (t) => {
+  const target = emptyFile(t);
+  const link = linkTo(t, target);
+  const journal = await opened(t, link);
+  journal.write([lost], {});
+  await journal.flushed();
+  failBeside(t, target, "EACCES");
+  const warn = t.mock.method(log, "warn");
+  // An emptied journal is written anew, as one that has grown is.
+  writeFileSync(target, "");
+  journal.write([lost], {});
+  await journal.flushed();
+  assert.deepEqual([lstatSync(link).isFile(), journal.problems()], [true, []]);
+  assert.equal((await opened(t, link)).events().length, 2);
+  assert.match(JSON.stringify(warn.mock.calls.map((call) => call.arguments)), /Replaced the journal's link/);
+});
+
+test("a damaged journal behind a symbolic link into a read-only folder is read and kept", async (t) => {
+  const damaged = `${"\0".repeat(99)}\n{"events":[],"saved":{"second":1}}`;
+  const target = `${folderOf(t, { journal: damaged })}/journal`;
+  const link = linkTo(t, target);
+  failBeside(t, target, "EROFS");
+  const journal = await opened(t, link);
+  assert.deepEqual(journal.problems(), []);
+  assert.deepEqual([await journal.restored, readFileSync(`${link}.damaged`, "utf8")], [{ second: 1 }, damaged]);
+});
+
+test("a symbolic link to the journal stays while the disk of its target is full", async (t) => {
+  const target = emptyFile(t);
+  const link = linkTo(t, target);
+  failBeside(t, target, "ENOSPC");
+  const journal = await opened(t, link);
+  assert.deepEqual([readlinkSync(link), journal.problems()], [target, ["Cannot write the journal: ENOSPC"]]);
 });
