@@ -1,7 +1,7 @@
 // The format of the journal: a first line that identifies the file, then one line of JSON per write.
 import { constants } from "node:fs";
-import { type FileHandle, link, mkdir, open, readlink, realpath, rename, rm, stat } from "node:fs/promises";
-import { dirname, resolve } from "node:path";
+import { type FileHandle, link, mkdir, open, readlink, rename, rm, stat } from "node:fs/promises";
+import { dirname, isAbsolute } from "node:path";
 import { UsageError } from "../config/usage-error.ts";
 import { errorCodeOf } from "../text.ts";
 import { type JournalContent, type JournalFileEntry, parseJournalContent, type PatchEntry } from "./content.ts";
@@ -67,13 +67,13 @@ export async function readJournalFile(path: string, lock: FileLocker): Promise<J
   try {
     if (!lock(file.fd)) throw new Error(IN_USE_ERROR);
     const start = await classifyFileStart(file, path);
-    const keptAs = start === "damaged" ? await atTargetOrLink(target, path, keepDamagedFile) : undefined;
+    const kept = start === "damaged" ? await atTargetOrLink(target, path, keepDamagedFile) : undefined;
     const { mtimeMs, size } = await file.stat();
     const content = await parseJournalContent(file.createReadStream({ encoding: "utf8", start: 0, autoClose: false }));
     const canAppend = start === "header" && isWritable && size - content.eventBytes <= MAX_GROWTH_BYTES;
     // A read-only journal counts as stale, because the previous exporter could neither write to it nor mark it.
     const isStale = content.isStale || mtimeMs === STALE_MARKER_MTIME.getTime() || !isWritable;
-    return { ...content, target, file, canAppend, isStale, keptAs };
+    return { ...content, target: kept?.path ?? target, file, canAppend, isStale, keptAs: kept?.keptAs };
   } catch (error) {
     await file.close();
     throw error;
@@ -183,7 +183,8 @@ async function regularFileExists(path: string): Promise<boolean> {
 async function followLinks(path: string, remaining = 40): Promise<string> {
   const next = await readlink(path).catch(() => undefined);
   if (next === undefined || remaining === 0) return path;
-  return followLinks(resolve(await realpath(dirname(path)), next), remaining - 1);
+  // The path is not normalized, because only the kernel knows where ".." leads after a linked folder.
+  return followLinks(isAbsolute(next) ? next : `${dirname(path)}/${next}`, remaining - 1);
 }
 
 /** Falls back on opening the file read-only, so that a journal on a read-only disk can still be restored. */
@@ -198,13 +199,13 @@ async function openForAppending(path: string): Promise<{ file: FileHandle; isWri
 
 /**
  * Keeps the damaged file as PATH.damaged. A hard link needs no free space, and the journal stays locked until it is
- * replaced.
+ * replaced. If PATH is a symbolic link, only that link is kept, so it is PATH that has to be replaced, and not its target.
  */
-async function keepDamagedFile(path: string): Promise<string> {
+async function keepDamagedFile(path: string): Promise<{ readonly path: string; readonly keptAs: string }> {
   const keptAs = `${path}.damaged`;
   await rm(keptAs, { force: true });
   await link(path, keptAs);
-  return keptAs;
+  return { path, keptAs };
 }
 
 /** Reads the start of the file, which a power failure or a bad sector can have filled with zeroes. */

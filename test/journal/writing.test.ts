@@ -2,6 +2,7 @@
 import assert from "node:assert/strict";
 import {
   lstatSync,
+  mkdirSync,
   promises as fs,
   readdirSync,
   readFileSync,
@@ -227,9 +228,9 @@ test("a symbolic link to the journal stays, whether its target is missing, empty
 });
 
 /** Lets the creation of files beside `target` fail. The mode of the folder would not keep root from it. */
-function failBeside(t: TestContext, target: string, code: string): void {
+function failBeside(t: TestContext, target: string, code: string, suffix = "."): void {
   const { link, open: openFile } = fs;
-  const isBeside = (path: string) => path.startsWith(`${target}.`);
+  const isBeside = (path: string) => path.startsWith(`${target}${suffix}`);
   const fail = () => Promise.reject(Object.assign(new Error(code), { code }));
   const mocks = [
     t.mock.method(fs, "open", (path: string, flags: string | number, mode?: number) =>
@@ -283,4 +284,24 @@ test("a symbolic link to the journal stays while the disk of its target is full"
   failBeside(t, target, "ENOSPC");
   const journal = await opened(t, link);
   assert.deepEqual([readlinkSync(link), journal.problems()], [target, ["Cannot write the journal: ENOSPC"]]);
+});
+
+test("a damaged journal of another user, to which no hard link can be made, is not overwritten", async (t) => {
+  const damaged = "\0".repeat(99);
+  const target = `${folderOf(t, { journal: damaged })}/journal`;
+  const link = linkTo(t, target);
+  failBeside(t, target, "EPERM", ".damaged");
+  const journal = await opened(t, link);
+  assert.deepEqual([journal.problems(), readFileSync(`${link}.damaged`, "utf8")], [[], damaged]);
+});
+
+test("a symbolic link whose text has .. after a linked folder leads where the kernel takes it", async (t) => {
+  const [here, there] = [folderOf(t), folderOf(t)];
+  mkdirSync(`${there}/sub`);
+  symlinkSync(`${there}/sub`, `${here}/folder`);
+  symlinkSync("folder/../journal", `${here}/link`);
+  const journal = await opened(t, `${here}/link`);
+  journal.write([lost], {});
+  await journal.flushed();
+  assert.equal((await opened(t, `${there}/journal`)).events().length, 1);
 });
