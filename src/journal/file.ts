@@ -1,6 +1,6 @@
 // The format of the journal: a first line that identifies the file, then one line of JSON per write.
 import { constants } from "node:fs";
-import { type FileHandle, link, mkdir, open, readlink, rename, rm, stat } from "node:fs/promises";
+import { type FileHandle, link, mkdir, open, readlink, realpath, rename, rm, stat } from "node:fs/promises";
 import { dirname, isAbsolute } from "node:path";
 import { UsageError } from "../config/usage-error.ts";
 import { errorCodeOf } from "../text.ts";
@@ -184,7 +184,7 @@ async function followLinks(path: string, remaining = 40): Promise<string> {
   const next = await readlink(path).catch(() => undefined);
   if (next === undefined || remaining === 0) return path;
   // The path is not normalized, because only the kernel knows where ".." leads after a linked folder.
-  return followLinks(isAbsolute(next) ? next : `${dirname(path)}/${next}`, remaining - 1);
+  return followLinks(isAbsolute(next) ? next : `${await realpath(dirname(path))}/${next}`, remaining - 1);
 }
 
 /** Falls back on opening the file read-only, so that a journal on a read-only disk can still be restored. */

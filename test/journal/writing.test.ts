@@ -305,3 +305,18 @@ test("a symbolic link whose text has .. after a linked folder leads where the ke
   await journal.flushed();
   assert.equal((await opened(t, `${there}/journal`)).events().length, 1);
 });
+
+test("the target of a symbolic link stays the same if a linked folder on the way to it later leads elsewhere", async (t) => {
+  const [here, first, second] = [folderOf(t), folderOf(t), folderOf(t, { journal: "of another program" })];
+  symlinkSync("journal", `${first}/link`);
+  symlinkSync(first, `${here}/folder`);
+  const journal = await opened(t, `${here}/folder/link`);
+  journal.write([lost], {});
+  await journal.flushed();
+  await fs.unlink(`${here}/folder`);
+  symlinkSync(second, `${here}/folder`);
+  writeFileSync(`${first}/journal`, "");
+  journal.write([lost], {});
+  await journal.flushed();
+  assert.equal(readFileSync(`${second}/journal`, "utf8"), "of another program");
+});
