@@ -1,9 +1,16 @@
 // Time tolerances that several stages of `why` share. A tolerance that only one file uses is declared there, and those
 // that follow from corosync's timeouts are in clocks/timers.ts.
+import { CMAP_INTERVAL_MS } from "../state/cmap/cmap-stats.ts";
 import { SAVE_INTERVAL_MS } from "../state/quorum/state.ts";
 
 /** Two records of the same change can be up to this far apart in time, because exporters poll and hosts can be busy. */
 export const RECORDING_LAG_MS = 3_000;
+
+/**
+ * A change in cmap, such as an added node or a link that has come up, can be recorded this late. The exporter reads cmap
+ * only at intervals, and a sync can prevent one reading.
+ */
+export const CMAP_LAG_MS = 2 * CMAP_INTERVAL_MS;
 
 /**
  * The error to allow for when comparing past times from two nodes. `why` knows how far their clocks differed in the

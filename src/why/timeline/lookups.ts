@@ -1,10 +1,9 @@
 // Queries on the timeline about a node or a pair of nodes, each for one moment or for the range `fromMs` to `untilMs`.
-import { CMAP_INTERVAL_MS } from "../../state/cmap/cmap-stats.ts";
 import type { ClockPause } from "../clocks/pauses.ts";
 import { originalNodeId } from "../former-nodes.ts";
 import { involvesAllNodes, latestEndMs, nodesOf, type Period } from "../periods.ts";
 import type { NodeId } from "../records.ts";
-import { QUORUM_LAG_MS } from "../tolerances.ts";
+import { CMAP_LAG_MS, QUORUM_LAG_MS } from "../tolerances.ts";
 import type { LossPeriod } from "./losses.ts";
 import type { Downtime, Timeline } from "./timeline.ts";
 
@@ -18,11 +17,6 @@ type RunState =
 
 /** systemd stops the exporter within this time after corosync, unless another unit holds the shutdown up. */
 const MAX_EXIT_TO_SHUTDOWN_MS = 8_000;
-/**
- * The exporter can record `node-added` this long after the reload of corosync.conf that added the node, because it
- * reads the node list only at intervals.
- */
-const NODE_LIST_LAG_MS = 2 * CMAP_INTERVAL_MS;
 
 /**
  * Leaves out the nodes that were added to the cluster only after this time. The earliest record counts, because a node
@@ -30,7 +24,7 @@ const NODE_LIST_LAG_MS = 2 * CMAP_INTERVAL_MS;
  */
 export function withoutLaterNodes(timeline: Timeline, nodes: readonly NodeId[], atMs: number): readonly NodeId[] {
   const { listed, unlisted } = timeline.nodeLists;
-  const untilMs = atMs + NODE_LIST_LAG_MS;
+  const untilMs = atMs + CMAP_LAG_MS;
   const wasListedSince = (node: NodeId, fromMs: number) =>
     listed.of(node, fromMs, untilMs).some((listing) => listing.startMs > fromMs || listing.endMs > atMs);
   return nodes.filter((node) => unlisted.of(node, atMs, atMs).every(({ startMs }) => wasListedSince(node, startMs)));
