@@ -37,7 +37,10 @@ const START_BYTES = 64 * 1024;
 const UNUSABLE_FOLDER_CODES: readonly string[] = ["EACCES", "EPERM", "EROFS", "ENOENT"];
 
 interface JournalFile extends JournalContent {
-  /** The path without a symbolic link at its end. Replacing the journal there keeps the link. */
+  /**
+   * Where to write the journal anew. That is the file that a symbolic link leads to, so that the link stays, unless that
+   * file is damaged and could not be kept under another name.
+   */
   readonly target: string;
   /** The open journal, or undefined if it does not exist. */
   readonly file: FileHandle | undefined;
