@@ -4,36 +4,24 @@
 import { isIP } from "node:net";
 import { InvalidValueError } from "../usage-error.ts";
 
-/**
- * Shapes that a login without escapes leaves, and that nobody gives to an address. Each matches the text after the //,
- * because the parser drops an empty port and the default one, and adds a missing slash.
- */
-const MISREAD_LOGINS: readonly RegExp[] = [
-  // The port or the login is empty, as in bob:/secret@host and :@sec.ret/1@host.
-  /^[^/?#]*:[/?]|^:?@/,
-  // A fragment directly follows the host, as in bob:P@ssw0rd#1@host.
-  /^[^/?#]*#/,
-  // A login and a query have only one word between them, as in bob:P@ssw0rd?1@host.
-  /^[^/?#]*@[^/?#.:]+\?/,
-  // A mail address is followed by a password that begins like a port, as in ops@example.org:2024/Winter@host.
-  /^[^/?#:@]+@[^/?#:@]+:\d+\/[^/?#]*@/,
-];
-
 /** Throws an `InvalidValueError` if an @ after the host can hardly be meant as a part of the address. */
 export function refuseMisreadLogin(text: string): void {
   const url = new URL(text);
   if (hasNoDomain(url) && url.pathname.includes("@"))
     throw new InvalidValueError("%2F for a / in the login, or %40 for an @ in the path");
-  const written = text.slice(text.indexOf("//") + 2);
-  if (hasAtAfterHost(url) && MISREAD_LOGINS.some((shape) => shape.test(written)))
+  // A fragment is never sent, so one that directly follows the host is the rest of a login, as in bob:P@ssw0rd#1@host.
+  if (/^\w+:\/\/[^/?#]*#.*@/.test(text))
     throw new InvalidValueError("%2F, %3F and %23 for /, ? and # in the login, or %40 for an @ after the host");
 }
 
 /** Whether a valid URL can also be read as one with a longer login, as https://bob:p@ss.word/1@example.org can. */
-export function hasAmbiguousLogin(url: URL): boolean {
-  const { username, password, hostname, port } = url;
-  const isNameWithPort = port !== "" && isIP(hostname.replace(/[[\]]/g, "")) === 0;
-  return (username !== "" || password !== "" || isNameWithPort || hasNoDomain(url)) && hasAtAfterHost(url);
+export function hasAmbiguousLogin(text: string): boolean {
+  const url = new URL(text);
+  // Only the text shows an empty login or port, as in first.last:/secret@host, because the parser drops them.
+  const authority = /\/\/([^/?#]*)/.exec(text)?.[1] ?? "";
+  const hasPort = url.port !== "" || authority.endsWith(":");
+  const isNameWithPort = hasPort && isIP(url.hostname.replace(/[[\]]/g, "")) === 0;
+  return (authority.includes("@") || isNameWithPort || hasNoDomain(url)) && hasAtAfterHost(url);
 }
 
 function hasNoDomain({ hostname }: URL): boolean {

@@ -1,7 +1,6 @@
 // Parses the values of flags. Listen addresses and the URLs of receivers have their own files.
 import { addressOfUrl, type PeerAddress } from "../client/client-file.ts";
 import { authHeaderFromUrl } from "../client/http-client.ts";
-import { refuseMisreadLogin } from "../client/url-login.ts";
 import { parseDuration } from "../duration.ts";
 import { normalizeUrl } from "../receivers/receivers-file.ts";
 import type { ValueFormat } from "./command-line.ts";
@@ -49,8 +48,6 @@ export const exporterUrlFormat: ValueFormat<ExporterUrl> = {
   isSecret: true,
   parse(text) {
     const address = addressOfUrl(text);
-    if (address === undefined) return undefined;
-    refuseMisreadLogin(text);
-    return { address, login: authHeaderFromUrl(new URL(text)) };
+    return address && { address, login: authHeaderFromUrl(new URL(text)) };
   },
 };

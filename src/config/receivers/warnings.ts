@@ -1,6 +1,5 @@
 // Settings that are valid, but will not notify anybody as their author expects.
 import { authHeaderFromUrl } from "../client/http-client.ts";
-import { hasAmbiguousLogin } from "../client/url-login.ts";
 import { allReceivers, type ReceiversConfig } from "./receivers-file.ts";
 import { externalLabelWarnings } from "./relabel-config.ts";
 import { dropsQuorumLostAlert } from "./relabel-effects.ts";
@@ -67,7 +66,7 @@ function secondLoginWarnings(config: ReceiversConfig): readonly string[] {
 
 function ambiguousLoginWarnings(config: ReceiversConfig): readonly string[] {
   return allReceivers(config)
-    .filter(({ url }) => hasAmbiguousLogin(new URL(url)))
+    .filter(({ isLoginAmbiguous }) => isLoginAmbiguous)
     .map(
       ({ name }) =>
         `The URL for ${name} has an @ after that host: if the host is right, write that @ as %40, and otherwise write %2F, %3F and %23 for /, ? and # in the login`,

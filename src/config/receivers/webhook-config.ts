@@ -9,6 +9,7 @@ import {
   type ReceiverTarget,
 } from "./endpoint-config.ts";
 import { defaultClient } from "../client/http-client.ts";
+import { hasAmbiguousLogin } from "../client/url-login.ts";
 import { readBoolean, type YamlItem } from "../files/item.ts";
 
 export interface WebhookConfig extends EndpointConfig {
@@ -22,7 +23,12 @@ export const endpointUrlFormat: ValueFormat<ReceiverTarget> = {
   parse(text) {
     const url = parseSecretUrl(text);
     if (url === undefined || !/^https?:$/.test(url.protocol)) return undefined;
-    return { name: url.origin, url: url.href, client: defaultClient };
+    return {
+      name: url.origin,
+      url: url.href,
+      client: defaultClient,
+      ...(hasAmbiguousLogin(text.trim()) && { isLoginAmbiguous: true }),
+    };
   },
 };
 

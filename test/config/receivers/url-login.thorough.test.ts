@@ -42,11 +42,11 @@ function assertUsed(config: Config, login: string): void {
 }
 
 /**
- * Whether the login also reads as an ordinary address, which has to stay valid. That takes a port or a domain before the
- * first / or ?, or a path before a query or a fragment.
+ * Whether the login also reads as an address with a path or a query, which has to stay valid. That takes a port, which may
+ * be empty, or an @ and a host before the first / or ?.
  */
 function hasSecondReading(login: string): boolean {
-  return /^[^/?#]*(?::\d+|@[^/?#:@]*\.[^/?#:@]*)[/?]|^[^?#]*\/.*[?#]/.test(login);
+  return /^[^/?#]*(?::\d*|@[^/?#:@]+)[/?]/.test(login);
 }
 
 for (const [place, fileWith] of Object.entries(places)) {
@@ -75,20 +75,14 @@ for (const [place, fileWith] of Object.entries(places)) {
   });
 }
 
-test("a login of which a part would become the host is refused for a receiver and in --url", async () => {
-  for (const login of [
-    "bob:/x",
-    "b.ob:?x",
-    "bob:12#x",
-    "bob:P@ssw0rd#1",
-    "bob:P@ssw0rd?1",
-    "ops@corp.test:2024/Winter",
-    "ops@corp.test:443/x",
-  ]) {
-    const url = `https://${login}@${HOST}/`;
-    await assert.rejects(read({ webhooks: [{ url }] }), /in the login/);
-    assert.throws(() => exporterUrlFormat.parse(url), /in the login/);
+test("a login of which a part would become the host is refused if the rest cannot be a path or a query", async () => {
+  for (const login of ["bob:/x", "bob:P@ssw0rd/1", "bob:12#x", "bob:P@ssw0rd#1", "bob:P@ss.word#1"]) {
+    await assert.rejects(read({ webhooks: [{ url: `https://${login}@${HOST}/` }] }), /in the login/);
   }
+});
+
+test("the path of an exporter behind a proxy may have an @", () => {
+  assert.equal(exporterUrlFormat.parse("http://proxy/node1@shop")?.address.prefix, "/node1@shop");
 });
 
 test("a webhook's URL with an @ after its host stays valid, with a warning only if it could end a login", async () => {
@@ -104,6 +98,11 @@ test("a webhook's URL with an @ after its host stays valid, with a warning only 
     "http://relay?ops@example.org": 1,
     "http://bob:s3cret@relay:8080?ops@example.org": 1,
     "https://token@example.org:8443/rooms/ops@example.org": 1,
+    "https://token@example.org:8443/ops@example.org": 1,
+    "https://bob:s3cret@relay?ops@example.org": 1,
+    "https://example.org:/a@b": 1,
+    "https://:@example.org/a@b": 1,
+    "https://example.org:443/webhookb2/a@b": 0,
     "https://example.org/hook#a@b": 0,
     "https://bob:s3cret@example.org/hook#a@b": 1,
   })) {
@@ -115,6 +114,8 @@ test("a webhook's URL with an @ after its host stays valid, with a warning only 
 test("a URL with two readings is read as the manual's table says", async () => {
   for (const [login, host, warnings] of [
     ["bob:p@ss.word/1", "ss.word", 1],
+    ["me@corp.test:12/a", "corp.test:12", 1],
+    ["bob:p@ss?1", "ss", 1],
     ["bob:12?ab", "bob:12", 1],
     ["bob:12/a#b", "bob:12", 1],
     ["bob:12?a=b", "bob:12", 0],
