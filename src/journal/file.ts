@@ -1,7 +1,7 @@
 // The format of the journal: a first line that identifies the file, then one line of JSON per write.
 import { constants } from "node:fs";
 import { type FileHandle, link, mkdir, open, readlink, realpath, rename, rm, stat } from "node:fs/promises";
-import { dirname, isAbsolute } from "node:path";
+import { basename, dirname, isAbsolute, join } from "node:path";
 import { UsageError } from "../config/usage-error.ts";
 import { errorCodeOf } from "../text.ts";
 import { type JournalContent, type JournalFileEntry, parseJournalContent, type PatchEntry } from "./content.ts";
@@ -33,8 +33,8 @@ const MAX_DAMAGED_FILE_BYTES = 32 * 1024 * 1024;
 const HEADERLESS_START = /^\n+\{"(?:patch":\{|events":\[.*\],"saved":)/;
 /** This is enough for the events of one write. */
 const START_BYTES = 64 * 1024;
-/** Unlike a full disk, these errors say that the service cannot create files in a folder at all. */
-const UNUSABLE_FOLDER_CODES: readonly string[] = ["EACCES", "EPERM", "EROFS", "ENOENT"];
+/** Linux follows no more symbolic links in one path. */
+const MAX_LINKS = 40;
 
 interface JournalFile extends JournalContent {
   /**
@@ -89,6 +89,13 @@ export async function needsReplacing(file: FileHandle, compactBytes: number): Pr
   return nlink === 0 || size < HEADER_PREFIX.length || size - compactBytes > MAX_GROWTH_BYTES;
 }
 
+/** Whether the open journal still exists, but `path` no longer leads to it, as when a disk is mounted over its folder. */
+export async function isDisplaced(file: FileHandle, path: string): Promise<boolean> {
+  const found = await stat(path).catch(() => undefined);
+  const { dev, ino, nlink } = await file.stat();
+  return nlink > 0 && (found?.dev !== dev || found.ino !== ino);
+}
+
 /** Starts a new line first, because a power failure can truncate the last one. */
 export async function appendEntry(file: FileHandle, entry: JournalFileEntry | PatchEntry): Promise<void> {
   await file.appendFile(`\n${JSON.stringify(entry)}`);
@@ -103,7 +110,7 @@ export async function markJournalStale(file: FileHandle): Promise<void> {
 }
 
 /**
- * Runs `create` for the file that the symbolic link at `path` leads to. If the folder of that file is unusable, runs it
+ * Runs `create` for the file that the symbolic link at `path` leads to. If that fails, as on a full disk, runs it
  * for the link itself, because saving the journal matters more than keeping the link.
  */
 export async function atTargetOrLink<Result>(
@@ -114,7 +121,7 @@ export async function atTargetOrLink<Result>(
   try {
     return await create(target);
   } catch (error) {
-    if (target === path || !UNUSABLE_FOLDER_CODES.includes(errorCodeOf(error))) throw error;
+    if (target === path) throw error;
     return create(path);
   }
 }
@@ -182,12 +189,22 @@ async function regularFileExists(path: string): Promise<boolean> {
   }
 }
 
-/** Unlike `realpath()`, this also follows a link to a file that does not exist yet. Linux follows at most 40 links. */
-async function followLinks(path: string, remaining = 40): Promise<string> {
-  const next = await readlink(path).catch(() => undefined);
-  if (next === undefined || remaining === 0) return path;
-  // The path is not normalized, because only the kernel knows where ".." leads after a linked folder.
-  return followLinks(isAbsolute(next) ? next : `${await realpath(dirname(path))}/${next}`, remaining - 1);
+/**
+ * Returns the file that a symbolic link leads to, which need not exist yet. Returns `path` itself if it is no link, or if
+ * the folder of that file is missing, as on a disk that is not mounted.
+ */
+async function followLinks(path: string): Promise<string> {
+  let target = path;
+  for (let count = 0; count < MAX_LINKS; count += 1) {
+    const text = await readlink(target).catch(() => undefined);
+    if (text === undefined) break;
+    // The path is not normalized, because only the kernel knows where ".." leads after a linked folder.
+    const next = isAbsolute(text) ? text : `${dirname(target)}/${text}`;
+    const folder = await realpath(dirname(next)).catch(() => undefined);
+    if (folder === undefined) return path;
+    target = join(folder, basename(next));
+  }
+  return target;
 }
 
 /** Falls back on opening the file read-only, so that a journal on a read-only disk can still be restored. */

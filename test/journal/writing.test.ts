@@ -7,6 +7,7 @@ import {
   readdirSync,
   readFileSync,
   readlinkSync,
+  renameSync,
   rmSync,
   statSync,
   symlinkSync,
@@ -278,12 +279,62 @@ test("a damaged journal behind a symbolic link into a read-only folder is read a
   assert.deepEqual([await journal.restored, readFileSync(`${link}.damaged`, "utf8")], [{ second: 1 }, damaged]);
 });
 
-test("a symbolic link to the journal stays while the disk of its target is full", async (t) => {
+test("the journal is saved in place of its symbolic link if the disk of the target is full", async (t) => {
   const target = emptyFile(t);
   const link = linkTo(t, target);
   failBeside(t, target, "ENOSPC");
   const journal = await opened(t, link);
-  assert.deepEqual([readlinkSync(link), journal.problems()], [target, ["Cannot write the journal: ENOSPC"]]);
+  journal.write([lost], {});
+  await journal.flushed();
+  assert.deepEqual([journal.problems(), (await opened(t, link)).events().length], [[], 1]);
+});
+
+test("a symbolic link through a missing folder is replaced with a warning, and nothing at its target changes", async (t) => {
+  const warn = t.mock.method(log, "warn");
+  for (const text of ["missing/journal", "missing/../journal"]) {
+    const folder = folderOf(t, { journal: "of another program" });
+    const link = linkTo(t, `${folder}/${text}`);
+    const journal = await opened(t, link);
+    assert.deepEqual([lstatSync(link).isFile(), journal.problems()], [true, []]);
+    assert.deepEqual(
+      [readdirSync(folder), readFileSync(`${folder}/journal`, "utf8")],
+      [["journal"], "of another program"],
+    );
+  }
+  assert.equal(warn.mock.callCount(), 2);
+});
+
+test("the next start finds all events after another folder has taken the place of that of the link's target", async (t) => {
+  for (const files of [{}, { journal: "not read" }]) {
+    const disk = `${folderOf(t)}/disk`;
+    mkdirSync(disk);
+    const link = linkTo(t, `${disk}/journal`);
+    const journal = await opened(t, link);
+    journal.write([lost], {});
+    await journal.flushed();
+    // To the journal, this looks like a disk that is mounted late.
+    renameSync(disk, `${disk}.hidden`);
+    renameSync(folderOf(t, files), disk);
+    journal.write([lost], {});
+    await journal.flushed();
+    assert.equal((await opened(t, link)).events().length, 2);
+    assert.deepEqual(
+      readdirSync(disk).map((name) => readFileSync(`${disk}/${name}`, "utf8")),
+      Object.values(files),
+    );
+  }
+});
+
+test("a symbolic link to the journal stays, without a warning, if somebody deletes its target", async (t) => {
+  const warn = t.mock.method(log, "warn");
+  const target = emptyFile(t);
+  const link = linkTo(t, target);
+  const journal = await opened(t, link);
+  rmSync(target);
+  journal.write([lost], {});
+  await journal.flushed();
+  assert.deepEqual([readlinkSync(link), warn.mock.callCount()], [target, 0]);
+  assert.equal((await opened(t, target)).events().length, 1);
 });
 
 test("a damaged journal of another user, to which no hard link can be made, is not overwritten", async (t) => {
