@@ -27,15 +27,18 @@ export function describeNodeLists(views: readonly NodeView[]): readonly string[]
  * own node. So if that list lacks a node, only the links to it can show whether it runs, and during a block they often
  * cannot be read.
  */
-export function possiblyJoiningIds({ status }: NodeView, asked: readonly NodeStatus[]): readonly number[] {
-  const isStuck = hasFinding(status, "membership-stuck");
+export function possiblyJoiningIds({ status, members }: NodeView, asked: readonly NodeStatus[]): readonly number[] {
+  // A member that does not answer may hang, and a node that runs apart may lack a path. Either would explain the block.
+  const areAllStuck = asked
+    .filter((node) => members.includes(node.nodeId) || node.status?.up === true)
+    .every((node) => node.status !== null && hasFinding(node.status, "membership-stuck"));
   const links = asked.flatMap((node) => node.status?.links ?? []);
   return (status.config?.nodes ?? [])
     .map(({ nodeId }) => nodeId)
     .filter((id) => {
       const toNode = links.filter(({ nodeId }) => nodeId === id);
       if (toNode.length > 0) return toNode.some(({ connected }) => connected);
-      return isStuck && asked.every(({ nodeId }) => nodeId !== id);
+      return areAllStuck && asked.every(({ nodeId }) => nodeId !== id);
     });
 }
 
