@@ -1,11 +1,12 @@
 // The format of the journal: a first line that identifies the file, then one line of JSON per write.
 import { constants } from "node:fs";
-import { type FileHandle, link, mkdir, open, readlink, realpath, rename, rm, stat } from "node:fs/promises";
-import { basename, dirname, isAbsolute, join } from "node:path";
+import { appendFile, type FileHandle, link, mkdir, open, rename, rm, stat } from "node:fs/promises";
+import { dirname } from "node:path";
 import { UsageError } from "../config/usage-error.ts";
 import { errorCodeOf } from "../text.ts";
 import { type JournalContent, type JournalFileEntry, parseJournalContent, type PatchEntry } from "./content.ts";
 import { MAX_GROWTH_BYTES } from "./size.ts";
+import { isSymlink, tryAtTarget } from "./symlink.ts";
 
 /** `flock(2)`, exclusive and non-blocking. Returns false if another process holds the lock. */
 export type FileLocker = (fd: number) => boolean;
@@ -33,15 +34,14 @@ const MAX_DAMAGED_FILE_BYTES = 32 * 1024 * 1024;
 const HEADERLESS_START = /^\n+\{"(?:patch":\{|events":\[.*\],"saved":)/;
 /** This is enough for the events of one write. */
 const START_BYTES = 64 * 1024;
-/** Linux follows no more symbolic links in one path. */
-const MAX_LINKS = 40;
+const FILE_MODE = 0o640;
 
 interface JournalFile extends JournalContent {
   /**
-   * Where to write the journal anew. That is the file that a symbolic link leads to, so that the link stays, unless that
-   * file is damaged and could not be kept under another name.
+   * Whether the path is a symbolic link whose target may be written anew. A damaged target may not, unless it is kept
+   * under another name.
    */
-  readonly target: string;
+  readonly followsLink: boolean;
   /** The open journal, or undefined if it does not exist. */
   readonly file: FileHandle | undefined;
   /** If false, the file has to be replaced. */
@@ -52,11 +52,13 @@ interface JournalFile extends JournalContent {
 
 /** Reads the journal and keeps it open and locked. Rejects if the file is not a journal. */
 export async function readJournalFile(path: string, lock: FileLocker): Promise<JournalFile> {
-  const isPresent = await regularFileExists(path);
-  const target = await followLinks(path);
-  if (!isPresent) {
+  const isLink = await isSymlink(path);
+  // This creates the missing target of a link. If it fails, the journal will replace the link.
+  if (isLink && !(await regularFileExists(path)))
+    await appendFile(path, "", { mode: FILE_MODE }).catch(() => undefined);
+  if (!(await regularFileExists(path))) {
     return {
-      target,
+      followsLink: false,
       file: undefined,
       canAppend: false,
       events: [],
@@ -66,17 +68,20 @@ export async function readJournalFile(path: string, lock: FileLocker): Promise<J
       isStale: false,
     };
   }
-  const { file, isWritable } = await openForAppending(target);
+  const { file, isWritable } = await openForAppending(path);
   try {
     if (!lock(file.fd)) throw new Error(IN_USE_ERROR);
     const start = await classifyFileStart(file, path);
-    const kept = start === "damaged" ? await atTargetOrLink(target, path, keepDamagedFile) : undefined;
+    const isDamaged = start === "damaged";
+    const keptAtTarget = isDamaged && isLink ? await tryAtTarget(path, file, keepDamagedFile) : undefined;
+    const keptAs = isDamaged ? (keptAtTarget ?? (await keepDamagedFile(path))) : undefined;
+    const followsLink = isLink && (!isDamaged || keptAtTarget !== undefined);
     const { mtimeMs, size } = await file.stat();
     const content = await parseJournalContent(file.createReadStream({ encoding: "utf8", start: 0, autoClose: false }));
     const canAppend = start === "header" && isWritable && size - content.eventBytes <= MAX_GROWTH_BYTES;
     // A read-only journal counts as stale, because the previous exporter could neither write to it nor mark it.
     const isStale = content.isStale || mtimeMs === STALE_MARKER_MTIME.getTime() || !isWritable;
-    return { ...content, target: kept?.path ?? target, file, canAppend, isStale, keptAs: kept?.keptAs };
+    return { ...content, followsLink, file, canAppend, isStale, keptAs };
   } catch (error) {
     await file.close();
     throw error;
@@ -87,13 +92,6 @@ export async function readJournalFile(path: string, lock: FileLocker): Promise<J
 export async function needsReplacing(file: FileHandle, compactBytes: number): Promise<boolean> {
   const { size, nlink } = await file.stat();
   return nlink === 0 || size < HEADER_PREFIX.length || size - compactBytes > MAX_GROWTH_BYTES;
-}
-
-/** Whether the open journal still exists, but `path` no longer leads to it, as when a disk is mounted over its folder. */
-export async function isDisplaced(file: FileHandle, path: string): Promise<boolean> {
-  const found = await stat(path).catch(() => undefined);
-  const { dev, ino, nlink } = await file.stat();
-  return nlink > 0 && (found?.dev !== dev || found.ino !== ino);
 }
 
 /** Starts a new line first, because a power failure can truncate the last one. */
@@ -107,23 +105,6 @@ export async function appendEntry(file: FileHandle, entry: JournalFileEntry | Pa
  */
 export async function markJournalStale(file: FileHandle): Promise<void> {
   await file.utimes(STALE_MARKER_MTIME, STALE_MARKER_MTIME);
-}
-
-/**
- * Runs `create` for the file that the symbolic link at `path` leads to. If that fails, as on a full disk, runs it
- * for the link itself, because saving the journal matters more than keeping the link.
- */
-export async function atTargetOrLink<Result>(
-  target: string,
-  path: string,
-  create: (path: string) => Promise<Result>,
-): Promise<Result> {
-  try {
-    return await create(target);
-  } catch (error) {
-    if (target === path) throw error;
-    return create(path);
-  }
 }
 
 /** Replaces the file atomically. */
@@ -157,7 +138,7 @@ export async function replaceJournal(path: string, entry: JournalFileEntry, lock
  * because it can lead to any file.
  */
 async function openLocked(path: string, lock: FileLocker): Promise<FileHandle> {
-  const file = await open(path, constants.O_WRONLY | constants.O_CREAT | constants.O_NOFOLLOW, 0o640);
+  const file = await open(path, constants.O_WRONLY | constants.O_CREAT | constants.O_NOFOLLOW, FILE_MODE);
   try {
     if (!lock(file.fd)) throw new Error(IN_USE_ERROR);
     return file;
@@ -189,24 +170,6 @@ async function regularFileExists(path: string): Promise<boolean> {
   }
 }
 
-/**
- * Returns the file that a symbolic link leads to, which need not exist yet. Returns `path` itself if it is no link, or if
- * the folder of that file is missing, as on a disk that is not mounted.
- */
-async function followLinks(path: string): Promise<string> {
-  let target = path;
-  for (let count = 0; count < MAX_LINKS; count += 1) {
-    const text = await readlink(target).catch(() => undefined);
-    if (text === undefined) break;
-    // The path is not normalized, because only the kernel knows where ".." leads after a linked folder.
-    const next = isAbsolute(text) ? text : `${dirname(target)}/${text}`;
-    const folder = await realpath(dirname(next)).catch(() => undefined);
-    if (folder === undefined) return path;
-    target = join(folder, basename(next));
-  }
-  return target;
-}
-
 /** Falls back on opening the file read-only, so that a journal on a read-only disk can still be restored. */
 async function openForAppending(path: string): Promise<{ file: FileHandle; isWritable: boolean }> {
   try {
@@ -221,11 +184,11 @@ async function openForAppending(path: string): Promise<{ file: FileHandle; isWri
  * Keeps the damaged file as PATH.damaged. A hard link needs no free space, and the journal stays locked until it is
  * replaced. If PATH is a symbolic link, only that link is kept, so it is PATH that has to be replaced, and not its target.
  */
-async function keepDamagedFile(path: string): Promise<{ readonly path: string; readonly keptAs: string }> {
+async function keepDamagedFile(path: string): Promise<string> {
   const keptAs = `${path}.damaged`;
   await rm(keptAs, { force: true });
   await link(path, keptAs);
-  return { path, keptAs };
+  return keptAs;
 }
 
 /** Reads the start of the file, which a power failure or a bad sector can have filled with zeroes. */

@@ -325,16 +325,39 @@ test("the next start finds all events after another folder has taken the place o
   }
 });
 
-test("a symbolic link to the journal stays, without a warning, if somebody deletes its target", async (t) => {
+test("the next start finds all events after somebody has deleted the link or its target, or linked a copy", async (t) => {
+  const changes: readonly ((link: string, target: string) => void)[] = [
+    (link) => rmSync(link),
+    (_, target) => rmSync(target),
+    (link, target) => renameSync(linkTo(t, `${folderOf(t, { copy: readFileSync(target, "utf8") })}/copy`), link),
+  ];
+  for (const change of changes) {
+    const target = emptyFile(t);
+    const link = linkTo(t, target);
+    const journal = await opened(t, link);
+    journal.write([lost], {});
+    await journal.flushed();
+    change(link, target);
+    journal.write([lost], {});
+    await journal.flushed();
+    assert.equal((await opened(t, link)).events().length, 2);
+  }
+});
+
+test("a symbolic link that cannot be replaced is used again, without a warning, when its target is back", async (t) => {
   const warn = t.mock.method(log, "warn");
   const target = emptyFile(t);
   const link = linkTo(t, target);
+  failBeside(t, link, "EACCES");
   const journal = await opened(t, link);
-  rmSync(target);
+  renameSync(target, `${target}.away`);
   journal.write([lost], {});
   await journal.flushed();
-  assert.deepEqual([readlinkSync(link), warn.mock.callCount()], [target, 0]);
-  assert.equal((await opened(t, target)).events().length, 1);
+  renameSync(`${target}.away`, target);
+  journal.write([lost], {});
+  await journal.flushed();
+  assert.deepEqual([readlinkSync(link), journal.problems(), warn.mock.callCount()], [target, [], 0]);
+  assert.equal((await opened(t, link)).events().length, 2);
 });
 
 test("a damaged journal of another user, to which no hard link can be made, is not overwritten", async (t) => {
@@ -357,7 +380,7 @@ test("a symbolic link whose text has .. after a linked folder leads where the ke
   assert.equal((await opened(t, `${there}/journal`)).events().length, 1);
 });
 
-test("the target of a symbolic link stays the same if a linked folder on the way to it later leads elsewhere", async (t) => {
+test("another program's file stays if a linked folder on the way to the journal later leads to it", async (t) => {
   const [here, first, second] = [folderOf(t), folderOf(t), folderOf(t, { journal: "of another program" })];
   symlinkSync("journal", `${first}/link`);
   symlinkSync(first, `${here}/folder`);
