@@ -212,11 +212,35 @@ test("a stop of Prometheus is not drawn as not monitored, although it scraped th
   assertFaults(QUORUM, history, { "No data": NODES });
 });
 
+test("a silent member is drawn without gaps although the nodes are scraped, or push, only every 2 minutes", () => {
+  const row = `(${interpolate(queryOf(cluster, QUORUM), 60)}) == ${stateOf(QUORUM, "Not monitored")}`;
+  // These are the four points from minute 33 to 36.
+  const points = `count_over_time(max by (node_name) (${row})[4m:1m] offset 23m30s)`;
+  for (const silence of ["stale", "_"] as const) {
+    const history: History = (node, minute) => {
+      if (minute % 2 === 1) return "_";
+      return node === "n3" && isFault(minute) ? silence : {};
+    };
+    assertWithoutRules(history, [[points, { '{node_name="n3"}': 4 }]]);
+  }
+});
+
+test("in a large healthy cluster, the same nodes have a row after each refresh", () => {
+  const input_series = Array.from({ length: 20 }, (_, index) => ({
+    series: `votequorum_quorate{cluster_name="shop",node_name="n${index + 10}"}`,
+    values: "1x60",
+  }));
+  const query = interpolate(queryOf(cluster, QUORUM), 60);
+  const inBoth = afterAnHour([`count((${query}) and on (node_name) (${query}))`, { "{}": 11 }]);
+  assertRuleTests([{ interval: "1m", input_series, promql_expr_test: [inBoth, inBoth, inBoth] }], "1m", []);
+});
+
 /** The values of a node's series, by a label of its target. */
 type Targets = Readonly<Record<string, string>>;
 
-const ALWAYS_ON = "1x300";
-const OFF_IN_SECOND_HOUR = "1x6 stale _x3 1x289";
+// Only the first two hours and the last one have scrapes, because promtool lets a query hold only 10,000 samples.
+const ALWAYS_ON = "1x60 _x1409 1x30";
+const OFF_IN_SECOND_HOUR = "1x34 stale _x19 1x5 _x1409 1x30";
 
 /** Five of 20 nodes are off for a part of an hour, and the time range ends after 50 hours. */
 function assertAbsentNodesHaveRows(
@@ -233,11 +257,15 @@ function assertAbsentNodesHaveRows(
   const query = interpolate(queryOf(cluster, QUORUM).replaceAll("$__range", range), 3600);
   const expr = `count((${query}) and on (node_name) votequorum_quorate{node_name=~"n2[5-9]"})`;
   const promql_expr_test = [{ expr, eval_time: "50h", exp_samples: [{ labels: "{}", value: 5 }] }];
-  assertRuleTests([{ interval: "10m", input_series, promql_expr_test }], "10m", []);
+  assertRuleTests([{ interval: "2m", input_series, promql_expr_test }], "2m", []);
 }
 
 test("in a large cluster, the nodes that were off for a part of one step have a row, although that was days ago", () => {
   assertAbsentNodesHaveRows("7d");
+});
+
+test("in a large cluster, one failed scrape earns a row in a time range of a minute", () => {
+  assertAbsentNodesHaveRows("1m", { 'job="a"': ALWAYS_ON }, { 'job="a"': "1x60 _x1409 1x28 stale 1" });
 });
 
 test("in a large cluster, an absence in the first step earns a row too", () => {
@@ -245,11 +273,11 @@ test("in a large cluster, an absence in the first step earns a row too", () => {
 });
 
 test("in a large cluster, an absence earns a row after a label of all targets has changed", () => {
-  const before = { 'pod="a"': "1x199 stale" };
+  const before = { 'pod="a"': "1x60 stale" };
   assertAbsentNodesHaveRows(
     "7d",
-    { ...before, 'pod="b"': "_x200 1x100" },
-    { ...before, 'pod="b"': "_x200 1x46 stale _x3 1x49" },
+    { ...before, 'pod="b"': "_x1470 1x30" },
+    { ...before, 'pod="b"': "_x1470 1x9 stale _x5 1x14" },
   );
 });
 
@@ -259,6 +287,27 @@ test("in a large cluster, a second job that scrapes a node does not make up for 
     { 'job="a"': ALWAYS_ON },
     { 'job="a"': OFF_IN_SECOND_HOUR, 'job="b"': OFF_IN_SECOND_HOUR },
   );
+});
+
+test("in a large cluster, an absence earns a row although the job lists that node twice", () => {
+  assertAbsentNodesHaveRows(
+    "7d",
+    { 'instance="a"': ALWAYS_ON },
+    { 'instance="a"': OFF_IN_SECOND_HOUR, 'instance="b"': OFF_IN_SECOND_HOUR },
+  );
+});
+
+test("in a large cluster, an absence earns a row after the job was renamed", () => {
+  const before = { 'job="a"': "1x60 stale" };
+  assertAbsentNodesHaveRows(
+    "7d",
+    { ...before, 'job="b"': "_x1470 1x30" },
+    { ...before, 'job="b"': "_x1470 1x9 stale _x5 1x14" },
+  );
+});
+
+test("in a large cluster, healthy nodes that were scraped twice for a while take no row from an absent one", () => {
+  assertAbsentNodesHaveRows("7d", { 'job="a"': ALWAYS_ON, 'job="a",instance="b"': "_x10 1x10 stale" });
 });
 
 test("a wrong clock moves the mark of a fenced node's loss, and the loss is still counted", () => {
