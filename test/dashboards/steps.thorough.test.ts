@@ -238,7 +238,7 @@ test("in a large healthy cluster, the same nodes have a row after each refresh",
 /** The values of a node's series, by a label of its target. */
 type Targets = Readonly<Record<string, string>>;
 
-// Only the first two hours and the last one have scrapes, because promtool lets a query hold only 10,000 samples.
+// Only the first hours and the last one have scrapes, because promtool lets a query hold only 10,000 samples.
 const ALWAYS_ON = "1x60 _x1409 1x30";
 const OFF_IN_SECOND_HOUR = "1x34 stale _x19 1x5 _x1409 1x30";
 
@@ -266,6 +266,14 @@ test("in a large cluster, the nodes that were off for a part of one step have a 
 
 test("in a large cluster, one failed scrape earns a row in a time range of a minute", () => {
   assertAbsentNodesHaveRows("1m", { 'job="a"': ALWAYS_ON }, { 'job="a"': "1x60 _x1409 1x28 stale 1" });
+});
+
+test("in a large cluster, an absence at the start of a step comes before two shorter reboots of all other nodes", () => {
+  assertAbsentNodesHaveRows(
+    "7d",
+    { 'job="a"': "1x69 stale _x3 1x24 stale _x3 1x17 _x1349 1x30" },
+    { 'job="a"': "1x29 stale _x9 1x80 _x1349 1x30" },
+  );
 });
 
 test("in a large cluster, an absence in the first step earns a row too", () => {
