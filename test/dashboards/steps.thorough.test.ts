@@ -280,14 +280,12 @@ test("in a large cluster, an absence in the first step earns a row too", () => {
   assertAbsentNodesHaveRows("49h");
 });
 
-test("in a large cluster, an absence earns a row after a label of all targets has changed", () => {
-  const before = { 'pod="a"': "1x60 stale" };
-  assertAbsentNodesHaveRows(
-    "7d",
-    { ...before, 'pod="b"': "_x1470 1x30" },
-    { ...before, 'pod="b"': "_x1470 1x9 stale _x5 1x14" },
-  );
-});
+for (const label of ["pod", "job"]) {
+  test(`in a large cluster, an absence earns a row after the label ${label} of all targets has changed`, () => {
+    const endingWith = (values: string): Targets => ({ [`${label}="a"`]: "1x60 stale", [`${label}="b"`]: values });
+    assertAbsentNodesHaveRows("7d", endingWith("_x1470 1x30"), endingWith("_x1470 1x9 stale _x5 1x14"));
+  });
+}
 
 test("in a large cluster, a second job that scrapes a node does not make up for its absence", () => {
   assertAbsentNodesHaveRows(
@@ -302,15 +300,6 @@ test("in a large cluster, an absence earns a row although the job lists that nod
     "7d",
     { 'instance="a"': ALWAYS_ON },
     { 'instance="a"': OFF_IN_SECOND_HOUR, 'instance="b"': OFF_IN_SECOND_HOUR },
-  );
-});
-
-test("in a large cluster, an absence earns a row after the job was renamed", () => {
-  const before = { 'job="a"': "1x60 stale" };
-  assertAbsentNodesHaveRows(
-    "7d",
-    { ...before, 'job="b"': "_x1470 1x30" },
-    { ...before, 'job="b"': "_x1470 1x9 stale _x5 1x14" },
   );
 });
 
