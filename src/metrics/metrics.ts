@@ -1,15 +1,15 @@
 // Assembles all metrics of a node. Each section, such as quorum or receivers, is defined in a file of its own.
 import { currentQuorumState, currentConfig, currentStats } from "../state/quorum/current.ts";
 import { ownClusterAndNodeName } from "../state/quorum/names.ts";
-import { cmapSection } from "./context.ts";
+import { cmapSection } from "./cmap.ts";
 import { countersSection } from "./counters.ts";
+import { earlyWarningsSection } from "./early-warnings.ts";
 import { createMetricsRenderer } from "./exposition.ts";
 import { findingsSection } from "./findings.ts";
 import { nodesSection } from "./nodes.ts";
 import { exporterSection } from "./process.ts";
 import { quorumSection } from "./quorum.ts";
 import { receiversSection } from "./receivers.ts";
-import { earlyWarningsSection } from "./ring.ts";
 import type { MetricsSources, ScrapeSnapshot, MetricSection } from "./section.ts";
 
 export const metricSections: readonly MetricSection[] = [

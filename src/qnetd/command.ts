@@ -24,7 +24,7 @@ import { runService, type Service } from "../service/lifecycle.ts";
 import { missingAddressFindings } from "../state/health/exporter-findings.ts";
 import { queryConnectedClusters } from "./ask.ts";
 import { parseSavedClusters } from "./cluster.ts";
-import { createQnetdMonitor, type QnetdMonitor, POLL_INTERVAL_MS } from "./device.ts";
+import { createQnetdMonitor, type QnetdMonitor, POLL_INTERVAL_MS } from "./monitor.ts";
 import { renderQnetdMetrics } from "./metrics.ts";
 
 interface Config extends ServerConfig {

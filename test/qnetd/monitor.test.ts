@@ -9,7 +9,7 @@ import { parseSamples } from "../../lab/samples.ts";
 import { until } from "../../lab/until.ts";
 import { queryConnectedClusters } from "../../src/qnetd/ask.ts";
 import { parseSavedClusters } from "../../src/qnetd/cluster.ts";
-import { createQnetdMonitor } from "../../src/qnetd/device.ts";
+import { createQnetdMonitor } from "../../src/qnetd/monitor.ts";
 import { renderQnetdMetrics } from "../../src/qnetd/metrics.ts";
 import { folderOf } from "../helpers/folder.ts";
 import { type Clusters, list, status } from "./answers.ts";

@@ -2,7 +2,7 @@
 import { findLink, type KnetLink } from "../state/cmap/cmap-stats.ts";
 import { type LinkQuality, recentLatencySeconds } from "../state/ring/link-quality.ts";
 import { longestGapMs, type TokenGaps } from "../state/ring/token-gaps.ts";
-import { linkMetric } from "./context.ts";
+import { linkMetric } from "./cmap.ts";
 import type { ScrapeSnapshot, MetricSection } from "./section.ts";
 
 export const earlyWarningsSection: MetricSection = {
