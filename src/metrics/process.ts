@@ -8,8 +8,14 @@ export const BUILD_INFO_HELP = "A metric with the constant value 1, labeled by v
 export const exporterSection: MetricSection = {
   title: "The exporter",
   absent:
-    "`votequorum_alerts_missed_total` is absent until the journal was read, and those with the label `alertmanager` while no Alertmanager is configured.",
+    "`votequorum_alerts_firing` has a series only until its alert resolves. `votequorum_alerts_missed_total` is absent until the journal was read, and the metrics with the label `alertmanager` are absent while no Alertmanager is configured.",
   metrics: {
+    votequorum_alerts_firing: {
+      help: "1 for each alert that this node has open, also without a receiver. The severity is that before any relabelling.",
+      read: ({ sources }) =>
+        sources.openAlerts().map(({ name, severity }) => ({ labels: { alertname: name, severity }, value: 1 })),
+      labelNames: ["alertname", "severity"],
+    },
     votequorum_alerts_sent_total: {
       help: "Alerts that an Alertmanager accepted, including repetitions.",
       read: perAlertmanager(({ sent }) => sent),
@@ -40,7 +46,7 @@ export const exporterSection: MetricSection = {
       read: ({ sources }) => sources.journalErrors(),
     },
     votequorum_exporter_part_errors_total: {
-      help: "Internal errors in alerting, why, the pages or a metric, which is then absent. The other parts go on.",
+      help: "Internal errors in alerting, why, the pages or a metric, which is then absent. Such an error does not stop the rest of the exporter.",
       labelNames: ["part"],
       read: ({ sources }) => Object.entries(sources.partErrors()).map(([part, value]) => ({ labels: { part }, value })),
     },

@@ -7,7 +7,7 @@ import type { Counters } from "../state/quorum/counters.ts";
 import type { CurrentQuorum } from "../state/quorum/current.ts";
 import type { State } from "../state/quorum/state.ts";
 import type { Certificate } from "../state/health/exporter-findings.ts";
-import type { Finding } from "../state/health/finding.ts";
+import type { Finding, OpenAlert } from "../state/health/finding.ts";
 import type { Store } from "../state/store.ts";
 
 export interface MetricsSources extends Pick<Store, "state" | "isRestored"> {
@@ -19,6 +19,7 @@ export interface MetricsSources extends Pick<Store, "state" | "isRestored"> {
   readonly onError: (error: unknown) => void;
   readonly alertmanagers: () => readonly AlertmanagerStatus[];
   readonly receivers: () => readonly ReceiverStatus[];
+  readonly openAlerts: () => readonly OpenAlert[];
   /** Quorum losses that ended before any Alertmanager accepted the alert. */
   readonly missed: () => number | undefined;
   /** Whether the last attempt to load the configuration succeeded. */

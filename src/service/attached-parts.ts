@@ -24,6 +24,7 @@ const factsWithoutParts: PartFacts = {
   messages: [],
   clientTls: [],
   watchesPeers: false,
+  openAlerts: [],
   missed: undefined,
 };
 

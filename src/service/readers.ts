@@ -67,6 +67,7 @@ export function createReaders(sources: Sources): Readers {
     onError: guard.report,
     alertmanagers: () => parts.read("alertmanagers"),
     receivers: () => parts.read("receivers"),
+    openAlerts: () => parts.read("openAlerts"),
     missed: () => parts.read("missed"),
     isConfigLoaded: reloader.isLoaded,
     isWebConfigLoaded: web.isConfigLoaded,

@@ -15,6 +15,7 @@ export function metricsOf(state: () => State, ms: number, sources: Partial<Metri
     onError: assert.ifError,
     alertmanagers: () => [],
     receivers: () => [],
+    openAlerts: () => [],
     missed: () => 0,
     isConfigLoaded: () => true,
     isWebConfigLoaded: () => undefined,

@@ -1,8 +1,8 @@
 // The labels of the alerts, by which Alertmanager identifies and routes them.
-import type { Severity } from "../../state/health/finding.ts";
+import type { OpenAlert, Severity } from "../../state/health/finding.ts";
 import { ownClusterAndNodeName } from "../../state/quorum/names.ts";
 import type { State } from "../../state/quorum/state.ts";
-import type { Alert, AlertName, Labels } from "./alert.ts";
+import { type Alert, type AlertName, isOpen, type Labels } from "./alert.ts";
 
 const severityByName: Readonly<Record<AlertName, Severity>> = {
   CorosyncQuorumLost: "critical",
@@ -15,6 +15,12 @@ const severityByName: Readonly<Record<AlertName, Severity>> = {
 
 export function isCriticalAlert(name: AlertName): boolean {
   return severityByName[name] === "critical";
+}
+
+/** Lists each name once, although a node can have an alert of that name for each of several peers. */
+export function openAlerts(alerts: readonly Alert[]): readonly OpenAlert[] {
+  const names = new Set(alerts.filter(isOpen).map(({ name }) => name));
+  return [...names].map((name) => ({ name, severity: severityByName[name] }));
 }
 
 /** The labels of all alerts of this node. Returns undefined until the name of the cluster is known. */

@@ -16,6 +16,12 @@ export interface Finding<Code extends string = string> {
 export const severities = ["critical", "warning", "info"] as const;
 export type Severity = (typeof severities)[number];
 
+/** An alert that a node has raised, and not yet resolved. */
+export interface OpenAlert {
+  readonly name: string;
+  readonly severity: Severity;
+}
+
 export function findingText({ message, nextSteps }: Pick<Finding, "message" | "nextSteps">): string {
   return [message, ...nextSteps].join(" ");
 }
