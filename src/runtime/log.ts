@@ -28,7 +28,11 @@ export function createLog({ logLevel, logFormat }: Pick<ServerConfig, "logLevel"
   const hasPriorities = isConnectedToJournald(fd, process.env);
   let isWritten = true;
   let dropped = 0;
-  output.on("drop", () => (dropped += 1));
+  output.on("drop", () => {
+    dropped += 1;
+    // After an error such as a full disk, the stream tries again only when it accepts a write. An empty one always fits.
+    output.write("");
+  });
   output.on("drain", () => {
     isWritten = true;
     if (dropped === 0) return;

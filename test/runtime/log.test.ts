@@ -1,13 +1,14 @@
 import assert from "node:assert/strict";
 import { spawn } from "node:child_process";
 import { once } from "node:events";
-import { closeSync, mkdtempSync, openSync, readFileSync, rmSync } from "node:fs";
+import { closeSync, mkdtempSync, openSync, readFileSync, rmSync, statSync, truncateSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { test } from "node:test";
 import fc from "fast-check";
 import { createLog, type Log, logChange } from "../../src/runtime/log.ts";
 import type { ServerConfig } from "../../src/config/flags/server-flags.ts";
+import { folderOf } from "../helpers/folder.ts";
 import { until } from "../helpers/serve.ts";
 
 /** The first `count` lines in the file. */
@@ -91,3 +92,28 @@ test(
     assert.match(end, /msg="Log lines were dropped.*" lines=\d+\n$/);
   },
 );
+
+test("a log file whose disk was full is written again once there is space", HANG_GUARD, async (context) => {
+  const path = join(folderOf(context), "log");
+  const program = `
+    import { createLog } from "./src/runtime/log.ts";
+    const { log } = createLog({ logLevel: "info", logFormat: "logfmt" });
+    const line = "x".repeat(1000);
+    setInterval(() => {
+      for (let n = 0; n < 100; n += 1) log.info(line);
+      console.log("logged");
+    }, 5);`;
+  // A limit on the size of files fails a write as a full disk does, and needs no mount.
+  const limited = ["--fsize=100000", process.execPath, "--import=tsx", "--input-type=module", "-e", program];
+  const fd = openSync(path, "a");
+  const env = { ...process.env, TSX_DISABLE_CACHE: "1" };
+  const child = spawn("prlimit", limited, { env, stdio: ["ignore", "pipe", fd] });
+  closeSync(fd);
+  context.after(() => child.kill("SIGKILL"));
+  let progress = "";
+  child.stdout?.on("data", (chunk) => (progress += String(chunk)));
+  await until(() => progress.split("\n").length > 20);
+
+  truncateSync(path);
+  await until(() => statSync(path).size > 0);
+});
