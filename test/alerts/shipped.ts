@@ -19,8 +19,9 @@ export type Rule = v.InferOutput<typeof ruleSchema>;
 type RuleGroup = v.InferOutput<typeof groupSchema>;
 
 export const RULES = "alerts/votequorum.rules.yml";
+export const MINIMAL_RULES = "alerts/minimal/votequorum.rules.yml";
 
-/** The rules for cluster nodes. */
+/** The full rules for cluster nodes. */
 export const rules = groupsIn(RULES).flatMap((group) => group.rules);
 
 export function groupsIn(file: string): readonly RuleGroup[] {

@@ -4,7 +4,7 @@ import { test } from "node:test";
 import { needs } from "../helpers/needs.ts";
 import { finding, firedUntil, firingAt, type Node, play, sees, valueAt } from "./nodes.ts";
 import { WITH_PUSH_RULES, WITHOUT_PUSH_RULES } from "./promtool.ts";
-import { rules } from "./shipped.ts";
+import { MINIMAL_RULES, rules } from "./shipped.ts";
 
 const withPrometheus = needs("prometheus");
 const FOUND = finding("split-brain");
@@ -32,6 +32,25 @@ test("a split brain that one scraped node reports pages, and shows in the state 
     ],
     { files: WITHOUT_PUSH_RULES },
   );
+});
+
+test("a node that waits for its quorum device is no side of a split brain, in either rule file", withPrometheus, () => {
+  const pair = (cluster: string, syncing: string): readonly Node[] =>
+    [1, 2].map((id) => ({
+      cluster,
+      name: `n${id}`,
+      metrics: {
+        [sees(`n${3 - id}`)]: "1 1 0x40",
+        votequorum_ring_representative_node_id: `1 1 ${id}x40`,
+        votequorum_missing_voters: "0 0 1x40",
+        votequorum_sync_blocked_seconds: "0x42",
+        votequorum_sync_in_progress: id === 1 ? syncing : "0x42",
+      },
+    }));
+  const nodes = [...pair("waits", "0 0 1x40"), ...pair("works", "0 0 1 0x39")];
+  for (const files of [WITHOUT_PUSH_RULES, [MINIMAL_RULES]]) {
+    play(nodes, [firedUntil("4m", ["CorosyncSplitBrain works"])], { files });
+  }
 });
 
 test("a lasting split brain pages after a minute, whether nodes push every 15 s or every 60 s", withPrometheus, () => {
