@@ -47,6 +47,9 @@ route:
         - matchers: ['alertname="CorosyncPeerVanished"']
           group_wait: 10s
           group_interval: 1m
+        # Each finding is a ticket of its own, so that an open one does not hide the next.
+        - matchers: ['alertname="CorosyncHealthWarning"']
+          group_by: [cluster_name, alertname, code]
         # A fault of the monitoring that affects many clusters is one ticket, not one per cluster.
         - matchers: ['alertname="VotequorumScrapesTooRare"']
           group_by: [alertname]

@@ -10,7 +10,7 @@ import type { MetricDefinition } from "../src/metrics/section.ts";
 import { RUNBOOKS_URL, withRunbookUrls } from "./homepage.ts";
 import { openapiDocument } from "./openapi.ts";
 import { prometheusRule } from "./prometheus-rule.ts";
-import { runbookIndex } from "./runbook-index.ts";
+import { healthWarningRunbook, runbookIndex } from "./runbook-index.ts";
 
 const NOTE = '<!-- Written by "npm run generate" (scripts/generate.ts); do not edit. -->';
 
@@ -19,6 +19,7 @@ const pages: Readonly<Record<string, (path: string) => string>> = {
   "docs/openapi.yaml": openapiDocument,
   "docs/reference/metrics.md": metricsPage,
   "docs/runbooks/README.md": () => `${NOTE}\n\n${runbookIndex()}`,
+  "docs/runbooks/CorosyncHealthWarning.md": () => `${healthWarningRunbook()}\n${NOTE}`,
   "src/alerting/rules/runbooks-url.ts": runbooksUrlModule,
   // The rule files come before the resources that are made from them.
   "alerts/votequorum.rules.yml": ruleFile,

@@ -1,4 +1,4 @@
-// The index of the runbooks, from the rule files and the list of alerts that have no rule.
+// The two pages that lead to the runbooks: their index, and the runbook of the minimal rules' ticket for any finding.
 import { readdirSync, readFileSync } from "node:fs";
 import * as v from "valibot";
 import { parse } from "yaml";
@@ -18,6 +18,12 @@ const sentOnlyByNodes: readonly IndexedAlert[] = [
     summary: "A node dropped out of its cluster without stopping cleanly.",
   },
 ];
+
+const onlyInMinimalRules: IndexedAlert = {
+  name: "CorosyncHealthWarning",
+  severity: "warning",
+  summary: "A node of a cluster warns of a finding that has no alert of its own in the minimal rules.",
+};
 
 const ruleSchema = v.union([
   v.object({ record: v.string() }),
@@ -50,7 +56,7 @@ ${listOf("warning")}
 
 ## Findings
 
-These are the codes of \`status\` and of the metric \`votequorum_finding\`, each with the alert that covers it if it lasts. A link that is down between only some nodes is [CorosyncPathDown](CorosyncPathDown.md). \`no-margin\` has no alert of its own: either a missing voter has one, or the cluster was built that way.
+These are the codes of \`status\` and of the metric \`votequorum_finding\`, each with the alert that covers it in the full rules if it lasts. Where the minimal rules lack that alert, they raise [CorosyncHealthWarning](CorosyncHealthWarning.md), and the same runbook applies. A link that is down between only some nodes is [CorosyncPathDown](CorosyncPathDown.md). \`no-margin\` has no alert of its own: either a missing voter has one, or the cluster was built that way.
 
 ${findingList()}
 
@@ -65,12 +71,33 @@ timeout 10 corosync-quorumtool -s
 `;
 }
 
+export function healthWarningRunbook(): string {
+  // The rule of this ticket lists the codes that it leaves out, and is the only one to do so.
+  const excluded = readFileSync("alerts/minimal/votequorum.rules.yml", "utf8").match(/(?<=code!~")[^"]+/g) ?? [];
+  const isExcluded = (code: string) => new RegExp(`^(${excluded.join("|")})$`).test(code);
+  const findings = Object.entries(healthTable)
+    .sort(([a], [b]) => a.localeCompare(b, "en"))
+    .flatMap(([code, { effect, headline, runbook }]) =>
+      effect === "none" || runbook === null || isExcluded(code) ? [] : `- [${code}](${runbook}.md): ${headline}`,
+    );
+  return `# CorosyncHealthWarning
+
+**Do now:** Open the runbook of the finding that the alert names.
+
+${findings.join("\n")}
+
+\`votequorum-exporter status\` on the node shows the details, such as which link is affected. It also explains a finding that is missing above, which comes from a newer exporter.
+
+The minimal rules raise this ticket when a node has reported a finding for 10 minutes. The label \`code\` is the finding, and \`node_name\` is the node that reports it. The fault can be elsewhere: if the cable of one node is dead, all nodes report \`link-down\`.
+`;
+}
+
 /** Every alert of the project, sorted by name. */
 function indexedAlerts(): readonly IndexedAlert[] {
   const fromRules = readdirSync("alerts")
     .filter((file) => file.endsWith(".rules.yml"))
     .flatMap((file) => alertsIn(`alerts/${file}`));
-  return [...fromRules, ...sentOnlyByNodes].sort((a, b) => a.name.localeCompare(b.name, "en"));
+  return [...fromRules, ...sentOnlyByNodes, onlyInMinimalRules].sort((a, b) => a.name.localeCompare(b.name, "en"));
 }
 
 function listOf(severity: IndexedAlert["severity"]): string {

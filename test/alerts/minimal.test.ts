@@ -5,10 +5,9 @@ import { test } from "node:test";
 import { isRepair } from "../docs/repair-pattern.ts";
 import { needs } from "../helpers/needs.ts";
 import { assertRuleTests } from "./promtool.ts";
-import { groupsIn, rules as fullRules } from "./shipped.ts";
+import { groupsIn, MINIMAL_RULES, rules as fullRules } from "./shipped.ts";
 
-const FILE = "alerts/minimal/votequorum.rules.yml";
-const rules = groupsIn(FILE).flatMap((group) => group.rules);
+const rules = groupsIn(MINIMAL_RULES).flatMap((group) => group.rules);
 
 test("plain promtool passes the tests of the minimal rules", needs("prometheus"), () => {
   const args = ["test", "rules", "alerts/minimal/votequorum.test.yml"];
@@ -16,8 +15,8 @@ test("plain promtool passes the tests of the minimal rules", needs("prometheus")
   assert.equal(status, 0, `${stdout}${stderr}`);
 });
 
-test("the minimal rules are at most ten alerts, none of which reads another rule or runs a query in its text", () => {
-  assert.ok(rules.length <= 10);
+test("the minimal rules are at most 17 alerts, none of which reads another rule or runs a query in its text", () => {
+  assert.ok(rules.length <= 17);
   for (const { alert, record, expr, annotations } of rules) {
     assert.equal(record, undefined);
     assert.doesNotMatch(expr.replaceAll(`ALERTS{alertname="${alert}"}`, ""), /ALERTS|\w:(votequorum|corosync)_/);
@@ -25,8 +24,33 @@ test("the minimal rules are at most ten alerts, none of which reads another rule
   }
 });
 
-test("each minimal alert has the labels, summary and runbook of the full alert of its name, and orders no repair", () => {
-  for (const { alert, labels, annotations = {} } of rules) {
+test("the minimal alerts of earlier releases keep their names, and each later one has at most 300 characters", () => {
+  const released = [
+    "CorosyncClusterDown",
+    "CorosyncExpectedVotesTooHigh",
+    "CorosyncMembershipStuck",
+    "CorosyncNodeLost",
+    "CorosyncQdeviceNotVoting",
+    "CorosyncQuorumForced",
+    "CorosyncQuorumLost",
+    "CorosyncQuorumLostUnnoticed",
+    "CorosyncSplitBrain",
+    "VotequorumExporterDown",
+  ];
+  for (const name of released)
+    assert.ok(
+      rules.some(({ alert }) => alert === name),
+      name,
+    );
+  for (const { alert = "", expr } of rules) assert.ok(released.includes(alert) || expr.length <= 300, alert);
+});
+
+test("no minimal alert orders a repair", () => {
+  assert.deepEqual(rules.flatMap(({ annotations = {} }) => Object.values(annotations)).filter(isRepair), []);
+});
+
+test("each minimal alert that the full rules have too has the same labels, summary and runbook", () => {
+  for (const { alert, labels, annotations = {} } of rules.filter((rule) => rule.alert !== "CorosyncHealthWarning")) {
     const full = fullRules.find((rule) => rule.alert === alert) ?? assert.fail(alert);
     // A target that was never scraped, or whose labels clash with ours, has a summary of its own.
     const summary = annotations["summary"]?.replace(/.* if \$labels.cluster_name \}\}(.*)\{\{ else \}\}.*/, "$1");
@@ -34,7 +58,6 @@ test("each minimal alert has the labels, summary and runbook of the full alert o
     // In the full file, this ticket is only for the losses that a node could not send, and its summary says so.
     if (alert !== "CorosyncQuorumLostUnnoticed") assert.equal(summary, full.annotations?.["summary"]);
     assert.equal(annotations["runbook_url"], full.annotations?.["runbook_url"]);
-    assert.deepEqual(Object.values(annotations).filter(isRepair), []);
   }
 });
 
@@ -60,5 +83,5 @@ test("the ticket about a target label names that label in its summary", needs("p
       alert_rule_test: [{ alertname, eval_time: "10m", exp_alerts: [ticket] }],
     };
   });
-  assertRuleTests(tests, "1m", [FILE]);
+  assertRuleTests(tests, "1m", [MINIMAL_RULES]);
 });

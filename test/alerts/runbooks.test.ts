@@ -14,7 +14,7 @@ const runbooks = readdirSync("docs/runbooks")
 const index = readFileSync("docs/runbooks/README.md", "utf8");
 
 /** Read from the text of the rule files, which the generator of the index parses as YAML. */
-const rules = readdirSync("alerts")
+const rules = readdirSync("alerts", { recursive: true, encoding: "utf8" })
   .filter((file) => file.endsWith(".rules.yml"))
   .flatMap((file) => [...readFileSync(`alerts/${file}`, "utf8").matchAll(/- alert: (\w+)$.*?\bseverity: (\w+)/gms)])
   .map(([, name = "", severity = ""]) => ({ name, severity }));
