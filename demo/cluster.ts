@@ -38,7 +38,7 @@ try {
 
 async function startLab(options: Options): Promise<Lab> {
   const cluster = await startCluster({ ...options.cluster, clusterName: "demo", resolveNames: true });
-  const monitoring = options.hasMonitoring ? await startMonitoring(cluster) : undefined;
+  const monitoring = options.hasMonitoring ? await startMonitoring(cluster, 1, 2, "minimal") : undefined;
   monitoring?.webhook.subscribe((notification) => say(pagerScreen(notification)));
   await connectReceivers(cluster, options.config, outside);
   const flags = [await startPhone(cluster.hostAddress), ...(monitoring?.flags ?? []), ...options.flags];

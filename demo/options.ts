@@ -25,7 +25,7 @@ For a cluster:
   --qdevice      a quorum device
   --profile=X    instead of the above, a cluster with production timeouts:
 ${PROFILE_LINES.join("\n")}
-  --monitoring   Prometheus with the shipped rules, and two Alertmanagers whose pages are printed
+  --monitoring   Prometheus with the minimal rules, and two Alertmanagers whose pages are printed
 
 ${COMMANDS}
 `;

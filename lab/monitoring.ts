@@ -11,6 +11,9 @@ import type { Labels } from "./samples.ts";
 import { createService, type Service } from "./service.ts";
 import { until } from "./until.ts";
 
+/** The paths are relative to alerts/. */
+const RULE_FILES = { minimal: "minimal/votequorum.rules.yml", full: "votequorum.rules.yml" };
+
 export interface Monitoring {
   readonly webhook: Webhook;
   readonly alertmanagers: readonly Server[];
@@ -37,7 +40,12 @@ export interface Webhook {
  * @param speed divides all durations
  * @param count number of Alertmanagers
  */
-export async function startMonitoring(cluster: Cluster, speed = 1, count = 2): Promise<Monitoring> {
+export async function startMonitoring(
+  cluster: Cluster,
+  speed = 1,
+  count = 2,
+  rules: keyof typeof RULE_FILES = "full",
+): Promise<Monitoring> {
   const { hub, hubAddress, hostAddress, nodes } = cluster;
   const shipped = (name: string) => {
     const file = new URL(`../alerts/${name}`, import.meta.url);
@@ -58,7 +66,7 @@ export async function startMonitoring(cluster: Cluster, speed = 1, count = 2): P
       ]),
     ),
   );
-  await writeFile(hub.path("/run/rules.yml"), shipped("votequorum.rules.yml"));
+  await writeFile(hub.path("/run/rules.yml"), shipped(RULE_FILES[rules]));
   const interval = `${Math.max(1, 15 / speed)}s`;
   const prometheus = await startPrometheus(
     cluster,
