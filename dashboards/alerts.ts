@@ -1,13 +1,19 @@
 // The table of firing alerts on both dashboards.
 import type { Panel } from "@grafana/schema";
+import { OUR_ALERTS } from "./conditions.ts";
 import { clusterColumn, runbookLink } from "./dashboard.ts";
+import { colours } from "./fields.ts";
 import { anyOf, indented } from "./parts.ts";
 import { knownClusters, THIS_CLUSTER } from "./queries.ts";
 import { type Column, table, textRow } from "./tables.ts";
 
 const FROM_RULES = "The alerts that the rules raise, including those about the quorum device.";
 const FORCED_QUORUM = "The ticket about forced quorum, also while it is pending.";
-const LOSSES_ON_NODES = "The quorum losses that nodes send to Alertmanager themselves.";
+
+/** The node that has one of these open need not be the one that is at fault, so its name would mislead. */
+const ABOUT_OTHERS = "CorosyncNodeLost|CorosyncPeerVanished|CorosyncQdeviceNotVoting";
+
+const UNKNOWN_AGE = { value: -1, text: "Unknown", colour: colours.transparent };
 
 export const alertsOfCluster = firingAlerts(8, THIS_CLUSTER, []);
 
@@ -21,7 +27,7 @@ function firingAlerts(id: number, clusters: string, moreColumns: readonly Column
   const listed = anyOf(
     { meaning: FROM_RULES, expr: fromRules(clusters) },
     { meaning: FORCED_QUORUM, expr: forcedQuorum(clusters) },
-    { meaning: LOSSES_ON_NODES, expr: lossesOnNodes(clusters) },
+    { meaning: "The alerts that nodes have open.", expr: `votequorum_alerts_firing{${clusters}}` },
   );
   // An empty table cannot say "None", because it is also empty while Prometheus is down. The minimal rules record no series,
   // so they leave no trace until one of them fires.
@@ -39,7 +45,7 @@ unless on () (\n${indented(listed)}\n)`;
     id,
     title: "Firing alerts",
     description:
-      "Alerts from Prometheus' rules, including silenced ones, and CorosyncQuorumLost from nodes that are still up. CorosyncQuorumForced is listed while it is pending too. Other alerts that nodes send are only in Alertmanager. Click an alert to open its runbook.",
+      "The alerts that Prometheus' rules and the scraped nodes have open, including silenced ones. Only a rule says for how long. CorosyncQuorumForced is listed while it is pending too. Click an alert to open its runbook.",
     columns: [
       { heading: "Alert", label: "alertname", link: runbookLink, width: 240 },
       // The note has no runbook, so it has its own column, which appears only in place of the one above.
@@ -47,16 +53,18 @@ unless on () (\n${indented(listed)}\n)`;
       ...moreColumns,
       { heading: "Node", label: "node_name", isShortened: true },
       { heading: "Severity", label: "severity", width: 85 },
-      { heading: "For", expr: blankIfMissing(ages(clusters), ["node_name"]), unit: "s", decimals: 0, width: 75 },
+      {
+        heading: "For",
+        expr: blankIfMissing(ages(clusters), ["node_name"]),
+        unit: "s",
+        decimals: 0,
+        states: [UNKNOWN_AGE],
+        width: 80,
+      },
     ],
     moreRows: [blankIfMissing(note, [...moreColumns.flatMap(({ label }) => label ?? []), "node_name", "severity"])],
     sortBy: "Severity",
   });
-}
-
-/** The series of the alerts that our rules raise now. */
-export function firing(matchers: string): string {
-  return `ALERTS{alertname=~"(Corosync|Votequorum).+", alertstate="firing", ${matchers}}`;
 }
 
 /**
@@ -76,10 +84,16 @@ function ages(clusters: string): string {
   # ${FROM_RULES}
   ${fromRules(clusters)}
   # ${FORCED_QUORUM}
-  or on (alertname, cluster_name) label_replace(${forcedQuorum(clusters)}, "severity", "pending", "", "")
-  # ${LOSSES_ON_NODES}
-  or label_replace(label_replace(${lossesOnNodes(clusters)}, "alertname", "CorosyncQuorumLost", "", ""), "severity", "critical", "", "")`;
-  return `time() - min by (alertname, cluster_name, node_name, severity) (${withInstanceAsNode(startTimes)})`;
+  or on (alertname, cluster_name) label_replace(${forcedQuorum(clusters)}, "severity", "pending", "", "")`;
+  return `time() - min by (alertname, cluster_name, node_name, severity) (${withInstanceAsNode(startTimes)})
+# The alerts that nodes have open about themselves. They export no start time.
+or ${UNKNOWN_AGE.value} * group by (alertname, cluster_name, node_name, severity) (
+  votequorum_alerts_firing{${clusters}, alertname!~"${ABOUT_OTHERS}"}
+)
+# Their other alerts have one row each, unless a rule has raised the same.
+or on (alertname, cluster_name) ${UNKNOWN_AGE.value} * group by (alertname, cluster_name, severity) (
+  votequorum_alerts_firing{${clusters}}
+)`;
 }
 
 /** An alert about a target whose node is unknown, or about the host of a quorum device, names only an instance. */
@@ -90,7 +104,7 @@ function withInstanceAsNode(alerts: string): string {
 
 /** CorosyncQnetdDown has no cluster_name, because it covers all clusters of a quorum device. */
 function fromRules(clusters: string): string {
-  return `(ALERTS_FOR_STATE{alertname=~"(Corosync|Votequorum).+", ${clusters}}
+  return `(ALERTS_FOR_STATE{${OUR_ALERTS}, ${clusters}}
     or ALERTS_FOR_STATE{alertname="CorosyncQnetdDown"} and on (job, instance) instance:corosync_qnetd_cluster:last{${clusters}})
   and ignoring (alertstate) ALERTS{alertstate="firing"}`;
 }
@@ -98,13 +112,4 @@ function fromRules(clusters: string): string {
 /** Forcing quorum resolves the pages, so the table would be empty for the 10 minutes that this ticket waits. */
 function forcedQuorum(clusters: string): string {
   return `ALERTS_FOR_STATE{alertname="CorosyncQuorumForced", ${clusters}}`;
-}
-
-/** Prometheus does not see the alerts that nodes send, so theirs is derived from the time of the quorum loss. */
-function lossesOnNodes(clusters: string): string {
-  return `min without (instance) (
-    votequorum_last_quorum_loss_timestamp_seconds{${clusters}} > votequorum_last_quorum_gain_timestamp_seconds
-    and last_over_time(votequorum_quorate{${clusters}}[2m]) == 0
-    and ignoring (alertmanager) votequorum_alerts_pending
-  )`;
 }

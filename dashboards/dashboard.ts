@@ -5,6 +5,7 @@ import {
   type DashboardLink,
   type Panel,
   type RowPanel,
+  VariableHide,
   type VariableModel,
   VariableRefresh,
   VariableSort,
@@ -12,6 +13,8 @@ import {
 import { RUNBOOKS_URL } from "../scripts/homepage.ts";
 import { marks } from "./marks.ts";
 import { datasource } from "./panels.ts";
+import { THIS_CLUSTER } from "./queries.ts";
+import { OTHER_JOBS } from "./steps.ts";
 import type { Column } from "./tables.ts";
 
 export interface Dashboard {
@@ -87,7 +90,7 @@ export function dashboardJson(dashboard: Dashboard): GrafanaDashboard {
         targetBlank: true,
       },
     ],
-    templating: { list: [datasourceVariable, ...(isOfOneCluster ? [clusterVariable] : [])] },
+    templating: { list: [datasourceVariable, ...(isOfOneCluster ? [clusterVariable, otherJobsVariable] : [])] },
     annotations: { list: isOfOneCluster ? [...marks] : [] },
     panels: place(dashboard),
   };
@@ -125,6 +128,29 @@ const clusterVariable: VariableModel = {
   // Not with each refresh: Grafana selects the first cluster whenever the answer lacks the chosen one.
   refresh: VariableRefresh.onDashboardLoad,
   sort: VariableSort.alphabeticalAsc,
+};
+
+/**
+ * `up` has no label cluster_name, and reading it for all targets of a site is slow. The variable lists the jobs to leave out,
+ * so that an empty or outdated list costs only time, and hides no failed scrape.
+ */
+const otherJobsVariable: VariableModel = {
+  type: "query",
+  name: OTHER_JOBS,
+  description: "The jobs that do not scrape this cluster. The timelines skip their targets.",
+  // eslint-disable-next-line @typescript-eslint/no-unsafe-enum-assignment -- The package declares this enum twice, and exports the other one.
+  hide: VariableHide.hideVariable,
+  skipUrlSync: true,
+  datasource,
+  query: {
+    query: `query_result(group by (job) (up) unless on (job) present_over_time(votequorum_up{${THIS_CLUSTER}}[$__range]))`,
+    refId: OTHER_JOBS,
+  },
+  regex: '/job="(.+)"/',
+  multi: true,
+  includeAll: true,
+  current: { selected: true, text: "All", value: "$__all" },
+  refresh: VariableRefresh.onTimeRangeChanged,
 };
 
 function place({ rows, sections }: Dashboard): (Panel | RowPanel)[] {

@@ -2,7 +2,7 @@
 import { clusterColumn } from "./dashboard.ts";
 import { colours } from "./fields.ts";
 import { chart } from "./panels.ts";
-import { ALL_CLUSTERS, current, THIS_CLUSTER } from "./queries.ts";
+import { ALL_CLUSTERS, THIS_CLUSTER } from "./queries.ts";
 import { highest, highestInStep, lowest, rose } from "./steps.ts";
 import { table } from "./tables.ts";
 
@@ -104,7 +104,7 @@ export const latency = chart({
       expr: `
 avg by (peer_name, link) (
   ${highest("corosync_knet_link_recent_latency_seconds")}
-  or ${current("corosync_knet_link_latency_seconds", THIS_CLUSTER)}
+  or corosync_knet_link_latency_seconds{${THIS_CLUSTER}}
 )`,
       legend: "{{peer_name}} link {{link}}",
     },

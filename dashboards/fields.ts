@@ -24,12 +24,10 @@ export const colours = {
   forced: "#F58F29",
   blocked: "#7A0012",
   splitBrain: "#DB30B8",
-  /** For a node that has left, as in every reboot. On a darker grey, Grafana would write in white. */
+  /** For a node that has left or reports nothing, as in every reboot. On a darker grey, Grafana would write in white. */
   down: "#B8B8B8",
   /** For a daemon that does not answer on a host that does. */
   unresponsive: "#3B4A6B",
-  /** For a host about which nothing is known. */
-  noData: "#7B3FE4",
   /** For a panel whose query has no result. */
   unknown: "#6B6B6B",
   /** For a number that deserves a look. Grafana adapts a named colour to the theme, so it can be read in both. */

@@ -1,20 +1,13 @@
 // The dashboard of all clusters.
-import { alertsOfFleet, firing } from "./alerts.ts";
-import { CLUSTER, clusterState, clusterStates, clusterStatesExplained } from "./cluster-states.ts";
+import { alertsOfFleet } from "./alerts.ts";
+import { CLUSTER, clusterCases, clusterStates, clusterStatesExplained, reportedCases } from "./cluster-states.ts";
+import { openAlerts } from "./conditions.ts";
 import { clusterColumn, type Dashboard, row } from "./dashboard.ts";
 import { clustersByHeadroom, clustersByLinkQuality } from "./early-signs.ts";
 import { colours, type State, withoutGreen, zeroIsBad, zeroIsGood } from "./fields.ts";
 import { stat } from "./panels.ts";
-import { anyOf, enclosed, indented } from "./parts.ts";
-import {
-  ALL_CLUSTERS,
-  current,
-  knownClusters,
-  knownTargets,
-  peerAsNode,
-  quorumLosses,
-  toleratedFailures,
-} from "./queries.ts";
+import { anyOf, enclosed, firstState, indented } from "./parts.ts";
+import { ALL_CLUSTERS, failingTargets, knownClusters, peerAsNode, quorumLosses, toleratedFailures } from "./queries.ts";
 import { table } from "./tables.ts";
 
 export function fleetDashboard(): Dashboard {
@@ -47,12 +40,20 @@ export function fleetDashboard(): Dashboard {
 }
 
 /** The nodes whose exporter responds and can read corosync. */
-const MONITORED = `${current("votequorum_up", ALL_CLUSTERS)} == 1`;
+const MONITORED = `votequorum_up{${ALL_CLUSTERS}} == 1`;
 
-const LISTED_NODES = `group by (cluster_name, peer_name) ${current("votequorum_node_state", `${ALL_CLUSTERS}, state="member"`)}`;
+const LISTED_NODES = `group by (cluster_name, peer_name) (votequorum_node_state{${ALL_CLUSTERS}, state="member"})`;
+
+/** After an hour, a target that is down is known from the full rules, or from the ticket of the minimal ones. */
+const KNOWN_TARGETS = `group by (cluster_name, job, instance) (
+  votequorum_up{${ALL_CLUSTERS}}
+  or ${failingTargets(ALL_CLUSTERS)}
+  or instance:votequorum_cluster:last{${ALL_CLUSTERS}}
+  or ALERTS{${ALL_CLUSTERS}, alertname="VotequorumExporterDown", instance!=""}
+)`;
 
 /** A cluster in which no node responds lists no nodes, so its targets stand for them. */
-const SILENT_TARGETS = `${knownTargets(ALL_CLUSTERS)}\nunless on (cluster_name) ${MONITORED}`;
+const SILENT_TARGETS = `${KNOWN_TARGETS}\nunless on (cluster_name) ${MONITORED}`;
 
 /** Per cluster. The listed nodes include those that are not a target. */
 const NOT_MONITORED = anyOf(
@@ -73,14 +74,26 @@ const NOT_MONITORED = anyOf(
 /** Nothing but its job or port says that such a target is ours, and the rules decide that. */
 const NEVER_SCRAPED = `instance:votequorum_never_scraped:group or ALERTS{alertname="VotequorumExporterDown", cluster_name=""}`;
 
-const STATES = clusterState(ALL_CLUSTERS);
+/** One filter at the end is easier to read than a matcher in each block. */
+const ONLY_NAMED = `# Leave out the exporters that do not know the name of their cluster, whose series has no label.
+unless vector(1)`;
+
+const STATES = `(\n${firstState("cluster_name", clusterCases("", "cluster_name"))}\n)\n${ONLY_NAMED}`;
+
+/** 1 per cluster to which any of the chosen states applies. */
+function clustersIn(isChosen: (value: number) => boolean): string {
+  const parts = reportedCases("", "cluster_name")
+    .filter(({ state }) => isChosen(state.value))
+    .map(({ state, condition }) => ({ meaning: `${state.text}.`, expr: condition }));
+  return enclosed("group by (cluster_name)", anyOf(...parts));
+}
 
 const urgent = stat({
   id: 1,
   title: "Clusters that need attention now",
   description:
-    "Clusters that are down, unresponsive, split or blocked, have forced quorum or nodes without quorum, or are at risk of losing it.",
-  expr: `sum((\n${STATES}\n# Count the clusters that are at risk, or worse.\n) >= bool ${CLUSTER.atRisk.value})`,
+    "Clusters that are down, unresponsive, split or blocked, have forced quorum or nodes without quorum, are at risk of losing it, or have a critical alert.",
+  expr: `sum((\n${STATES}\n# Count the clusters that are red or orange.\n) >= bool ${CLUSTER.paging.value})`,
   noValue: "Unknown",
   thresholds: { base: colours.text, steps: [{ from: 0.5, colour: colours.urgent }] },
 });
@@ -89,12 +102,15 @@ const withWarning = stat({
   id: 2,
   title: "Clusters with a warning",
   description:
-    "Clusters for which a rule with the severity warning fires, and those that have a missing voter or misconfigured votes, or are only partly monitored.",
-  expr: `count((
-${STATES}
-# Count the clusters that are neither healthy nor in need of attention now, and those with a ticket.
-) > ${CLUSTER.healthy.value} < ${CLUSTER.atRisk.value}
-or group by (cluster_name) (${firing(`severity="warning", ${ALL_CLUSTERS}`)}))
+    "Clusters for which a rule or a node has a warning open, and those that have a missing voter or misconfigured votes.",
+  expr: `count(
+${indented(`${clustersIn((value) => value > CLUSTER.healthy.value && value < CLUSTER.paging.value)}
+# Leave out the clusters that need attention now.
+unless ${clustersIn((value) => value >= CLUSTER.paging.value)}
+${ONLY_NAMED}
+# Add the clusters with a ticket.
+or group by (cluster_name) (${openAlerts("warning", ALL_CLUSTERS)})`)}
+)
 # Show 0 only if any cluster is known.
 or 0 * count(${knownClusters(ALL_CLUSTERS)})`,
   noValue: "Unknown",
@@ -117,7 +133,7 @@ const allNodes = stat({
   expr: `
 sum(
   count by (cluster_name) (${LISTED_NODES})
-  or count by (cluster_name) (${knownTargets(ALL_CLUSTERS)})
+  or count by (cluster_name) (${KNOWN_TARGETS})
 )`,
   noValue: "Unknown",
 });
@@ -163,7 +179,7 @@ const clusters = table({
     { heading: "Quorum", expr: STATES, width: 170, states: withoutGreen(clusterStates) },
     {
       heading: "Missing voters",
-      expr: `min by (cluster_name) (${current("votequorum_missing_voters", ALL_CLUSTERS)})`,
+      expr: `min by (cluster_name) (votequorum_missing_voters{${ALL_CLUSTERS}})`,
       thresholds: zeroIsGood,
     },
     { heading: "Failures tolerated", expr: toleratedFailures(ALL_CLUSTERS), thresholds: zeroIsBad },
@@ -191,7 +207,7 @@ const clusters = table({
   isDescending: true,
 });
 
-const HAS_DEVICE = `group by (cluster_name) (${current("corosync_qdevice_configured", ALL_CLUSTERS)} == 1)`;
+const HAS_DEVICE = `group by (cluster_name) (corosync_qdevice_configured{${ALL_CLUSTERS}} == 1)`;
 
 const quorumDevices = table({
   id: 12,
@@ -217,7 +233,7 @@ or on (cluster_name) ${HAS_DEVICE} * -2`,
       heading: "Nodes without its vote",
       expr: `
 count by (cluster_name) (
-  group by (cluster_name, node_name) (${current("corosync_qdevice_configured", ALL_CLUSTERS)} == 1 and votequorum_qdevice_cast_vote == 0)
+  group by (cluster_name, node_name) (corosync_qdevice_configured{${ALL_CLUSTERS}} == 1 and votequorum_qdevice_cast_vote == 0)
 )
 or ${HAS_DEVICE} * 0
 or -group by (cluster_name) (instance:corosync_qnetd_cluster:last{${ALL_CLUSTERS}})`,

@@ -1,9 +1,9 @@
-// The marks of events in the charts of one cluster. They hide what is below them, so they are off until somebody switches them on.
+// The marks of events in the charts of one cluster. They hide what is below them, so most are off until somebody switches them on.
 import type { AnnotationQuery } from "@grafana/schema";
 import { colours } from "./fields.ts";
 import { datasource } from "./panels.ts";
 import { THIS_CLUSTER } from "./queries.ts";
-import { UP_TO_POINT } from "./steps.ts";
+import { highest, UP_TO_POINT } from "./steps.ts";
 
 /** Grafana publishes no type for the annotations of this data source. */
 interface PrometheusAnnotation extends AnnotationQuery {
@@ -23,6 +23,24 @@ function timesOf(event: string, text: string): string {
   const times = `max by (node_name) (votequorum_last_${event}_timestamp_seconds{${THIS_CLUSTER}} > 0) * 1000`;
   return `label_replace(${times}, "event", "${text}", "", "")`;
 }
+
+/** The ID of the panel "Quorum on each node". */
+export const TIMELINE_ID = 5;
+
+/**
+ * A fenced node reports its loss only when it is back, so no step of the timeline need be red. These marks have no switch,
+ * because there is no room for a third.
+ */
+const losses: PrometheusAnnotation = {
+  ...switchedOff,
+  name: "Quorum losses",
+  enable: true,
+  hide: true,
+  filter: { ids: [TIMELINE_ID] },
+  iconColor: colours.urgent,
+  expr: `1000 * max by (node_name) ${highest("votequorum_last_quorum_loss_timestamp_seconds")} > 0`,
+  titleFormat: "Quorum lost: {{node_name}}",
+};
 
 /** These events share a switch, because more than two switches take a second line on a laptop. */
 const events: PrometheusAnnotation = {
@@ -54,4 +72,4 @@ const expectedVotes: PrometheusAnnotation = {
   titleFormat: "Expected votes changed: {{direction}} (approximate time)",
 };
 
-export const marks: readonly AnnotationQuery[] = [events, expectedVotes];
+export const marks: readonly AnnotationQuery[] = [losses, events, expectedVotes];

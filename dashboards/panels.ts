@@ -30,7 +30,6 @@ import {
   type State,
   type ValueOptions,
 } from "./fields.ts";
-import { indented } from "./parts.ts";
 
 /** The selected Prometheus. */
 export const datasource = { type: "prometheus", uid: "${datasource}" };
@@ -61,20 +60,8 @@ interface Aligned {
   readonly axisWidth?: number;
 }
 
-interface TimelineOptions extends Heading, Aligned {
-  /** Has a series for each row. */
-  readonly expr: string;
-  /** The label that names a row. */
-  readonly by: string;
+interface TimelineOptions extends Heading, Aligned, Query {
   readonly states: readonly State[];
-  /** How many get a row of their own. */
-  readonly maxRows: number;
-  /** Has a series for each row, with the same value at every point. Those with the highest values get their own row. */
-  readonly rank: string;
-  /** Has a series for each row that may have to share one. Default: `rank`, which is then evaluated twice. */
-  readonly candidates?: string;
-  /** The name of the row for the others, and the aggregation that finds their worst state. */
-  readonly others: { readonly name: string; readonly worst: "min" | "max" };
   /** Shown if there is no row, and if Prometheus does not respond. */
   readonly noValue: string;
   readonly minStep?: string;
@@ -107,9 +94,6 @@ interface PrometheusQuery extends DataQuery {
 type Target = NonNullable<Panel["targets"]>[number];
 
 export type Override = FieldConfigSource["overrides"][number];
-
-/** A step can be shorter than the scrape interval. A gap up to this long is not one in the data. */
-const LONGEST_SCRAPE_GAP_MS = 75_000;
 
 const lineStyles = {
   filled: { fillOpacity: 20, lineWidth: 3 },
@@ -144,15 +128,15 @@ export function stat(options: StatOptions): Panel {
   };
 }
 
-/** States over time. The query limits the rows, because Grafana's pages would hide faults, and take room even if one. */
+/** States over time, with a row for each series. Grafana's pages would hide faults, and take room even if there is one. */
 export function timeline(options: TimelineOptions): Panel {
-  const { by, states, noValue, minStep, axisWidth } = options;
+  const { expr, legend, states, noValue, minStep, axisWidth } = options;
   return {
     ...panel("state-timeline", options),
     // By default a step is one pixel wide, in which a short outage is easy to overlook.
     maxDataPoints: 200,
     ...(minStep !== undefined && { interval: minStep }),
-    targets: targetsOf([{ expr: limitRows(options), legend: `{{${by}}}` }], { range: true }),
+    targets: targetsOf([{ expr: `${STEP_EXPLAINED}\n${expr}`, legend }], { range: true }),
     transformations: [dropEmptyResult, ...(axisWidth === undefined ? [] : shortenNames)],
     fieldConfig: {
       defaults: {
@@ -162,9 +146,8 @@ export function timeline(options: TimelineOptions): Panel {
         custom: {
           fillOpacity: 100,
           lineWidth: 0,
-          spanNulls: LONGEST_SCRAPE_GAP_MS,
           ...(axisWidth !== undefined && { axisWidth }),
-        } satisfies StateTimeline.FieldConfig & Pick<TimeSeries.FieldConfig, "spanNulls">,
+        } satisfies StateTimeline.FieldConfig,
       },
       // Otherwise the legend lists the text for an empty panel as soon as one row has a gap. With "", a gap would be drawn as 0.
       overrides: [{ matcher: { id: "byType", options: "number" }, properties: [{ id: "noValue", value: null }] }],
@@ -178,24 +161,8 @@ export function timeline(options: TimelineOptions): Panel {
   };
 }
 
-/** Gives each series the name of its row in the label `row`, and keeps the worst state of those that share one. */
-function limitRows({ expr, by, maxRows, rank, candidates = rank, others }: TimelineOptions): string {
-  return `# A step is the time from one point of the timeline to the next, and a negative offset looks ahead into it.
-label_replace(${others.worst} by (row) ((
-${expr}
-)
-
-# The rest only limits the number of rows. The ${maxRows} with the most faults keep their own.
-* on (${by}) group_left (row) (
-  label_replace(group by (${by}) (topk(${maxRows},
-${indented(indented(rank))}
-  )), "row", "$1", "${by}", "(.+)")
-  # All others share a row, which shows the worst of their states.
-  or on (${by}) label_replace(group by (${by}) (
-${indented(indented(candidates))}
-  ), "row", "${others.name}", "", "")
-)), "${by}", "$1", "row", "(.+)")`;
-}
+const STEP_EXPLAINED =
+  "# A step is the time from one point of the timeline to the next, and a negative offset looks ahead into it.";
 
 /** A query without a result yields a frame without fields, of which a timeline would say that it has no time field. */
 const dropEmptyResult: DataTransformerConfig = { id: "filterFieldsByName", options: { include: { pattern: ".*" } } };

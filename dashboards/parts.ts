@@ -1,7 +1,7 @@
 // Lays out long queries as parts with a comment each, so that they can be read and changed in Grafana's editor.
 import type { State } from "./fields.ts";
 
-/** One row of a table of states. A state can have several. */
+/** One row of a table of states. */
 export interface Case {
   readonly state: State;
   /** The condition in words, for the comment. */
@@ -28,6 +28,18 @@ export function enclosed(head: string, expr: string): string {
   return `${`${head} (`.trimStart()}\n${indented(expr)}\n)`;
 }
 
+/** Leaves out the matchers that are empty. */
+export function selector(metric: string, ...matchers: readonly string[]): string {
+  const given = matchers.filter((matcher) => matcher !== "");
+  return given.length === 0 ? metric : `${metric}{${given.join(", ")}}`;
+}
+
+/** @param by the labels that the result keeps, or "" for none */
+export function aggregated(operator: string, by: string, expr: string): string {
+  const head = by === "" ? operator : `${operator} by (${by}) `;
+  return expr.includes("\n") ? `${head}(\n${indented(expr)}\n)` : `${head}(${expr})`;
+}
+
 interface Part {
   readonly meaning: string;
   readonly expr: string;
@@ -38,17 +50,13 @@ export function anyOf(...parts: readonly Part[]): string {
   return parts.map(({ meaning, expr }, index) => `${comment(meaning)}\n${index === 0 ? "" : "or "}${expr}`).join("\n");
 }
 
-/**
- * The value of the first state that applies, for each combination of the labels `by`.
- * @param cases with the worst state first
- */
+/** The value of the first state that applies, for each combination of the labels `by`. */
 export function firstState(by: string, cases: readonly Case[]): string {
   const blocks = cases.map(({ state, when, condition }) => ({
     meaning: `${state.text}: ${when}`,
-    expr: enclosed(`${state.value} * group by (${by})`, condition),
+    expr: `${state.value} * ${aggregated("group", by, condition)}`,
   }));
   return `# The first block that has a result decides, and the value mappings turn its number into a text.
-# A state can have several blocks. Each can be run or deleted alone, and all but the first begin with "or".
 
 ${anyOf(...blocks)}`;
 }

@@ -1,33 +1,21 @@
 // The collapsed rows on configuration, exporters and receivers, in the dashboard of one cluster.
 import { row, type Section } from "./dashboard.ts";
 import { colours, zeroIsGood } from "./fields.ts";
-import { gone } from "./node-states.ts";
+import { silentCases } from "./node-states.ts";
 import { type Case, firstState, statesIn } from "./parts.ts";
-import { counted, current, KNOWN_NODES, THIS_CLUSTER, ofEachNode, ofPeers } from "./queries.ts";
+import { counted, THIS_CLUSTER, ofEachNode, ofPeers } from "./queries.ts";
 import { table } from "./tables.ts";
 
 const HASH = `corosync_config_hash{${THIS_CLUSTER}}`;
 const PRESENT = `votequorum_total_votes{${THIS_CLUSTER}}`;
-const OWN_VOTES = ofPeers(current("votequorum_node_votes", THIS_CLUSTER));
+const OWN_VOTES = ofPeers(`votequorum_node_votes{${THIS_CLUSTER}}`);
 
-const REPORTING = current("votequorum_total_votes", THIS_CLUSTER);
-const EXPORTERS = current("votequorum_up", THIS_CLUSTER);
+const EXPORTERS = `votequorum_up{${THIS_CLUSTER}}`;
 
-const NO_RESPONSE = { value: 3, text: "no response", colour: colours.noData };
+const NO_RESPONSE = { value: 3, text: "no response", colour: colours.down };
 
 /** Every row needs a value, so that the table can be sorted. */
 const differences: readonly Case[] = [
-  gone(5),
-  {
-    state: NO_RESPONSE,
-    when: "the cluster lists it, but it reports no votes.",
-    condition: `${OWN_VOTES}\nunless on (node_name) ${REPORTING}`,
-  },
-  {
-    state: NO_RESPONSE,
-    when: "it responded earlier in the time range, and reports no votes now.",
-    condition: `${KNOWN_NODES}\nunless on (node_name) ${REPORTING}`,
-  },
   {
     state: { value: 0, text: "rejected reload", colour: colours.warning },
     when: "it still runs with its old configuration.",
@@ -48,6 +36,7 @@ const differences: readonly Case[] = [
     when: "it reports its votes.",
     condition: PRESENT,
   },
+  ...silentCases(NO_RESPONSE, NO_RESPONSE, 5),
 ];
 
 const configuration = table({
@@ -68,7 +57,7 @@ const configuration = table({
     ofEachNode("Needed", "votequorum_quorum_votes"),
     ofEachNode("Expected", "votequorum_expected_votes"),
     { ...ofEachNode("Token timeout", "corosync_totem_token_timeout_seconds"), unit: "s" },
-    { heading: "MTU", expr: `min by (node_name) (${current("corosync_knet_link_mtu_bytes", THIS_CLUSTER)})` },
+    { heading: "MTU", expr: `min by (node_name) (corosync_knet_link_mtu_bytes{${THIS_CLUSTER}})` },
     ofEachNode("Config version", "corosync_config_version"),
     { ...ofEachNode("Fingerprint", "corosync_config_hash"), width: 160 },
     {
@@ -82,13 +71,9 @@ const configuration = table({
   sortBy: "Differs by",
 });
 
+const UNREACHABLE = { value: -1, text: "unreachable exporter", colour: colours.down };
+
 const exporterCases: readonly Case[] = [
-  gone(2),
-  {
-    state: { value: -1, text: "unreachable exporter", colour: colours.noData },
-    when: "it responded earlier in the time range, and does not now.",
-    condition: `${KNOWN_NODES}\nunless on (node_name) ${EXPORTERS}`,
-  },
   {
     state: { value: 0, text: "down", colour: colours.unresponsive },
     when: "the exporter cannot read corosync.",
@@ -99,6 +84,7 @@ const exporterCases: readonly Case[] = [
     when: "the exporter can read corosync.",
     condition: `${EXPORTERS} == 1`,
   },
+  ...silentCases(UNREACHABLE, UNREACHABLE, 2),
 ];
 
 const unobserved = counted("Not monitored", "votequorum_unobserved_seconds_total");
@@ -145,7 +131,7 @@ const alertmanagers = table({
     },
     {
       heading: "Nodes that cannot reach it",
-      expr: `sum by (alertmanager) (max by (alertmanager, node_name) ${current("votequorum_alerts_pending", THIS_CLUSTER)})`,
+      expr: `sum by (alertmanager) (max by (alertmanager, node_name) (votequorum_alerts_pending{${THIS_CLUSTER}}))`,
       thresholds: zeroIsGood,
     },
   ],
@@ -163,7 +149,7 @@ const otherReceivers = table({
     { heading: "Kind", label: "kind" },
     {
       heading: "Nodes that cannot reach it",
-      expr: `sum by (kind, receiver) (1 - min by (kind, receiver, node_name) ${current("votequorum_receiver_healthy", `${THIS_CLUSTER}, kind!="alertmanager"`)})`,
+      expr: `sum by (kind, receiver) (1 - min by (kind, receiver, node_name) (votequorum_receiver_healthy{${THIS_CLUSTER}, kind!="alertmanager"}))`,
       thresholds: zeroIsGood,
     },
   ],

@@ -10,17 +10,8 @@ export const IN_STEP = "[$__interval] offset -$__interval";
 
 export const AT_END_OF_STEP = "offset -$__interval";
 
-/** The range of a subquery. Without a resolution, VictoriaMetrics would look only once in each step. */
-export const MINUTES_OF_STEP = "[$__interval:1m]";
-
 /** Where to find the last value of a counter. The fault that it counts can also fail the scrapes, which ends its series. */
 export const UP_TO_POINT = "[$__range]";
-
-/** The whole time range up to the end of its last step, which is the same at every point. */
-export const IN_ALL_STEPS = "[$__range] @ end() offset -$__interval";
-
-/** Where to find the last value of the time range, without reading all of a long one. */
-export const IN_LAST_DAY = "[1d] @ end() offset -$__interval";
 
 /** Absent in a step without a scrape. */
 export function lowestInStep(metric: string, matchers = THIS_CLUSTER): string {
@@ -42,8 +33,24 @@ export function highest(metric: string): string {
   return `(${highestInStep(metric)} or ${metric}{${THIS_CLUSTER}})`;
 }
 
-/** How often each node reported in the step. Nodes are scraped at different times, so a difference of one is normal. */
-export const SCRAPES = `count_over_time(votequorum_total_votes{${THIS_CLUSTER}}${IN_STEP})`;
+const SCRAPES = `count_over_time(votequorum_total_votes{${THIS_CLUSTER}}${IN_STEP})`;
+
+/** The nodes that reported less often than another. They are scraped at different times, so a difference of one is normal. */
+export const MISSED_SCRAPES = `${SCRAPES}\n  < scalar(max(${SCRAPES})) - 1`;
+
+/** The name of the hidden variable that lists the jobs which do not scrape this cluster. */
+export const OTHER_JOBS = "other_jobs";
+
+/**
+ * Leaves out the nodes that reported nothing for most of the step.
+ * @param matching is needed if the series have more labels than votequorum_up, such as "on (node_name) "
+ */
+export function unlessMostlySilent(expr: string, matching = ""): string {
+  return `${expr}
+# Leave out a node if most of its scrapes failed, or if it mostly could not read corosync.
+unless on (job, instance) avg_over_time(up{job!~"$${OTHER_JOBS}"}${IN_STEP}) < 0.5
+unless ${matching}avg_over_time(votequorum_up{${THIS_CLUSTER}}${IN_STEP}) < 0.5`;
+}
 
 /** The counters that rose in the step. `increase()` would need two samples in it, and miss a rise before the first. */
 export function rose(metric: string, matchers = THIS_CLUSTER): string {

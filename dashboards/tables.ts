@@ -45,6 +45,8 @@ interface TableOptions extends Heading {
   readonly moreRows?: readonly string[];
   /** The heading of a column. Grafana sorts numbers correctly only if every row has one. */
   readonly sortBy: string;
+  /** The heading of a column that decides between equal rows. It may have empty cells. */
+  readonly thenBy?: string;
   readonly isDescending?: boolean;
   /** Shown if there are no rows, and if Prometheus does not respond. */
   readonly noValue?: string;
@@ -85,7 +87,7 @@ const colouredText: CellOptions = { cellOptions: { type: TableCellDisplayMode.Co
 const noFill = fieldOptions({ thresholds: { base: colours.transparent } });
 
 export function table(options: TableOptions): Panel {
-  const { by, columns, moreRows = [], sortBy, isDescending = false, noValue = NO_DATA } = options;
+  const { by, columns, moreRows = [], sortBy, thenBy, isDescending = false, noValue = NO_DATA } = options;
   const queries = [...columns.flatMap(({ expr }) => expr ?? []), ...moreRows];
   const join = { id: "joinByField", options: { byField: by, mode: "outer" } };
   return {
@@ -100,7 +102,13 @@ export function table(options: TableOptions): Panel {
       sort(sortBy, isDescending),
     ],
     fieldConfig: { defaults: tableDefaults({ noValue }), overrides: columns.map(columnOverride) },
-    options: tableOptions,
+    options: {
+      ...tableOptions,
+      // Unlike the transformation, the panel itself can sort a column with empty cells.
+      ...(thenBy !== undefined && {
+        sortBy: [sortBy, thenBy].map((displayName) => ({ displayName, desc: isDescending })),
+      }),
+    } satisfies Partial<PanelOptions>,
   };
 }
 

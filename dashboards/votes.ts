@@ -4,7 +4,7 @@ import { colours } from "./fields.ts";
 import { chart, stat } from "./panels.ts";
 import { anyOf, enclosed } from "./parts.ts";
 import { inMainPartition, THIS_CLUSTER } from "./queries.ts";
-import { highest, lowest, lowestInStep, SCRAPES } from "./steps.ts";
+import { highest, lowest, lowestInStep, MISSED_SCRAPES } from "./steps.ts";
 
 const QUORATE = `votequorum_quorate{${THIS_CLUSTER}}`;
 const PRESENT = `votequorum_total_votes{${THIS_CLUSTER}}`;
@@ -48,7 +48,7 @@ const PRESENT_IN_STEP = anyOf(
   {
     meaning: `The fewest votes of the largest partition, with or without quorum.
 A node that missed scrapes is left out, because it never saw the votes without its own.`,
-    expr: enclosed("max", `${lowest("votequorum_total_votes")}\nunless ${SCRAPES}\n  < scalar(max(${SCRAPES})) - 1`),
+    expr: enclosed("max", `${lowest("votequorum_total_votes")}\nunless ${MISSED_SCRAPES}`),
   },
 );
 

@@ -57,7 +57,7 @@ test("any two states of a panel differ clearly in colour, with each kind of colo
   }
 });
 
-test("the headline is red for whatever pages or can hide a page, and green only for a healthy cluster", () => {
+test("the headline is red for whatever pages, and green only for a healthy cluster", () => {
   const textsIn = (isWanted: (colour: string) => boolean) =>
     statesOf("Quorum")
       .filter(({ color }) => isWanted(color))
@@ -65,12 +65,18 @@ test("the headline is red for whatever pages or can hide a page, and green only 
       .map(({ text }) => text);
   assert.deepEqual(
     textsIn((colour) => colour !== colours.urgent),
-    ["Yes", "Yes, partly monitored", "Yes, voter missing", "Yes, misconfigured"],
+    ["Yes", "Yes, voter missing", "Yes, misconfigured", "Forced quorum"],
   );
   assert.deepEqual(
     textsIn((colour) => colour === colours.good),
     ["Yes"],
   );
+});
+
+test("forced quorum has the same colour in the headline, the timeline and the table", () => {
+  for (const title of ["Quorum", "Quorum on each node", "Nodes"]) {
+    assert.equal(statesOf(title).find(({ text }) => text === "Forced quorum")?.color, colours.forced, title);
+  }
 });
 
 function lab(hex: string, vision: Matrix): Vector {

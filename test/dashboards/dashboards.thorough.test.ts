@@ -44,10 +44,6 @@ test("the documented federation has every series of the fleet dashboard", () => 
   );
 });
 
-test("no subquery over the time range has a fixed step, for which VictoriaMetrics would refuse a long one", () => {
-  for (const expr of [cluster, fleet].flatMap(queriesOf)) assert.doesNotMatch(expr, /\$__range:(\d+[a-z]+)?\]/);
-});
-
 test("no query uses sgn(), with which VictoriaMetrics 1.79 turns each gap of a series into a 0", () => {
   for (const expr of [cluster, fleet].flatMap(queriesOf)) assert.doesNotMatch(expr, /\bsgn\(/);
 });
@@ -124,21 +120,18 @@ test(
     }
     const empty = [...answers].filter(([, series]) => series.length === 0).map(([title]) => title);
     assert.deepEqual(empty, []);
-    assert.deepEqual(answers.get("cluster: Quorum"), [`shop ${stateOf("Quorum", "Lost on some nodes")}`]);
-    const nodes = { node1: "No quorum", node2: "Quorum", node3: "Not monitored" };
+    assert.deepEqual(answers.get("cluster: Quorum"), [`${stateOf("Quorum", "Lost on some nodes")}`]);
+    const nodes = { node1: "No quorum", node2: "Quorum" };
     const rowsOf = (title: string, states: Readonly<Record<string, string>>) =>
       Object.entries(states).map(([node, state]) => `${node} ${stateOf(title, state)}`);
     assert.deepEqual(
       await prometheus.ask(queryOf(cluster, "Nodes")),
-      rowsOf("Nodes", { "Quorum device": "No vote", ...nodes }),
+      rowsOf("Nodes", { "Quorum device": "No vote", ...nodes, node3: "Not monitored" }),
     );
     // Present, needed and expected.
     assert.deepEqual(answers.get("cluster: Votes now"), ["2", "2", "3"]);
     assert.deepEqual(answers.get("cluster: Votes"), ["2", "2", "3"]);
-    assert.deepEqual(
-      await prometheus.ask(`max without (row) (${queryOf(cluster, "Quorum on each node")})`),
-      rowsOf("Quorum on each node", nodes),
-    );
+    assert.deepEqual(answers.get("cluster: Quorum on each node"), rowsOf("Quorum on each node", nodes));
     // Sent by node1 itself, not by a rule.
     const [alert = "", ...others] = answers.get("cluster: Firing alerts") ?? [];
     assert.match(alert, /^CorosyncQuorumLost shop node1 critical /);
@@ -150,7 +143,7 @@ test(
     assert.deepEqual(await lastLoss(), lossOfNode1, "a loss is known after the watchdog has reset the node");
     await prometheus.powerOff(2);
     const state = () => prometheus.ask(queryOf(cluster, "Quorum"));
-    assert.deepEqual(await state(), [`shop ${stateOf("Quorum", "Unresponsive")}`]);
+    assert.deepEqual(await state(), [`${stateOf("Quorum", "Unresponsive")}`]);
     await prometheus.removeTargets();
     assert.deepEqual(await state(), [], "a removed cluster needs no attention");
   },

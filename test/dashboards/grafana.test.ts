@@ -3,7 +3,7 @@ import assert from "node:assert/strict";
 import { test } from "node:test";
 import * as v from "valibot";
 import { colours } from "../../dashboards/fields.ts";
-import { cluster, fleet, type Panel, panelOf } from "./shipped.ts";
+import { cluster, fleet, marksOf, type Panel, panelOf } from "./shipped.ts";
 
 const panels = [...cluster.panels, ...fleet.panels];
 
@@ -157,20 +157,23 @@ test("annotations have one series per node, so that a fenced node's mark does no
   const timed = cluster.annotations.list
     .flatMap(({ expr }) => expr.split("\n"))
     .filter((line) => line.includes("_timestamp_seconds"));
-  assert.equal(timed.length, 3);
-  for (const line of timed) assert.match(line, /\(max by \(node_name\) \(\w+_timestamp_seconds\{.+\} > 0\) \* 1000,/);
+  assert.equal(timed.length, 4);
+  for (const line of timed) assert.match(line, /\bmax by \(node_name\) /);
   for (const { name, useValueForTime } of cluster.annotations.list) assert.ok(useValueForTime, name);
 });
 
-// The state timeline divides its height among the rows, whatever the size of their labels. With perPage, usePagination
-// draws a pager even for one page.
-test("each row of a timeline is as high as its label, without pages", () => {
-  for (const { title, gridPos, options, targets } of panelsOf("state-timeline")) {
-    const [, ownRows] = /topk\((\d+),/.exec(targets[0]?.expr ?? "") ?? [];
-    const pixels = gridPos.h * 38 - 100;
-    assert.ok(pixels / (Number(ownRows) + 1) >= 12, title);
-    assert.equal(options["perPage"], undefined, title);
-  }
+// The state timeline divides its height among the rows, whatever the size of their labels.
+test("the names of 12 nodes fit beside the timeline", () => {
+  const pixels = panelOf(cluster, "Quorum on each node").gridPos.h * 38 - 100;
+  assert.ok(pixels / 12 >= 12);
+});
+
+// The transformation sortBy cannot sort numbers with empty cells, and the row of a quorum device has no losses.
+test("the table of nodes has the worst state first, and then the most losses", () => {
+  assert.deepEqual(panelOf(cluster, "Nodes").options["sortBy"], [
+    { displayName: "State", desc: true },
+    { displayName: "Losses", desc: true },
+  ]);
 });
 
 // The state timeline cuts a label at the end of its bar.
@@ -215,17 +218,22 @@ test("the table of lossy links says that it is also empty without the full rules
 
 // validateAndUpdate selects the first option if the new ones lack the chosen one. An error leaves no options.
 test("the list of clusters is read only when the dashboard is opened, and has those that are down", () => {
-  const variable = cluster.templating.list.find(({ type }) => type === "query");
+  const variable = cluster.templating.list.find(({ name }) => name === "cluster_name");
   assert.equal(variable?.refresh, 1);
   assert.match(JSON.stringify(variable.query), /\binstance:votequorum_cluster:last\b/);
 });
 
 // Each annotation that is not hidden has a switch, and more than two of them take a second line on a laptop.
-test("marks are off until somebody switches them on", () => {
+test("the timeline marks each loss by default, and other marks are off until somebody switches them on", () => {
   assert.deepEqual(
-    cluster.annotations.list.map(({ enable, hide }) => ({ enable, hide })),
-    Array(2).fill({ enable: false, hide: false }),
+    cluster.annotations.list.map(({ name, enable, hide }) => ({ name, enable, hide })),
+    [
+      { name: "Quorum losses", enable: true, hide: true },
+      { name: "Events", enable: false, hide: false },
+      { name: "Expected votes", enable: false, hide: false },
+    ],
   );
+  assert.deepEqual(marksOf("Quorum losses").filter, { ids: [panelOf(cluster, "Quorum on each node").id] });
 });
 
 // A data source variable gets defaultOptionEnabled only if both its current text and value are "default".

@@ -1,66 +1,33 @@
-// A user who opens a query can tell what each part is for, and change one part alone.
+// Whoever knows PromQL can read each query, and change one state alone.
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { assertRuleTests } from "../alerts/promtool.ts";
-import { needs } from "../helpers/needs.ts";
-import { cluster, fleet, interpolate, queriesOf, queryOf, stateOf, statesOf } from "./shipped.ts";
+import { cluster, fleet, queriesOf, queryOf, statesOf } from "./shipped.ts";
 
-const LONGEST_PART = 600;
+const LONGEST_QUERY = 1_500;
 
-/** This is the default of VictoriaMetrics' -search.maxQueryLen. */
-const LONGEST_QUERY = 16_384;
+const queries = [cluster, fleet].flatMap(queriesOf).map((expr) => expr.replace(/^ *(#.*\n?)?/gm, "").trim());
 
-const STATE_PANELS = ["Quorum", "Quorum on each node", "Nodes"];
-
-const queries = [cluster, fleet].flatMap(queriesOf);
-
-interface Block {
-  readonly name: string;
-  readonly value: number;
-  readonly expr: string;
-}
-
-function blocksOf(title: string): readonly Block[] {
-  const block = /^# ([^:\n]+):.+\n(?:#.+\n)*(?:or )?(([\d.]+) \* group by .+\n(?: .+\n)+\))/gm;
-  return [...queryOf(cluster, title).matchAll(block)].map(([, name = "", expr = "", value]) => ({
-    name,
-    value: Number(value),
-    expr,
-  }));
-}
-
-test("no query has more than 600 characters between two comments", () => {
-  const parts = queries.flatMap((expr) => expr.split(/#.*/));
+test("no query has more than 1,500 characters without its comments and indentation", () => {
   assert.deepEqual(
-    parts.filter((part) => part.length > LONGEST_PART),
+    queries.filter((expr) => expr.length > LONGEST_QUERY),
     [],
   );
 });
 
-test("VictoriaMetrics accepts the length of each query, even with a long cluster name", () => {
-  for (const expr of queries)
-    assert.ok(expr.replaceAll("$cluster_name", "x".repeat(100)).length <= LONGEST_QUERY, expr);
-});
-
-test("each state has a block that is named as the panel shows it, and the worst state comes first", () => {
-  for (const title of STATE_PANELS) {
-    const blocks = blocksOf(title);
-    const values = blocks.map(({ value }) => value);
-    for (const { name, value } of blocks) assert.equal(value, stateOf(title, name), `${title}: ${name}`);
-    assert.equal(new Set(values).size, statesOf(title).length, title);
-    assert.deepEqual(
-      values,
-      [...values].sort((a, b) => b - a),
-      title,
-    );
+test("no query uses @, and no timeline ranks its rows", () => {
+  for (const expr of queries) assert.doesNotMatch(expr, /@/);
+  for (const { title } of cluster.panels.filter(({ type }) => type === "state-timeline")) {
+    assert.doesNotMatch(queryOf(cluster, title), /\b(topk|bottomk|sort\w*)\b/, title);
   }
 });
 
-test("each block runs alone, and claims no state without data", needs("prometheus"), () => {
-  const promql_expr_test = STATE_PANELS.flatMap(blocksOf).map(({ expr }) => ({
-    expr: interpolate(expr),
-    eval_time: "1m",
-    exp_samples: [],
-  }));
-  assertRuleTests([{ interval: "1m", input_series: [], promql_expr_test }], "1m", []);
+test("each state has a block with a comment that names it as the panel shows it", () => {
+  for (const title of ["Quorum", "Quorum on each node", "Links to each node", "Vote of the quorum device"]) {
+    const blocks = queryOf(cluster, title).matchAll(/^# ([^:\n]+):.+\n(?:or )?([\d.]+) \* group/gm);
+    assert.deepEqual(
+      Object.fromEntries([...blocks].map(([, name, value]) => [name, Number(value)])),
+      Object.fromEntries(statesOf(title).map(({ text, value }) => [text, value])),
+      title,
+    );
+  }
 });

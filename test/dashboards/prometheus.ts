@@ -8,6 +8,7 @@ import type { TestContext } from "node:test";
 import { startPrometheus } from "../../lab/monitoring.ts";
 import { startNetwork } from "../../lab/network.ts";
 import { until } from "../../lab/until.ts";
+import type { OpenAlert } from "../../src/state/health/finding.ts";
 import type { CorosyncEvent } from "../../src/state/quorum/corosync-event.ts";
 import { flagBits } from "../../src/state/quorum/flags.ts";
 import type { State } from "../../src/state/quorum/state.ts";
@@ -34,8 +35,8 @@ export async function startPrometheusOfAnIncident(t: TestContext): Promise<Prome
   const network = await startNetwork();
   t.after(() => network.hub.end());
   const exporters = [
-    await serve(stateOf(1, [1]), network.hostAddress),
-    await serve(stateOf(2, [2, 3]), network.hostAddress),
+    await serve(stateOf(1, [1]), [{ name: "CorosyncQuorumLost", severity: "critical" }], network.hostAddress),
+    await serve(stateOf(2, [2, 3]), [], network.hostAddress),
   ];
   const targetsFile = network.hub.path("/run/targets.json");
   const targets = exporters.map(address);
@@ -127,10 +128,11 @@ function degrade(state: State, reads: number): State {
   return run([{ ...read, config: state.config ?? read.config, stats }], state).state;
 }
 
-async function serve(initial: State, host: string): Promise<Server> {
+async function serve(initial: State, openAlerts: readonly OpenAlert[], host: string): Promise<Server> {
   let state = initial;
   let scrapes = 0;
   const metrics = metricsOf(() => state, 2500, {
+    openAlerts: () => openAlerts,
     receivers: () => [{ kind: "webhook", name: "https://ntfy", pending: 0, error: null, sent: 1, failed: 0 }],
     alertmanagers: () => [
       { url: "http://alertmanager:9093", pending: 0, error: null, clockSkewSeconds: null, sent: 1, failed: 0 },

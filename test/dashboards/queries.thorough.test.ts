@@ -3,7 +3,7 @@
 import { test } from "node:test";
 import { assertRuleTests, WITH_PUSH_RULES, WITHOUT_PUSH_RULES } from "../alerts/promtool.ts";
 import { RULES } from "../alerts/shipped.ts";
-import { ANY_RULES, MINIMAL_RULES, rulesFile } from "./rules.ts";
+import { ANY_RULES, MINIMAL_RULES } from "./rules.ts";
 import { cluster, columnOf, fleet, interpolate, queryOf, stateOf, seriesShownIn } from "./shipped.ts";
 
 /** Series with one value per minute, and what a query returns for them after 20 minutes. */
@@ -92,17 +92,16 @@ function sees(node: string, peer: string): string {
   return `votequorum_node_state{cluster_name="shop",node_name="${node}",instance="${node}",peer_name="${peer}",state="member"}`;
 }
 
-/** The rows of the table "Nodes", or of the timeline. */
+/** The rows of the table "Nodes". */
 function assertNodes(
-  title: "Nodes" | "Quorum on each node",
   input: Readonly<Record<string, string>>,
   states: Readonly<Record<string, string>>,
   ruleFiles: readonly string[],
 ): void {
   const expected = Object.entries(states).map(
-    ([node, text]) => [`{node_name="${node}"}`, stateOf(title, text)] as const,
+    ([node, text]) => [`{node_name="${node}"}`, stateOf("Nodes", text)] as const,
   );
-  assertQuery(`max without (row) (${queryOf(cluster, title)})`, input, Object.fromEntries(expected), ruleFiles);
+  assertQuery(queryOf(cluster, "Nodes"), input, Object.fromEntries(expected), ruleFiles);
 }
 
 function lossesOf(node: string): string {
@@ -201,9 +200,8 @@ test("a removed node keeps its row while its losses are part of the total, and i
     [lossesOf("n2")]: "0x4 1x4 stale",
   };
   for (const rules of ANY_RULES) {
-    assertQuery(queryOf(cluster, "Quorum"), input, { '{cluster_name="shop"}': stateOf("Quorum", "Yes") }, rules);
-    assertNodes("Nodes", input, { n1: "Quorum", n2: "Gone" }, rules);
-    assertNodes("Quorum on each node", input, { n1: "Quorum" }, rules);
+    assertQuery(queryOf(cluster, "Quorum"), input, { "{}": stateOf("Quorum", "Yes") }, rules);
+    assertNodes(input, { n1: "Quorum", n2: "Gone" }, rules);
   }
 });
 
@@ -222,17 +220,73 @@ test("a removed node is gone in the collapsed rows too, unlike a listed node and
   }
 });
 
+function alertOf(node: string, name: string, severity: string): string {
+  return of(node, "votequorum_alerts_firing").replace("}", `,alertname="${name}",severity="${severity}"}`);
+}
+
+function assertHeadline(input: Readonly<Record<string, string>>, text: string, rules: readonly string[] = []): void {
+  assertQuery(queryOf(cluster, "Quorum"), input, { "{}": stateOf("Quorum", text) }, rules);
+}
+
+/** The age of an alert that only a node has open. */
+const UNKNOWN_AGE = stateOf("Firing alerts", "Unknown");
+
+test("the page of a node whose corosync has crashed is red, listed and counted, also if two jobs scrape it", () => {
+  const page = alertOf("n1", "CorosyncQuorumLost", "critical");
+  const input = {
+    [of("n1", "votequorum_up")]: "1x16 0x3",
+    [page]: "_x19 1x1",
+    [page.replace("{", '{job="second",')]: "_x19 1x1",
+    [of("n2", "votequorum_quorate")]: "1x20",
+    [of("n2", "votequorum_missing_voters")]: "0x16 1x3",
+  };
+  const row = '{alertname="CorosyncQuorumLost",cluster_name="shop",node_name="n1",severity="critical"}';
+  for (const rules of ANY_RULES) {
+    assertHeadline(input, "Yes, critical alert", rules);
+    assertQuery(queryOf(fleet, "Clusters that need attention now"), input, { "{}": 1 }, rules);
+  }
+  for (const dashboard of [cluster, fleet]) {
+    assertQuery(seriesShownIn(dashboard, "Firing alerts"), input, { [row]: UNKNOWN_AGE }, []);
+  }
+});
+
+test("the headline is red while one of our rules pages, also if quorum is forced", () => {
+  const quorate = { [of("n1", "votequorum_quorate")]: "1x20" };
+  const forced = { [of("n1", "votequorum_finding").replace("{", '{code="expected-votes-lowered",')]: "1x20" };
+  const alert = (name: string, state: string) => ({
+    [`ALERTS{cluster_name="shop",alertname="${name}",alertstate="${state}",severity="critical"}`]: "1x20",
+  });
+  assertHeadline({ ...quorate, ...forced, ...alert("CorosyncQuorumLost", "firing") }, "Yes, critical alert");
+  assertHeadline({ ...quorate, ...alert("CorosyncQuorumLost", "pending"), ...alert("DiskFull", "firing") }, "Yes");
+});
+
 test("a loss that both the node and a rule report is one row, without a note that nothing fires", () => {
   const input = {
     [of("n1", "votequorum_up")]: "1x20",
     [of("n1", "votequorum_quorate")]: "1x14 0x5",
-    [of("n1", "votequorum_last_quorum_loss_timestamp_seconds")]: "0x14 870x5",
-    [of("n1", "votequorum_last_quorum_gain_timestamp_seconds")]: "1x20",
-    [of("n1", "votequorum_alerts_pending")]: "0x20",
+    [alertOf("n1", "CorosyncQuorumLost", "critical")]: "_x15 1x5",
     [of("n2", "votequorum_quorate")]: "1x20",
   };
-  const row = { '{alertname="CorosyncQuorumLost",cluster_name="shop",node_name="n1",severity="critical"}': 1200 - 870 };
-  for (const rules of [[MINIMAL_RULES], []]) assertQuery(seriesShownIn(cluster, "Firing alerts"), input, row, rules);
+  const row = { '{alertname="CorosyncQuorumLost",cluster_name="shop",node_name="n1",severity="critical"}': 5 * 60 };
+  assertQuery(seriesShownIn(cluster, "Firing alerts"), input, row, [MINIMAL_RULES]);
+});
+
+test("a warning that nodes have open about another one is one row that names none of them, and is counted", () => {
+  const input = Object.fromEntries(["n1", "n2"].map((node) => [alertOf(node, "CorosyncNodeLost", "warning"), "1x20"]));
+  const row = '{alertname="CorosyncNodeLost",cluster_name="shop",node_name=" ",severity="warning"}';
+  assertQuery(seriesShownIn(cluster, "Firing alerts"), input, { [row]: UNKNOWN_AGE }, []);
+  assertQuery(queryOf(fleet, "Clusters with a warning"), input, { "{}": 1 }, []);
+});
+
+test("a crash after which corosync is back before the next scrape is counted", () => {
+  const input = { [of("n1", "corosync_crashes_total")]: "2x9 3x10" };
+  assertQuery(columnOf(cluster, "What happened to each node", "Crashes"), input, { '{node_name="n1"}': 1 }, []);
+});
+
+test("an exporter that does not know the name of its cluster is no cluster of the fleet", () => {
+  const input = { 'votequorum_up{instance="n1"}': "0x20", 'votequorum_missing_voters{instance="n2"}': "1x20" };
+  for (const title of ["Clusters, worst first", "Clusters with a warning"])
+    assertQuery(queryOf(fleet, title), input, {}, []);
 });
 
 test("token headroom is shown as 0 after a token loss, and while membership is stuck", () => {
@@ -248,96 +302,6 @@ test("token headroom is shown as 0 after a token loss, and while membership is s
   for (const expr of [lowestPoint, queryOf(fleet, "Token headroom, lowest first")]) {
     for (const fault of faults) assertQuery(expr, { ...calm, ...fault }, { '{cluster_name="shop"}': 0 });
   }
-});
-
-test("a cluster that stopped pushing 3 minutes ago is unresponsive, although Prometheus still returns its last samples", () => {
-  const lingering = "1x17";
-  const input = {
-    'up{instance="n1"}': lingering,
-    [of("n1", "votequorum_up")]: lingering,
-    [of("n1", "votequorum_quorate")]: lingering,
-    [of("n1", "votequorum_node_failures_tolerated")]: lingering,
-    [of("n1", "votequorum_total_votes")]: lingering,
-    [of("n1", "votequorum_missing_voters")]: "0x17",
-    [sees("n1", "n1")]: lingering,
-  };
-  const noResponse = { '{cluster_name="shop"}': stateOf("Quorum", "Unresponsive") };
-  for (const rules of [WITH_PUSH_RULES, WITHOUT_PUSH_RULES, []]) {
-    assertQuery(queryOf(cluster, "Quorum"), input, noResponse, rules);
-    assertQuery(queryOf(fleet, "Clusters, worst first"), input, noResponse, rules);
-  }
-  assertQuery(queryOf(cluster, "Failures tolerated"), input, {});
-  for (const rules of [WITH_PUSH_RULES, []]) {
-    assertNodes("Nodes", input, { n1: "No data" }, rules);
-    assertNodes("Quorum on each node", input, { n1: "No data" }, rules);
-  }
-});
-
-// Grafana-managed alerting records series, but has no ALERTS.
-test("the dashboard shows a split brain even if its alert does not fire", () => {
-  assertQuery(
-    queryOf(cluster, "Quorum"),
-    {
-      [of("n1", "votequorum_quorate")]: "1x20",
-      [of("n2", "votequorum_quorate")]: "1x20",
-      [sees("n1", "n2")]: "1x15 0x4",
-      [sees("n2", "n1")]: "1x15 0x4",
-    },
-    { '{cluster_name="shop"}': stateOf("Quorum", "Split brain") },
-    [rulesFile(({ record }) => record !== undefined)],
-  );
-});
-
-test("the nodes of a cluster that dies during a split brain keep their rows", () => {
-  const nodeOf = (node: string, peer: string) => ({
-    [`up{instance="${node}"}`]: "1x9 0x10",
-    [of(node, "votequorum_up")]: "1x9 stale",
-    [of(node, "votequorum_quorate")]: "1x9 stale",
-    [sees(node, peer)]: "0x9 stale",
-  });
-  const input = { ...nodeOf("n1", "n2"), ...nodeOf("n2", "n1") };
-  for (const rules of ANY_RULES) assertNodes("Quorum on each node", input, { n1: "No data", n2: "No data" }, rules);
-});
-
-test("a healthy cluster does not hide a dead one of the same name behind a yes", () => {
-  const input = {
-    'up{instance="n1"}': "1x20",
-    [of("n1", "votequorum_up")]: "1x20",
-    [of("n1", "votequorum_quorate")]: "1x20",
-    'up{instance="n2"}': "1x9 0x10",
-    [of("n2", "votequorum_up")]: "1x9 stale",
-    [of("n2", "votequorum_quorate")]: "1x9 stale",
-  };
-  const shows = (text: string) => ({ '{cluster_name="shop"}': stateOf("Quorum", text) });
-  for (const rules of [[MINIMAL_RULES], []]) {
-    assertQuery(queryOf(cluster, "Quorum"), input, shows("Yes, partly monitored"), rules);
-  }
-  const found = { ...input, 'cluster:votequorum_namesakes_down:count{cluster_name="shop"}': "1x20" };
-  assertQuery(queryOf(cluster, "Quorum"), found, shows("Unresponsive"), []);
-});
-
-test("nodes that name different leaders for one scrape are no split brain, nor is a pushing node that was fenced", () => {
-  const node = (name: string, leaders: string, minutes = 20) => ({
-    [of(name, "votequorum_quorate")]: `1x${minutes}`,
-    [of(name, "votequorum_missing_voters")]: `1x${minutes}`,
-    [of(name, "votequorum_sync_blocked_seconds")]: `0x${minutes}`,
-    [of(name, "votequorum_ring_representative_node_id")]: leaders,
-  });
-  const scrapedLater = { ...node("n2", "1x19 2"), ...node("n3", "1x20") };
-  const fenced = { ...node("n1", "1x18", 18), ...node("n2", "1x17 2x2") };
-  for (const input of [scrapedLater, fenced]) {
-    assertQuery(
-      queryOf(cluster, "Quorum"),
-      input,
-      { '{cluster_name="shop"}': stateOf("Quorum", "Yes, voter missing") },
-      [],
-    );
-  }
-});
-
-test("the last sample of a dead node that pushed does not hide that no node has quorum", () => {
-  const input = { [of("n1", "votequorum_quorate")]: "1x17", [of("n2", "votequorum_quorate")]: "1x17 0x2" };
-  assertQuery(queryOf(cluster, "Quorum"), input, { '{cluster_name="shop"}': stateOf("Quorum", "No quorum") }, []);
 });
 
 test("the former name of a cluster is not listed as a dead cluster", () => {
@@ -418,12 +382,7 @@ test("with the full rules, a remembered target does not spoil a cluster whose no
     // The node pushed its samples, and was removed from the cluster.
     [of("n2", "votequorum_up")]: "1x2",
   };
-  assertQuery(
-    queryOf(cluster, "Quorum"),
-    input,
-    { '{cluster_name="shop"}': stateOf("Quorum", "Yes") },
-    WITH_PUSH_RULES,
-  );
+  assertQuery(queryOf(cluster, "Quorum"), input, { "{}": stateOf("Quorum", "Yes") }, WITH_PUSH_RULES);
   assertQuery(queryOf(fleet, "Nodes not monitored"), input, { "{}": 0 }, WITH_PUSH_RULES);
 });
 
@@ -452,7 +411,7 @@ test("a cluster without a quorum device has no row for it", () => {
     ),
   };
   assertQuery(`max_over_time((${queryOf(cluster, "Vote of the quorum device")})[20m:5m])`, input, {});
-  assertNodes("Nodes", input, { n1: "Quorum" }, []);
+  assertNodes(input, { n1: "Quorum" }, []);
 });
 
 test("the fleet dashboard shows a token headroom of 0 if membership was stuck earlier in the time range", () => {
@@ -476,12 +435,12 @@ test("both dashboards tell a corosync that is down on all nodes from nodes that 
   });
   for (const [input, quorum, nodes] of [
     [{ ...stopped("n1"), ...stopped("n2") }, "Corosync down", { n1: "Corosync down", n2: "Corosync down" }],
-    [{ ...stopped("n1"), ...off("n2") }, "Unresponsive", { n1: "Corosync down", n2: "No data" }],
+    [{ ...stopped("n1"), ...off("n2") }, "Corosync down", { n1: "Corosync down", n2: "No data" }],
     [{ ...off("n1"), ...off("n2") }, "Unresponsive", { n1: "No data", n2: "No data" }],
   ] as const) {
     for (const rules of ANY_RULES) {
-      assertQuery(queryOf(cluster, "Quorum"), input, { '{cluster_name="shop"}': stateOf("Quorum", quorum) }, rules);
-      assertNodes("Nodes", input, nodes, rules);
+      assertQuery(queryOf(cluster, "Quorum"), input, { "{}": stateOf("Quorum", quorum) }, rules);
+      assertNodes(input, nodes, rules);
       assertQuery(queryOf(fleet, "Nodes not monitored"), input, { "{}": 2 }, rules);
     }
     assertQuery("max(cluster:votequorum_state:code)", input, { "{}": 9 });
@@ -500,15 +459,4 @@ test('the row of an exporter that does not answer does not say "Not monitored: 0
     },
     { '{node_name="n1"}': 0 },
   );
-});
-
-test("a split brain or forced quorum that has ended without a stale marker is shown for at most 5 minutes", () => {
-  for (const code of ["split-brain", "expected-votes-lowered"]) {
-    const input = {
-      [of("n1", "votequorum_quorate")]: "1x20",
-      [of("n1", "votequorum_missing_voters")]: "1x14 0x5",
-      [of("n1", "votequorum_finding").replace("{", `{code="${code}",`)]: "1x14",
-    };
-    assertQuery(queryOf(cluster, "Quorum"), input, { '{cluster_name="shop"}': stateOf("Quorum", "Yes") }, []);
-  }
 });

@@ -88,6 +88,7 @@ const dashboardSchema = v.object({
     list: v.array(
       v.object({
         type: v.string(),
+        name: v.string(),
         current: v.optional(v.object({ text: v.string(), value: v.string() })),
         refresh: v.optional(v.number()),
         query: v.union([v.string(), v.object({ query: v.string() })]),
@@ -102,6 +103,7 @@ const dashboardSchema = v.object({
         useValueForTime: v.boolean(),
         hide: v.boolean(),
         enable: v.boolean(),
+        filter: v.optional(v.object({ ids: v.array(v.number()) })),
       }),
     ),
   }),
@@ -109,15 +111,15 @@ const dashboardSchema = v.object({
 
 export type Panel = v.InferOutput<typeof panelSchema>;
 
-interface ShippedDashboard extends v.InferOutput<typeof dashboardSchema> {
+export interface ShippedDashboard extends v.InferOutput<typeof dashboardSchema> {
   /** Including those in collapsed rows. */
   readonly panels: Panel[];
   readonly firstScreen: readonly Panel[];
   readonly rows: readonly v.InferOutput<typeof rowSchema>[];
 }
 
-export const cluster = read("dashboards/votequorum-cluster.json");
-export const fleet = read("dashboards/votequorum-fleet.json");
+export const cluster = readDashboard("dashboards/votequorum-cluster.json");
+export const fleet = readDashboard("dashboards/votequorum-fleet.json");
 
 export function queriesOf({ panels, annotations }: ShippedDashboard): readonly string[] {
   const targets = panels.flatMap((panel) => panel.targets);
@@ -141,6 +143,10 @@ export function columnOf(dashboard: ShippedDashboard, title: string, heading: st
   const headings = transformations.find((step) => step.id === "organize")?.options.renameByName ?? {};
   const found = targets.find(({ refId }) => headings[`Value #${refId}`] === heading);
   return found?.expr ?? assert.fail(`"${title}" has no column "${heading}"`);
+}
+
+export function marksOf(name: string): ShippedDashboard["annotations"]["list"][number] {
+  return cluster.annotations.list.find((marks) => marks.name === name) ?? assert.fail(`There are no marks "${name}"`);
 }
 
 /** The series of all queries of a panel. Those with a fixed legend have it in the label `legend`. */
@@ -175,13 +181,13 @@ export function stateOf(title: string, text: string): number {
 export function interpolate(expr: string, stepSeconds = 1, rateInterval = "4m"): string {
   return expr
     .replaceAll("$cluster_name", "shop")
+    .replaceAll("$other_jobs", "node")
     .replaceAll("$__range", "1h")
     .replaceAll("$__rate_interval", rateInterval)
-    .replaceAll("$__interval_ms", String(1000 * stepSeconds))
     .replaceAll("$__interval", `${stepSeconds}s`);
 }
 
-function read(path: string): ShippedDashboard {
+export function readDashboard(path: string): ShippedDashboard {
   const parsed = v.parse(dashboardSchema, JSON.parse(readFileSync(path, "utf8")));
   const firstScreen = parsed.panels.filter((panel) => panel.type !== "row");
   const rows = parsed.panels.filter((panel) => panel.type === "row");

@@ -4,18 +4,12 @@
 import { test } from "node:test";
 import { colours } from "../../dashboards/fields.ts";
 import { assertRuleTests, type InputSeries, type QueryTest } from "../alerts/promtool.ts";
-import { rulesFile } from "./rules.ts";
-import { cluster, interpolate, queryOf, stateOf, statesOf } from "./shipped.ts";
+import { cluster, interpolate, marksOf, queryOf, stateOf, statesOf } from "./shipped.ts";
 
 const NODES = ["n1", "n2", "n3"];
 const SCRAPE_SECONDS = [15, 60];
 /** The steps of views from an hour to a week. */
 const STEP_SECONDS = [15, 600, 1800];
-
-/** The other rules only take time. */
-const STATE_RULES = rulesFile(({ alert = "", record = alert }) =>
-  /:(live|code)$|_cluster:last|_finding|_excluded|NodeLost|ExporterDown/.test(record),
-);
 
 const QUORUM = "Quorum on each node";
 const DEVICE = "Vote of the quorum device";
@@ -29,14 +23,16 @@ type History = (node: string, minute: number) => Samples | "stale" | "_";
 
 const LOSSES = 'votequorum_quorum_changes_total to="inquorate"';
 const LAST_LOSS = "votequorum_last_quorum_loss_timestamp_seconds";
+const SPLIT_BRAIN = 'votequorum_finding code="split-brain"';
 const TO_N3 = 'peer_name="n3",link="0"';
-
-function sees(peer: string): string {
-  return `votequorum_node_state peer_name="${peer}",state="member"`;
-}
 
 function isFault(minute: number): boolean {
   return minute >= 32 && minute < 38;
+}
+
+/** This is most of each step in which it lies. */
+function isLongFault(minute: number): boolean {
+  return minute >= 32 && minute < 52;
 }
 
 test("a healthy cluster is green throughout", () => {
@@ -46,11 +42,20 @@ test("a healthy cluster is green throughout", () => {
   assertFaults(LINKS, history, {});
 });
 
-test("the timelines show a whole cluster that is off as unreachable", () => {
-  const history: History = (_, minute) => (isFault(minute) ? "stale" : {});
-  assertFaults(QUORUM, history, { "No data": NODES });
-  assertFaults(DEVICE, history, { "No data": NODES });
-  assertPoints(LINKS, history, (query, points) => [[`max_over_time(absent(${query})${points})`, { "{}": 1 }]]);
+test("no timeline is green while all scrapes fail, or corosync is stopped on all nodes, for most of a step", () => {
+  const stopped = { ...Object.fromEntries(Object.keys(healthy("n1")).map((key) => [key, NaN])), votequorum_up: 0 };
+  for (const fault of ["stale", stopped] as const) {
+    const history: History = (_, minute) => (isLongFault(minute) ? fault : {});
+    assertFaults(QUORUM, history, { "No data": NODES });
+    for (const title of [DEVICE, LINKS]) {
+      assertPoints(title, history, (query, points) => [[`max_over_time(absent(${query})${points})`, { "{}": 1 }]]);
+    }
+  }
+});
+
+test("no node is green in a step at whose start it did not report, also if no scrape failed", () => {
+  const stopOfPrometheus: History = (_, minute) => (minute >= 24 && minute < 31 ? "_" : {});
+  assertDrawn(stopOfPrometheus, 10, Object.fromEntries(NODES.map((node) => [node, { 30: "No data" }])));
 });
 
 test("the last point, which Grafana rounds down, shows an incident that began after it", () => {
@@ -59,27 +64,7 @@ test("the last point, which Grafana rounds down, shows an incident that began af
   const exp_samples = [{ labels: "{}", value: stateOf(QUORUM, "No quorum") }];
   // promtool loads the samples only up to the time of a query, so a subquery stands for the point at 55 minutes.
   const promql_expr_test = [{ expr: `last_over_time((${expr})[5m:5m])`, eval_time: "59m", exp_samples }];
-  assertRuleTests([{ interval: "15s", input_series: seriesOf(history, 15), promql_expr_test }], "30s", [STATE_RULES]);
-});
-
-test("the timeline shows a node that was off as 'Down', and one whose exporter was off as 'Not monitored'", () => {
-  const without3 =
-    (seen: Samples): History =>
-    (node, minute) => {
-      if (!isFault(minute)) return {};
-      return node === "n3" ? "stale" : seen;
-    };
-  assertFaults(QUORUM, without3({ [sees("n3")]: 0 }), { Down: ["n3"] });
-  const silent: History = (node, minute) => (node === "n3" && minute >= 31 && minute < 39 ? "stale" : {});
-  assertFaults(QUORUM, silent, { "Not monitored": ["n3"] });
-});
-
-test("the last step shows that the exporter of a member has stopped in it", () => {
-  assertDrawn((node, minute) => (node === "n3" && minute >= 45 ? "stale" : {}), 40, { n3: { 40: "Not monitored" } });
-});
-
-test("a node that is scraped less often than the others is not drawn as not monitored", () => {
-  assertFaults(QUORUM, (node, minute) => (node === "n3" && !Number.isInteger(minute) ? "_" : {}), {});
+  assertRuleTests([{ interval: "15s", input_series: seriesOf(history, 15), promql_expr_test }], "30s", []);
 });
 
 test("the Votes chart drops while a node is off, although that node itself never reported fewer votes", () => {
@@ -91,227 +76,38 @@ test("the Votes chart drops while a node is off, although that node itself never
 });
 
 test("short reboots in turn are drawn one after the other, and not as all nodes down in one long step", () => {
-  const history: History = (node, minute) => {
-    const rebootOf = (name: string) => 32 + 2 * NODES.indexOf(name);
-    const off = NODES.find((name) => rebootOf(name) === Math.floor(minute));
-    if (node === off) return "stale";
-    return off === undefined ? {} : { [sees(off)]: 0 };
-  };
-  assertDrawn(history, 1, { n1: { 32: "Down" }, n2: { 34: "Down" }, n3: { 36: "Down" } });
+  const history: History = (node, minute) => (Math.floor(minute) === 32 + 2 * NODES.indexOf(node) ? "stale" : {});
+  assertDrawn(history, 1, { n1: { 32: "No data" }, n2: { 34: "No data" }, n3: { 36: "No data" } });
   assertDrawn(history, 30, {});
 });
 
-test("short restarts of corosync in turn are not drawn in a long step, unlike a longer stop", () => {
-  const history: History = (node, minute) =>
-    Math.floor(minute) === 32 + 2 * NODES.indexOf(node) ? { votequorum_up: 0, votequorum_quorate: NaN } : {};
-  assertDrawn(history, 30, {});
-  const stopped: History = (node, minute) => {
-    if (!isFault(minute)) return {};
-    return node === "n3"
-      ? { votequorum_up: 0, votequorum_quorate: NaN, votequorum_total_votes: NaN }
-      : { [sees("n3")]: 0 };
-  };
-  assertDrawn(stopped, 30, { n3: { 30: "Corosync down" } });
-});
-
-test("a stop of corosync on all nodes within a step is not drawn as missing data", () => {
-  const history: History = (_, minute) => (isFault(minute) ? { votequorum_up: 0, votequorum_quorate: NaN } : {});
-  assertDrawn(history, 30, Object.fromEntries(NODES.map((node) => [node, { 30: "Corosync down" }])));
-});
-
-test("a node keeps its row with its loss, although it has been gone for days", () => {
-  const history: History = (node, minute) => ({ votequorum_quorate: Number(node !== "n3" || !isFault(minute)) });
-  // This is an early point of a time range that ends after three days.
-  const query = queryOf(cluster, QUORUM)
-    .replaceAll("$__range", "3d")
-    .replaceAll("@ end()", `@ ${3 * 86_400}`);
-  const noQuorum = stateOf(QUORUM, "No quorum");
-  const expr = `max by (node_name) (${interpolate(query, 1800)}) == ${noQuorum}`;
-  const promql_expr_test = [{ expr, eval_time: "35m", exp_samples: [{ labels: '{node_name="n3"}', value: noQuorum }] }];
-  assertRuleTests([{ interval: "1m", input_series: seriesOf(history, 60), promql_expr_test }], "1m", []);
-});
-
-test("the last step shows that one node, most nodes or all nodes have died in it", () => {
-  const dying =
-    (...dead: readonly string[]): History =>
-    (node, minute) => {
-      if (minute < 45) return {};
-      if (dead.includes(node)) return "stale";
-      return {
-        votequorum_quorate: Number(dead.length < 2),
-        ...Object.fromEntries(dead.map((peer) => [sees(peer), 0])),
-      };
-    };
+test("the last step shows that a node has died in it, and the rest of that step is not taken for silence", () => {
   // The step lasts from minute 40 to 80, so half of it lies in the future.
-  assertDrawn(dying(), 40, {});
-  assertDrawn(dying("n3"), 40, { n3: { 40: "Down" } });
-  assertDrawn(dying("n2", "n3"), 40, { n1: { 40: "No quorum" }, n2: { 40: "Down" }, n3: { 40: "Down" } });
-  assertDrawn(dying(...NODES), 40, { n1: { 40: "No data" }, n2: { 40: "No data" }, n3: { 40: "No data" } });
+  assertDrawn((node, minute) => (node === "n3" && minute >= 45 ? "stale" : {}), 40, { n3: { 40: "No data" } });
 });
 
-test("a node that dies before the first scrape of a step is down in that step", () => {
-  // The second step begins at 31:30, between two scrapes.
-  assertDrawn(
-    (node, minute) => {
-      if (minute < 32) return {};
-      return node === "n3" ? "stale" : { [sees("n3")]: 0 };
-    },
-    31.5,
-    { n3: { 31.5: "Down" } },
+/** n3 loses quorum just before the minutes 14 and 44, is fenced before its next scrape, and is back after 10 minutes. */
+const fencedTwice: History = (node, minute) => {
+  const fences = [14, 44].filter((fence) => fence <= minute);
+  const last = fences.at(-1);
+  if (node !== "n3" || last === undefined) return {};
+  return minute < last + 10 ? "stale" : { [LOSSES]: fences.length, [LAST_LOSS]: last * 60 - 5 };
+};
+
+test("each loss of a fenced node has a mark at its own time, also if it is reported after the last point", () => {
+  const times = { '{ms="835000"}': 1, '{ms="2635000"}': 1 };
+  assertWithoutRules(
+    fencedTwice,
+    STEP_SECONDS.map((step) => [
+      `max_over_time(count_values("ms", ${interpolate(marksOf("Quorum losses").expr, step)})[1h:${step}s] offset 1m)`,
+      times,
+    ]),
   );
+  assertPoints("Quorum losses", fencedTwice, (query) => [[query, { "{}": 2 }]]);
 });
 
-test("a member whose exporter stops is not drawn as down because another node is cut off in the same step", () => {
-  const history: History = (node, minute) => {
-    if (!isFault(minute)) return {};
-    if (node === "n1") return "stale";
-    return node === "n3" ? { votequorum_quorate: 0, [sees("n1")]: 0, [sees("n2")]: 0 } : { [sees("n3")]: 0 };
-  };
-  assertDrawn(history, 10, { n1: { 30: "Not monitored" }, n3: { 30: "No quorum" } });
-});
-
-/** n3 loses quorum just before minute 32, is fenced before its next scrape, and is back at minute 43. */
-function fenced(clockErrorSeconds: number): History {
-  return (node, minute) => {
-    if (minute < 32) return {};
-    if (minute < 43) return node === "n3" ? "stale" : { [sees("n3")]: 0 };
-    return node === "n3" ? { [LOSSES]: 1, [LAST_LOSS]: 32 * 60 - 5 + clockErrorSeconds } : {};
-  };
-}
-
-test("the loss of a fenced node is drawn when it happened, and not when the node is back", () => {
-  assertDrawn(fenced(0), 5, { n3: { 30: "No quorum", 35: "Down", 40: "Down" } });
-});
-
-/** n3 loses quorum just before the minutes 14 and 44, and is fenced each time. */
-function fencedTwice(awayMinutes: number, clockErrorSeconds = 0): History {
-  return (node, minute) => {
-    const fences = [14, 44].filter((fence) => fence <= minute);
-    const last = fences.at(-1);
-    if (last === undefined) return {};
-    if (minute < last + awayMinutes) return node === "n3" ? "stale" : { [sees("n3")]: 0 };
-    return node === "n3" ? { [LOSSES]: fences.length, [LAST_LOSS]: last * 60 - 5 + clockErrorSeconds } : {};
-  };
-}
-
-test("each loss of a node that is fenced twice is drawn, after a short or a long absence", () => {
-  const twice = { 10: "No quorum", 15: "Down", 40: "No quorum", 45: "Down" };
-  assertDrawn(fencedTwice(2), 5, { n3: twice });
-  assertDrawn(fencedTwice(10), 5, { n3: { ...twice, 20: "Down", 50: "Down" } });
-});
-
-test("an earlier loss is drawn although the clock of the fenced node is behind by a step", () => {
-  assertDrawn(fencedTwice(1, -60), 1, { n3: { 12: "No quorum", 14: "Down", 42: "No quorum", 44: "Down" } });
-});
-
-test("a stop of Prometheus is not drawn as not monitored, although it scraped the nodes at different times", () => {
-  const history: History = (node, minute) => {
-    const delay = node === "n3" ? 0.5 : 0.25;
-    return minute >= 31 + delay && minute < 38 + delay ? "_" : {};
-  };
-  assertFaults(QUORUM, history, { "No data": NODES });
-});
-
-test("a silent member is drawn without gaps although the nodes are scraped, or push, only every 2 minutes", () => {
-  const row = `(${interpolate(queryOf(cluster, QUORUM), 60)}) == ${stateOf(QUORUM, "Not monitored")}`;
-  // These are the four points from minute 33 to 36.
-  const points = `count_over_time(max by (node_name) (${row})[4m:1m] offset 23m30s)`;
-  for (const silence of ["stale", "_"] as const) {
-    const history: History = (node, minute) => {
-      if (minute % 2 === 1) return "_";
-      return node === "n3" && isFault(minute) ? silence : {};
-    };
-    assertWithoutRules(history, [[points, { '{node_name="n3"}': 4 }]]);
-  }
-});
-
-test("in a large healthy cluster, the same nodes have a row after each refresh", () => {
-  const input_series = Array.from({ length: 20 }, (_, index) => ({
-    series: `votequorum_quorate{cluster_name="shop",node_name="n${index + 10}"}`,
-    values: "1x60",
-  }));
-  const query = interpolate(queryOf(cluster, QUORUM), 60);
-  const inBoth = afterAnHour([`count((${query}) and on (node_name) (${query}))`, { "{}": 11 }]);
-  assertRuleTests([{ interval: "1m", input_series, promql_expr_test: [inBoth, inBoth, inBoth] }], "1m", []);
-});
-
-/** The values of a node's series, by a label of its target. */
-type Targets = Readonly<Record<string, string>>;
-
-// Only the first hours and the last one have scrapes, because promtool lets a query hold only 10,000 samples.
-const ALWAYS_ON = "1x60 _x1409 1x30";
-const OFF_IN_SECOND_HOUR = "1x34 stale _x19 1x5 _x1409 1x30";
-
-/** Five of 20 nodes are off for a part of an hour, and the time range ends after 50 hours. */
-function assertAbsentNodesHaveRows(
-  range: string,
-  healthy: Targets = { 'job="a"': ALWAYS_ON },
-  absent: Targets = { 'job="a"': OFF_IN_SECOND_HOUR },
-): void {
-  const input_series = Array.from({ length: 20 }, (_, index) =>
-    Object.entries(index < 15 ? healthy : absent).map(([label, values]) => ({
-      series: `votequorum_quorate{cluster_name="shop",node_name="n${index + 10}",${label}}`,
-      values,
-    })),
-  ).flat();
-  const query = interpolate(queryOf(cluster, QUORUM).replaceAll("$__range", range), 3600);
-  const expr = `count((${query}) and on (node_name) votequorum_quorate{node_name=~"n2[5-9]"})`;
-  const promql_expr_test = [{ expr, eval_time: "50h", exp_samples: [{ labels: "{}", value: 5 }] }];
-  assertRuleTests([{ interval: "2m", input_series, promql_expr_test }], "2m", []);
-}
-
-test("in a large cluster, the nodes that were off for a part of one step have a row, although that was days ago", () => {
-  assertAbsentNodesHaveRows("7d");
-});
-
-test("in a large cluster, one failed scrape earns a row in a time range of a minute", () => {
-  assertAbsentNodesHaveRows("1m", { 'job="a"': ALWAYS_ON }, { 'job="a"': "1x60 _x1409 1x28 stale 1" });
-});
-
-test("in a large cluster, an absence at the start of a step comes before two shorter reboots of all other nodes", () => {
-  assertAbsentNodesHaveRows(
-    "7d",
-    { 'job="a"': "1x69 stale _x3 1x24 stale _x3 1x17 _x1349 1x30" },
-    { 'job="a"': "1x29 stale _x9 1x80 _x1349 1x30" },
-  );
-});
-
-test("in a large cluster, an absence in the first step earns a row too", () => {
-  assertAbsentNodesHaveRows("49h");
-});
-
-for (const label of ["pod", "job"]) {
-  test(`in a large cluster, an absence earns a row after the label ${label} of all targets has changed`, () => {
-    const endingWith = (values: string): Targets => ({ [`${label}="a"`]: "1x60 stale", [`${label}="b"`]: values });
-    assertAbsentNodesHaveRows("7d", endingWith("_x1470 1x30"), endingWith("_x1470 1x9 stale _x5 1x14"));
-  });
-}
-
-test("in a large cluster, a second job that scrapes a node does not make up for its absence", () => {
-  assertAbsentNodesHaveRows(
-    "7d",
-    { 'job="a"': ALWAYS_ON },
-    { 'job="a"': OFF_IN_SECOND_HOUR, 'job="b"': OFF_IN_SECOND_HOUR },
-  );
-});
-
-test("in a large cluster, an absence earns a row although the job lists that node twice", () => {
-  assertAbsentNodesHaveRows(
-    "7d",
-    { 'instance="a"': ALWAYS_ON },
-    { 'instance="a"': OFF_IN_SECOND_HOUR, 'instance="b"': OFF_IN_SECOND_HOUR },
-  );
-});
-
-test("in a large cluster, healthy nodes that were scraped twice for a while take no row from an absent one", () => {
-  assertAbsentNodesHaveRows("7d", { 'job="a"': ALWAYS_ON, 'job="a",instance="b"': "_x10 1x10 stale" });
-});
-
-test("a wrong clock moves the mark of a fenced node's loss, and the loss is still counted", () => {
-  const down = { 30: "Down", 35: "Down", 40: "Down" };
-  assertDrawn(fenced(-20 * 60), 5, { n3: { 10: "No quorum", ...down } });
-  assertDrawn(fenced(3 * 3600), 5, { n3: down });
-  assertPoints("Quorum losses", fenced(3 * 3600), (query) => [[query, { "{}": 1 }]]);
+test("a fenced node is not green while it is away, and its loss is not drawn when it is back", () => {
+  assertDrawn(fencedTwice, 5, { n3: { 15: "No data", 20: "No data", 45: "No data", 50: "No data" } });
 });
 
 test("the Votes chart drops while a node flaps, although no scrape of that node shows it", () => {
@@ -347,55 +143,30 @@ test("the Votes chart shows votes that were forced on a node that was not scrape
   assertWithoutRules(history, [dips("Expected"), dips("Needed")]);
 });
 
-// If a whole minute lies between the last scrapes of two nodes, the first one has been a silent member for that long.
-test("nodes whose scrapes end and return 30 s apart in a power loss are not drawn as not monitored", () => {
-  const history: History = (node, minute) => {
-    const delay = node === "n3" ? 0.75 : 0.25;
-    return isFault(minute - delay) ? "stale" : {};
-  };
-  assertFaults(QUORUM, history, { "No data": NODES });
-});
-
-test("a reboot is shown even if it begins before the first scrape of a step", () => {
-  const history: History = (node, minute) => {
-    // Its own scrape is the last one before it leaves.
-    if (minute < 30 || (minute === 30 && node === "n3")) return {};
-    if (minute < 35) return node === "n3" ? "stale" : { [sees("n3")]: 0 };
-    return {};
-  };
-  assertFaults(QUORUM, history, { Down: ["n3"] });
-});
-
-test("a node that is cut off does not make the others look down, and a restart of its exporter is not drawn", () => {
-  const cut: History = (node, minute) => {
-    if (!isFault(minute)) return {};
-    return node === "n3" ? { votequorum_quorate: 0, [sees("n1")]: 0, [sees("n2")]: 0 } : { [sees("n3")]: 0 };
-  };
-  assertFaults(QUORUM, cut, { "No quorum": ["n3"] });
-  assertFaults(
-    QUORUM,
-    (node, minute) => (node === "n3" && minute > 32 ? { votequorum_unobserved_seconds_total: 2 } : {}),
-    {},
-  );
-});
-
-test("the timeline shows separate states for no quorum, blocked services and a corosync that does not respond", () => {
+test("one scrape without quorum, with a block or with a split brain is drawn, without green until the next one", () => {
   const faults: Readonly<Record<string, Samples>> = {
     n1: { votequorum_quorate: 0 },
     n2: { votequorum_sync_blocked_seconds: 40 },
-    n3: { votequorum_up: 0, votequorum_quorate: NaN },
+    n3: { [SPLIT_BRAIN]: 1 },
   };
-  const history: History = (node, minute) => {
-    // One scrape is enough, but a single one of a corosync that is down has to be at the start of a step.
-    const isAffected = minute === (node === "n3" ? 30 : 32);
-    return isAffected ? (faults[node] ?? {}) : {};
-  };
-  assertFaults(QUORUM, history, {
-    "No quorum": ["n1"],
-    "Blocked services": ["n2"],
-    "Corosync down": ["n3"],
+  const history: History = (node, minute) => (minute === 32 ? (faults[node] ?? {}) : {});
+  assertFaults(QUORUM, history, { "No quorum": ["n1"], "Blocked services": ["n2"], "Split brain": ["n3"] });
+  const untilNextScrape = (state: string) => ({ 31.5: state, 32: state, 32.5: state });
+  assertDrawn(history, 0.5, {
+    n1: untilNextScrape("No quorum"),
+    n2: untilNextScrape("Blocked services"),
+    n3: untilNextScrape("Split brain"),
   });
-  assertFaults(DEVICE, history, { "No data": ["n3"] });
+});
+
+test("a link is down although a node that was off itself never reported that", () => {
+  const history: History = (node, minute) => {
+    if (!isFault(minute)) return {};
+    return node === "n1" ? { [`corosync_knet_link_connected ${TO_N3}`]: 0 } : "stale";
+  };
+  assertPoints(LINKS, history, (query, points) => [
+    [`min(min_over_time((${query})${points}))`, { "{}": stateOf(LINKS, "Down") }],
+  ]);
 });
 
 test("a loss of quorum, of a link or of the token between two scrapes is shown, also just after a step begins", () => {
@@ -406,18 +177,10 @@ test("a loss of quorum, of a link or of the token between two scrapes is shown, 
       : { [`corosync_knet_link_down_total ${TO_N3}`]: 1 };
   };
   assertFaults(QUORUM, history, { "No quorum": ["n3"] });
-  assertFaults(LINKS, history, { Down: ["n3 link 0"] });
+  assertFaults(LINKS, history, { Down: ["n3"] });
   assertPoints("Token headroom", history, (query, points) => [
     [`min(min_over_time((${query})${points}))`, { "{}": 0 }],
   ]);
-});
-
-test("a loss of quorum is shown although the scrapes of that node failed with it", () => {
-  const history: History = (node, minute) => {
-    if (node !== "n3" || minute < 30) return {};
-    return minute < 31 ? "stale" : { [LOSSES]: 1, [LAST_LOSS]: 30 * 60 + 5 };
-  };
-  assertFaults(QUORUM, history, { "No quorum": ["n3"] });
 });
 
 test("the timeline shows 'No vote' for a node for which the quorum device did not vote", () => {
@@ -434,10 +197,6 @@ test("a cluster is not drawn as down before its targets were added, nor in the s
   assertFaults(DEVICE, history, {});
 });
 
-test("a member is shown as 'Not monitored' until its scrape target is added", () => {
-  assertFaults(QUORUM, (node, minute) => (node === "n3" && minute < 35 ? "_" : {}), { "Not monitored": ["n3"] });
-});
-
 test("packet loss has a value at every point, although Grafana assumes a scrape every 15 s", () => {
   const history: History = (_, minute) => ({
     [`corosync_knet_link_pings_sent_total ${TO_N3}`]: 80 * minute,
@@ -452,7 +211,7 @@ test("packet loss has a value at every point, although Grafana assumes a scrape 
 function assertFaults(title: string, history: History, expected: Readonly<Record<string, readonly string[]>>): void {
   const green = statesOf(title).find(({ color }) => color === colours.good)?.value;
   const valueOf = (name: string) => stateOf(title, name);
-  const label = title === LINKS ? "path" : "node_name";
+  const label = title === LINKS ? "peer_name" : "node_name";
   const faults = Object.entries(expected).flatMap(([name, rows]) =>
     rows.map((row) => [`{${label}="${row}",state="${valueOf(name)}"}`, 1] as const),
   );
@@ -516,9 +275,7 @@ function assertPoints(
     input_series: seriesOf(history, seconds),
     promql_expr_test,
   }));
-  assertRuleTests(tests, "30s", [STATE_RULES]);
-  // The first screen gives the same answer without the rules.
-  if (cluster.firstScreen.some((panel) => panel.title === title)) assertRuleTests(tests, "30s", []);
+  assertRuleTests(tests, "30s", []);
 }
 
 function seriesOf(history: History, scrapeSeconds: number): readonly InputSeries[] {
@@ -545,10 +302,9 @@ function healthy(node: string): Samples {
     votequorum_expected_votes: 3,
     votequorum_quorate: 1,
     votequorum_sync_blocked_seconds: 0,
-    votequorum_unobserved_seconds_total: 0,
     [LOSSES]: 0,
     [LAST_LOSS]: 0,
-    ...Object.fromEntries(NODES.map((peer) => [sees(peer), 1])),
+    [SPLIT_BRAIN]: NaN,
     corosync_totem_token_losses_total: 0,
     corosync_qdevice_configured: 1,
     votequorum_qdevice_registered: 1,

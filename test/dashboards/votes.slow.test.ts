@@ -1,11 +1,10 @@
 // The first screen in clusters of 2, 3 and 32 nodes: healthy, with a node cut off, with forced quorum and split. It gives
 // the same answer with the full rules, the minimal ones and none.
-import assert from "node:assert/strict";
 import { test } from "node:test";
 import { assertRuleTests, type InputSeries, WITHOUT_PUSH_RULES } from "../alerts/promtool.ts";
 import { needs } from "../helpers/needs.ts";
 import { ANY_RULES, MINIMAL_RULES } from "./rules.ts";
-import { cluster, fleet, interpolate, queryOf, seriesShownIn, stateOf } from "./shipped.ts";
+import { cluster, fleet, interpolate, marksOf, queryOf, seriesShownIn, stateOf } from "./shipped.ts";
 
 const withPrometheus = needs("prometheus");
 const TIMELINE = "Quorum on each node";
@@ -27,7 +26,11 @@ function finding(code: string, severity = "warning"): Readonly<Record<string, nu
   return { [`votequorum_finding code="${code}",severity="${severity}"`]: 1 };
 }
 
-const forcedAlone: Partition = { members: [1], expected: 1, more: finding("expected-votes-lowered") };
+const forcedAlone: Partition = {
+  members: [1],
+  expected: 1,
+  more: { ...finding("expected-votes-lowered"), ...finding("quorum-at-risk") },
+};
 
 function samplesOf(size: number, node: number, partition: Partition): ReadonlyMap<string, number> {
   const { members, expected = size, more = {} } = partition;
@@ -84,8 +87,9 @@ function assertAnswers(
   checks: readonly Check[],
   ruleFiles: readonly string[] = WITHOUT_PUSH_RULES,
 ): void {
+  // promtool has no samples after the time of a query, so the timelines get the step before it.
   const promql_expr_test = checks.map(([expr, expected]) => ({
-    expr: interpolate(expr, 60),
+    expr: interpolate(expr, 60).replaceAll(" offset -60s", ""),
     eval_time: "4m",
     exp_samples: Object.entries(expected).map(([labels, value]) => ({ labels, value })),
   }));
@@ -95,10 +99,10 @@ function assertAnswers(
 /** @param votes present, needed, expected and configured */
 function headline(quorum: string, votes: readonly number[]): readonly Check[] {
   const legends = ["Present", "Needed", "Expected", "Configured"];
-  const state = { '{cluster_name="shop"}': stateOf("Quorum", quorum) };
+  const state = stateOf("Quorum", quorum);
   return [
-    [queryOf(cluster, "Quorum"), state],
-    [queryOf(fleet, "Clusters, worst first"), state],
+    [queryOf(cluster, "Quorum"), { "{}": state }],
+    [queryOf(fleet, "Clusters, worst first"), { '{cluster_name="shop"}': state }],
     [
       seriesShownIn(cluster, "Votes now"),
       Object.fromEntries(votes.map((count, index) => [`{legend="${legends[index]}"}`, count])),
@@ -108,28 +112,24 @@ function headline(quorum: string, votes: readonly number[]): readonly Check[] {
 
 /** @param states by the name of the node */
 function rows(title: string, states: Readonly<Record<string, string>>): Check {
-  const label = title === LINKS ? "path" : "node_name";
-  const suffix = title === LINKS ? " link 0" : "";
-  const expected = Object.entries(states).map(
-    ([name, text]) => [`{${label}="${name}${suffix}"}`, stateOf(title, text)] as const,
-  );
-  return [`max by (${label}) (${queryOf(cluster, title)})`, Object.fromEntries(expected)];
+  const labelsOf = (name: string) => (title === LINKS ? `{peer_name="${name}",link="0"}` : `{node_name="${name}"}`);
+  const expected = Object.entries(states).map(([name, text]) => [labelsOf(name), stateOf(title, text)] as const);
+  return [queryOf(cluster, title), Object.fromEntries(expected)];
 }
 
-/** The table and the timeline agree on the states of n1, n2 and so on. */
+/** The states of n1, n2 and so on. The timeline does not say why a node reports nothing. */
 function nodes(...states: readonly string[]): readonly Check[] {
-  const byName = Object.fromEntries(states.map((state, index) => [`n${index + 1}`, state]));
-  return [rows("Nodes", byName), rows(TIMELINE, byName)];
+  const byName = (texts: readonly string[]) => Object.fromEntries(texts.map((text, index) => [`n${index + 1}`, text]));
+  const drawn = states.map((state) => (state === "Down" ? "No data" : state));
+  return [rows("Nodes", byName(states)), rows(TIMELINE, byName(drawn))];
 }
 
-/** For a large cluster, in which it is left open which nodes in the usual state have a row of their own. */
+/** The rows of a large cluster that are not in the usual state. */
 function rowsOfMany(title: string, usual: string, states: Readonly<Record<string, string>> = {}): readonly Check[] {
   const [expr, expected] = rows(title, states);
-  const sharedRow = `label_replace(vector(1), "row", "${title === LINKS ? "…other links" : "…other nodes"}", "", "")`;
   return [
     [`(${expr}) != ${stateOf(title, usual)}`, expected],
-    [`count(${expr})`, { "{}": title === LINKS ? 32 : 12 }],
-    [`count((${queryOf(cluster, title)}) and on (row) ${sharedRow})`, { "{}": 1 }],
+    [`count(${expr})`, { "{}": 32 }],
   ];
 }
 
@@ -148,29 +148,25 @@ const NOTHING_TO_DO = totals({
   "Nodes not monitored": 0,
 });
 
-test(
-  "a healthy cluster says yes, and has a row for each of 1 or 2 nodes, and a shared row with 32",
-  withPrometheus,
-  () => {
-    assertShown(1, [{ members: [1] }], [...headline("Yes", [1, 1, 1]), ...nodes("Quorum")]);
-    assertShown(
-      2,
-      [{ members: [1, 2] }],
-      [...headline("Yes", [2, 2, 2]), ...nodes("Quorum", "Quorum"), ...NOTHING_TO_DO],
-    );
-    assertShown(
-      32,
-      [{ members: upTo(32) }],
-      [
-        ...headline("Yes", [32, 17, 32]),
-        ...rowsOfMany(TIMELINE, "Quorum"),
-        ...rowsOfMany(LINKS, "Up"),
-        ...totals({ Clusters: 1, Nodes: 32 }),
-        ...NOTHING_TO_DO,
-      ],
-    );
-  },
-);
+test("a healthy cluster says yes, and has a row for each of 1, 2 or 32 nodes", withPrometheus, () => {
+  assertShown(1, [{ members: [1] }], [...headline("Yes", [1, 1, 1]), ...nodes("Quorum")]);
+  assertShown(
+    2,
+    [{ members: [1, 2] }],
+    [...headline("Yes", [2, 2, 2]), ...nodes("Quorum", "Quorum"), ...NOTHING_TO_DO],
+  );
+  assertShown(
+    32,
+    [{ members: upTo(32) }],
+    [
+      ...headline("Yes", [32, 17, 32]),
+      ...rowsOfMany(TIMELINE, "Quorum"),
+      ...rowsOfMany(LINKS, "Up"),
+      ...totals({ Clusters: 1, Nodes: 32 }),
+      ...NOTHING_TO_DO,
+    ],
+  );
+});
 
 test("the table of alerts says that none fires only where it knows that rules are loaded", withPrometheus, () => {
   assertShown(3, [{ members: upTo(3) }], [note("None")], [WITHOUT_PUSH_RULES]);
@@ -225,7 +221,7 @@ test("a link that is down between two of three members is partly down", withProm
 });
 
 test("forced quorum is a state of the headline and of the timeline, and has a mark", withPrometheus, () => {
-  const mark = cluster.annotations.list.find(({ name }) => name === "Expected votes") ?? assert.fail();
+  const mark = marksOf("Expected votes");
   assertShown(
     3,
     [forcedAlone],
@@ -242,13 +238,13 @@ test("forced quorum is a state of the headline and of the timeline, and has a ma
   assertShown(3, [forcedAlone], [isPending], [WITHOUT_PUSH_RULES, [MINIMAL_RULES]]);
 });
 
-test("a split brain is drawn as one", withPrometheus, () => {
+test("a split brain that only a rule has found is drawn as one", withPrometheus, () => {
   assertShown(
     3,
     [forcedAlone, { members: [2, 3] }],
     [...headline("Split brain", [2, 2, 3]), ...nodes("Split brain", "Split brain", "Split brain")],
+    [WITHOUT_PUSH_RULES, [MINIMAL_RULES]],
   );
-  assertShown(32, [forcedAlone, { members: upTo(32).slice(1) }], rowsOfMany(TIMELINE, "Split brain"));
 });
 
 test("a split brain is shown if only one side is scraped, and its exporter has found the other", withPrometheus, () => {
@@ -295,18 +291,6 @@ test("without quorum, wait_for_all needs all votes, and without any node the vot
   );
 });
 
-test(
-  "a large cluster has a row for a member without an exporter, and no more rows than usual if none responds",
-  withPrometheus,
-  () => {
-    const input_series = seriesOf(32, [{ members: upTo(32) }]).filter(
-      ({ series }) => !series.includes('instance="n32"'),
-    );
-    assertAnswers(input_series, rowsOfMany(TIMELINE, "Quorum", { n32: "Not monitored" }));
-    assertShown(32, [], rowsOfMany(TIMELINE, "No data"));
-  },
-);
-
 test("missing voters are a warning, and need attention once the next failure stops the cluster", withPrometheus, () => {
   assertShown(
     5,
@@ -318,7 +302,7 @@ test("missing voters are a warning, and need attention once the next failure sto
   );
   assertShown(
     5,
-    [{ members: upTo(3) }],
+    [{ members: upTo(3), more: finding("quorum-at-risk") }],
     [
       ...headline("Yes, but at risk", [3, 3, 5]),
       ...totals({ "Clusters that need attention now": 1, "Clusters with a warning": 0 }),

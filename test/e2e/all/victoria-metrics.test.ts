@@ -1,5 +1,5 @@
-// Where VictoriaMetrics differs from Prometheus: it takes the first value of a new series for an increase, and has
-// another default for the resolution of a subquery.
+// Where VictoriaMetrics differs from Prometheus: it takes the first value of a new series for an increase, and looks
+// back a whole step for a sample.
 // @needs lab prometheus
 import assert from "node:assert/strict";
 import { test, type TestContext } from "node:test";
@@ -8,7 +8,7 @@ import { startNetwork } from "../../../lab/network.ts";
 import { createService } from "../../../lab/service.ts";
 import { until } from "../../../lab/until.ts";
 import { rules } from "../../alerts/shipped.ts";
-import { cluster as dashboard, interpolate, queryOf, statesOf } from "../../dashboards/shipped.ts";
+import { cluster as dashboard, fleet, interpolate, queriesOf, queryOf, statesOf } from "../../dashboards/shipped.ts";
 
 const counterOfRule = {
   CorosyncQuorumLostUnnoticed: "votequorum_alerts_missed_total",
@@ -69,7 +69,7 @@ test("VictoriaMetrics accepts all rules, and raises no ticket for a new series t
   for (const { expr } of rules) await clustersIn(expr);
 });
 
-test("the timeline shows silence within a step in VictoriaMetrics, and none in the rest of the last step", async (t) => {
+test("VictoriaMetrics accepts all panels, and draws silence for most of a step, but not for the future", async (t) => {
   const url = await startVictoriaMetrics(t);
   const title = "Quorum on each node";
   const step = 1200;
@@ -83,8 +83,8 @@ test("the timeline shows silence within a step in VictoriaMetrics, and none in t
   }
 
   function scrapeOf(node: string, minute: number): readonly string[] {
-    const isSilent = (minute >= 5 && minute < 10) || (node === "n2" && minute >= 25 && minute < 35);
-    const labels = `{cluster_name="shop",node_name="${node}"}`;
+    const isSilent = (minute >= 3 && minute < 17) || (node === "n2" && minute >= 23 && minute < 37);
+    const labels = `{cluster_name="shop",node_name="${node}",instance="${node}"}`;
     const reported = isSilent ? [] : [`votequorum_up${labels} 1`, `votequorum_quorate${labels} 1`];
     return [`up{instance="${node}"} ${Number(!isSilent)}`, ...reported].map(
       (sample) => `${sample} ${(start + 60 * minute) * 1000}\n`,
@@ -100,11 +100,15 @@ test("the timeline shows silence within a step in VictoriaMetrics, and none in t
     return (await pointsOf("votequorum_quorate and votequorum_up and on () up")).length === 2;
   });
 
+  for (const expr of [dashboard, fleet].flatMap(queriesOf)) {
+    const body = new URLSearchParams({ query: interpolate(expr, step) });
+    assert.equal((await fetch(`${url}/api/v1/query`, { method: "POST", body })).status, 200, expr);
+  }
   const rows = await pointsOf(interpolate(queryOf(dashboard, title), step));
   const textOf = (value: string) => statesOf(title).find((state) => state.value === Number(value))?.text;
   assert.deepEqual(
     Object.fromEntries(rows.map(({ metric, values }) => [metric.node_name, values.map(([, value]) => textOf(value))])),
-    { n1: ["No data", "Quorum", "Quorum"], n2: ["No data", "Not monitored", "Quorum"] },
+    { n1: ["No data", "Quorum", "Quorum"], n2: ["No data", "No data", "Quorum"] },
   );
 });
 
