@@ -1,5 +1,5 @@
 // `npm run bench`: writes all of docs/reference/performance.md. With names of parts, it renews only their sections.
-//   --compare=LAUNCHER  the parts `minute`, `minute-large`, `start`, `delays` and `page` also measure that version
+//   --compare=LAUNCHER  the parts `minute`, `minute-large`, `start`, `delays`, `page` and `timeline` also measure that version
 //   --minutes=FROM-TO   another window for `minute` and `minute-large`, to try a change
 //   --output=FILE       writes the page there, without the other version. Otherwise the two flags above only print.
 import { execFileSync } from "node:child_process";
@@ -50,7 +50,7 @@ const parts: Readonly<Record<string, () => Promise<Section>>> = {
   sizes: measureSizes,
   why: measureWhy,
   fleet: measureFleet,
-  timeline: measureTimeline,
+  timeline: () => measureTimeline(flags.compare),
 };
 
 // Checked first, so that a mistyped name does not show only after an hour.
