@@ -3,6 +3,8 @@ services:
   votequorum-exporter:
     build: .
     image: votequorum-exporter
+    # Compose builds the image if it is missing. Anybody could publish one of that name on Docker Hub.
+    pull_policy: never
     container_name: votequorum-exporter
     restart: always
     # corosync's sockets belong to the host's network, and its answers come through the host's /dev/shm.
