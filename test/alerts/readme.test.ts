@@ -1,7 +1,8 @@
 import assert from "node:assert/strict";
 import { readFileSync } from "node:fs";
 import { test } from "node:test";
-import { groupsIn, RULES, rules } from "./shipped.ts";
+import { parse } from "yaml";
+import { groupsIn, MINIMAL_RULES, RULES } from "./shipped.ts";
 
 const readme = readFileSync("alerts/README.md", "utf8");
 
@@ -12,12 +13,17 @@ test("alerts/README.md lists the groups of the rule file in their order", () => 
   );
 });
 
-test("the project's README lists exactly the alerts that page", () => {
-  const pages = rules.filter(({ labels }) => labels?.["severity"] === "critical").map(({ alert }) => alert);
-  assert.deepEqual(
-    readFileSync("README.md", "utf8")
-      .match(/(?<=^\| `)(?:Corosync|Votequorum)\w+/gm)
-      ?.sort(),
-    pages.sort(),
-  );
+const projectReadme = readFileSync("README.md", "utf8");
+const minimalRules = groupsIn(MINIMAL_RULES).flatMap(({ rules }) => rules);
+
+test("the project's README lists exactly the alerts of the minimal rules that page", () => {
+  const pages = minimalRules.filter(({ labels }) => labels?.["severity"] === "critical").map(({ alert }) => alert);
+  assert.deepEqual(projectReadme.match(/(?<=^\| `)(?:Corosync|Votequorum)\w+/gm)?.sort(), pages.sort());
+});
+
+test("the project's README shows the first of the minimal rules as it is, and says how many there are", () => {
+  const [shown] = parse(/```yaml\n(.*?)```/s.exec(projectReadme)?.[1] ?? assert.fail()) as readonly object[];
+  const [first = assert.fail()] = minimalRules;
+  assert.deepEqual({ ...shown, annotations: first.annotations }, first);
+  assert.ok(projectReadme.includes(` ${minimalRules.length} independent alerts`));
 });
