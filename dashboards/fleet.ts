@@ -45,7 +45,7 @@ const MONITORED = `votequorum_up{${ALL_CLUSTERS}} == 1`;
 const LISTED_NODES = `group by (cluster_name, peer_name) (votequorum_node_state{${ALL_CLUSTERS}, state="member"})`;
 
 /** After an hour, a target that is down is known from the full rules, or from the ticket of the minimal ones. */
-const KNOWN_TARGETS = `group by (cluster_name, job, instance) (
+const KNOWN_TARGETS = `group by (cluster_name, instance) (
   votequorum_up{${ALL_CLUSTERS}}
   or ${failingTargets(ALL_CLUSTERS)}
   or instance:votequorum_cluster:last{${ALL_CLUSTERS}}
@@ -147,7 +147,7 @@ const notMonitored = stat({
 max(
 ${indented(enclosed("sum", NOT_MONITORED))}
   # The second counts targets: those that were never scraped, which only the rules know.
-  or count_values("targets", group by (job, instance, cluster_name) (
+  or count_values("targets", group by (cluster_name, instance) (
     ${NEVER_SCRAPED}
     # It adds the targets of the clusters in which no node reports.
 ${indented(indented(`or ${SILENT_TARGETS}`))}

@@ -338,17 +338,14 @@ test("the packet loss panel shows 100% for a disconnected link", () => {
   );
 });
 
-test("the nodes of a cluster whose exporters are all down count as not monitored", () => {
-  assertQuery(
-    queryOf(fleet, "Nodes not monitored"),
-    {
-      [of("n1", "votequorum_up")]: "1x5 stale",
-      [of("n2", "votequorum_up")]: "1x5 stale",
-      'up{instance="n1"}': "1x5 0x14",
-      'up{instance="n2"}': "1x5 0x14",
-    },
-    { "{}": 2 },
-  );
+test("the nodes of a cluster whose exporters are all down count as not monitored, once if two jobs scrape them", () => {
+  const targetsOf = (job: string) =>
+    ["n1", "n2"].flatMap((node) => [
+      [of(node, "votequorum_up").replace("{", `{job="${job}",`), "1x5 stale"] as const,
+      [`up{job="${job}",instance="${node}"}`, "1x5 0x14"] as const,
+    ]);
+  const input = Object.fromEntries(["first", "second"].flatMap(targetsOf));
+  for (const title of ["Nodes", "Nodes not monitored"]) assertQuery(queryOf(fleet, title), input, { "{}": 2 });
 });
 
 test("targets that were never scraped count as not monitored with either rule file, and a member among them only once", () => {
