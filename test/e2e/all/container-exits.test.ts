@@ -4,7 +4,7 @@ import assert from "node:assert/strict";
 import { execFileSync } from "node:child_process";
 import { readFile, writeFile } from "node:fs/promises";
 import { test } from "node:test";
-import { startCluster } from "../../../lab/cluster.ts";
+import { type ClusterNode, startCluster } from "../../../lab/cluster.ts";
 import { AS_IN_IMAGE } from "../../../lab/container.ts";
 import { type Exporter, startExporter, untilConfigured } from "../../../lab/exporter.ts";
 import { until } from "../../../lab/until.ts";
@@ -88,18 +88,21 @@ for (const [place, wrapper] of Object.entries({ "on the host": [], "in a contain
   });
 }
 
-test("neither a dropped connection nor a stop that stalls before it removes the shared memory is a crash", async () => {
-  const library = "/etc/corosync/misbehaves.so";
-  await using cluster = await startCluster({
-    nodes: 1,
-    start: false,
-    corosyncWrapper: ["env", `LD_PRELOAD=${library}`],
-  });
-  const node = cluster.node(1);
-  execFileSync("cc", ["-shared", "-fPIC", "-x", "c", "-o", node.path(library), "-"], { input: MISBEHAVES });
+const LIBRARY = "/etc/corosync/misbehaves.so";
+const misbehaving = { nodes: 1, start: false, corosyncWrapper: ["env", `LD_PRELOAD=${LIBRARY}`] };
+
+async function bootMisbehaving(node: ClusterNode): Promise<Exporter> {
+  execFileSync("cc", ["-shared", "-fPIC", "-x", "c", "-o", node.path(LIBRARY), "-"], { input: MISBEHAVES });
   await node.boot();
   const exporter = await startExporter(node, [], { wrapper: AS_IN_IMAGE });
   await untilConfigured(exporter);
+  return exporter;
+}
+
+test("neither a dropped connection nor a stop that stalls before it removes the shared memory is a crash", async () => {
+  await using cluster = await startCluster(misbehaving);
+  const node = cluster.node(1);
+  const exporter = await bootMisbehaving(node);
 
   process.kill(node.corosync.pid ?? assert.fail(), "SIGUSR1");
   await until("the exporter has connected again", () => exporter.service.stderr.includes("corosync answers again"));
@@ -113,3 +116,21 @@ test("neither a dropped connection nor a stop that stalls before it removes the 
   await untilDown(exporter, "exited");
   assert.doesNotMatch(exporter.service.stderr, /corosync has exited/);
 });
+
+for (const option of ["expected_votes_tracking", "allow_downscale"]) {
+  test(`with ${option}, a stop that closes its socket long before it removes the shared memory is no crash`, async () => {
+    await using cluster = await startCluster({ ...misbehaving, quorum: { [option]: 1 } });
+    const node = cluster.node(1);
+    const exporter = await bootMisbehaving(node);
+    await node.run("touch /run/stall");
+    const stopping = node.corosync.stop();
+    // The exporter tries to connect again only when it has judged the exit.
+    const scrape = await exporter.shows(
+      "an attempt to connect again",
+      ({ value }) => Number(value("votequorum_connection_errors_total", { code: "CS_ERR_LIBRARY" })) >= 2,
+    );
+    await node.run("rm /run/stall");
+    assert.equal(await stopping, 0);
+    assert.equal(scrape.value("corosync_crashes_total"), 0);
+  });
+}
