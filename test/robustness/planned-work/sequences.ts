@@ -1,5 +1,6 @@
-// Random sequences of what administrators do to a real cluster. Whenever the cluster has settled, the counter of each
-// node must have followed the expected votes that corosync-quorumtool shows there: once for a difference, else not at all.
+// Random sequences of what administrators do to a real cluster, in each mode of votequorum. Whenever the cluster has
+// settled, three counters of each node must be right. Expected votes follow corosync-quorumtool: once for a difference,
+// else not at all. Quorum losses follow corosync's log, and crashes follow the kills.
 import assert from "node:assert/strict";
 import { writeFile } from "node:fs/promises";
 import fc from "fast-check";
@@ -11,17 +12,32 @@ import type { LaunchOptions } from "../../../lab/launcher.ts";
 import { createService, type Service } from "../../../lab/service.ts";
 import { until } from "../../../lab/until.ts";
 import { draw } from "../chains/random-fault.ts";
+import { type Mode, modes, qdeviceVotesOf } from "../modes/modes.ts";
 
 const FEWEST_NODES = 2;
 const MOST_NODES = 5;
 const STEPS = 6;
 
-const WORKS = ["restart", "reboot", "cold start", "reload", "force", "add node", "remove node", "device"] as const;
+const LOSS_IN_LOG = "This node is within the non-primary component";
+
+const WORKS = [
+  "restart",
+  "kill",
+  "reboot",
+  "cold start",
+  "reload",
+  "force",
+  "add node",
+  "remove node",
+  "device",
+] as const;
 const STOPPED = ["nothing", "node", "exporter", "cluster"] as const;
+
+type Work = (typeof WORKS)[number];
 
 interface Step {
   /** "device" adds a quorum device, or removes the one that is there. */
-  readonly work: (typeof WORKS)[number];
+  readonly work: Work;
   /** What is stopped during the work. */
   readonly stopped: (typeof STOPPED)[number];
   /** Selects the node on which the work is done, and the one on which something is stopped. */
@@ -29,18 +45,33 @@ interface Step {
 }
 
 export interface Sequence {
+  readonly mode: Mode;
   readonly size: number;
-  readonly hasDevice: boolean;
   readonly isInContainers: boolean;
   readonly steps: readonly Step[];
+}
+
+interface Counts {
+  expectedVotesUp: number;
+  expectedVotesDown: number;
+  losses: number;
+  crashes: number;
 }
 
 interface Host {
   readonly node: ClusterNode;
   readonly exporter: Exporter;
   readonly device: Service;
-  /** The values that its counter must have. */
-  readonly changes: { up: number; down: number };
+  /** The values that its counters must have. */
+  readonly counts: Counts;
+  /** How many members its running corosync had when it last settled. */
+  settledMembers: number;
+  /** How many of the losses in the log of its running corosync have been looked at. */
+  loggedLosses: number;
+  /** Whether its running corosync had quorum when the exporter was last checked. */
+  hadQuorum: boolean;
+  /** Whether the exporter has been stopped since then. */
+  wasUnwatched: boolean;
   /** The expected votes when the counter was last checked. */
   checkedVotes?: number;
   /** Whether its corosync was started since then, and nobody has forced its votes. */
@@ -48,6 +79,7 @@ interface Host {
 }
 
 interface Stage {
+  readonly mode: Mode;
   readonly cluster: Cluster;
   readonly launch: LaunchOptions;
   /** All that were ever in the cluster. The first `size` are in it now. */
@@ -57,34 +89,42 @@ interface Stage {
 }
 
 export function randomSequence(seed: number): Sequence {
+  // Consecutive seeds go through all modes. Their number is odd, so twice as many seeds play each in both places.
+  const mode = modes[seed % modes.length] ?? assert.fail(`Expected a whole number as seed, got ${seed}`);
   const step = fc.record({
-    work: fc.constantFrom(...WORKS),
+    work: fc.constantFrom(...worksIn(mode)),
     stopped: fc.constantFrom(...STOPPED),
     choices: fc.tuple(fc.nat(59), fc.nat(59)),
   });
-  // Consecutive seeds go through all sizes, with and without a device.
-  const sizes = MOST_NODES - FEWEST_NODES + 1;
   return {
-    size: FEWEST_NODES + (seed % sizes),
-    hasDevice: Math.floor(seed / sizes) % 2 === 1,
-    isInContainers: seed % 3 === 0,
+    mode,
+    size: mode.nodes === FEWEST_NODES ? FEWEST_NODES : FEWEST_NODES + 1 + (seed % (MOST_NODES - FEWEST_NODES)),
+    isInContainers: seed % 2 === 1,
     steps: draw(step, seed, STEPS),
   };
 }
 
-export function describeSequence({ size, hasDevice, isInContainers, steps }: Sequence): string {
+function worksIn({ name, quorum }: Mode): readonly Work[] {
+  // These two modes have the number of nodes in their settings.
+  const hasFixedSize = name === "two_node" || name === "lms";
+  // corosync refuses a quorum device beside most options.
+  const hasFixedDevice = hasFixedSize || quorum !== undefined;
+  return WORKS.filter((work) => !(hasFixedSize && work.endsWith(" node")) && !(hasFixedDevice && work === "device"));
+}
+
+export function describeSequence({ mode, size, isInContainers, steps }: Sequence): string {
   const works = steps.map(({ work, stopped }) => (stopped === "nothing" ? work : `${work} (${stopped} stopped)`));
-  return `${size} nodes${hasDevice ? " and a device" : ""}${isInContainers ? " in containers" : ""}: ${works.join(", ")}`;
+  return `${mode.name}, ${size} nodes${isInContainers ? " in containers" : ""}: ${works.join(", ")}`;
 }
 
 export async function playSequence(sequence: Sequence, options: LaunchOptions): Promise<void> {
-  const { size, hasDevice, isInContainers, steps } = sequence;
+  const { mode, size, isInContainers, steps } = sequence;
   const corosyncWrapper = isInContainers ? IN_PID_NAMESPACE : [];
   await using cluster = await startCluster({ nodes: MOST_NODES, start: false, corosyncWrapper });
   await cluster.hub.run("mkdir /run/corosync-qnetd");
   await cluster.qnetd.start();
   const launch = { ...options, wrapper: isInContainers ? AS_IN_IMAGE : [] };
-  const stage: Stage = { cluster, launch, hosts: [], size, hasDevice };
+  const stage: Stage = { mode, cluster, launch, hosts: [], size, hasDevice: mode.qdevice !== undefined };
   await applyConf(stage);
   await startWhatIsStopped(stage);
 
@@ -97,13 +137,14 @@ export async function playSequence(sequence: Sequence, options: LaunchOptions): 
       throw new Error(`Step ${index + 1} failed: ${JSON.stringify(step)}`, { cause: error });
     }
   }
+  await Promise.all(listedHosts(stage).map(checkFinalCounts));
 }
 
 async function stopForWork(stage: Stage, { stopped, choices: [, choice] }: Step): Promise<void> {
   const host = choose(listedHosts(stage), choice);
-  if (stopped === "exporter") await host.exporter.service.stop();
+  if (stopped === "exporter") await stopExporter(host);
   if (stopped === "node") await shutDown(host);
-  if (stopped === "cluster") await Promise.all(runningHosts(stage).map(stopCorosync));
+  if (stopped === "cluster") await stopTogether(runningHosts(stage));
   await check(stage);
 }
 
@@ -114,10 +155,14 @@ async function doWork(stage: Stage, { work, choices: [choice] }: Step): Promise<
     case "restart":
       await stopCorosync(host);
       break;
+    case "kill":
+      await killCorosync(host);
+      break;
     case "reboot":
       await shutDown(host);
       break;
     case "cold start":
+      await stopTogether(running);
       await Promise.all(listedHosts(stage).map(shutDown));
       break;
     case "reload":
@@ -144,9 +189,9 @@ async function doWork(stage: Stage, { work, choices: [choice] }: Step): Promise<
 /** corosync refuses fewer expected votes than are present, so everything else that votes is stopped first. */
 async function forceVotes(stage: Stage, host: Host): Promise<void> {
   const others = runningHosts(stage).filter((each) => each !== host);
-  await Promise.all([stop(host.device), ...others.map(stopCorosync)]);
+  await Promise.all([stop(host.device), stopTogether(others)]);
   await start(host.node.corosync);
-  await untilSettled(stage, host);
+  await check(stage);
   await host.node.run("corosync-quorumtool -e 1");
   host.isNew = false;
 }
@@ -164,16 +209,20 @@ async function removeNode(stage: Stage): Promise<void> {
 }
 
 async function applyConf(stage: Stage): Promise<void> {
-  const { cluster, size, hasDevice } = stage;
+  const { mode, cluster, size, hasDevice } = stage;
   const addresses = cluster.nodes.slice(0, size).map(({ ringAddresses }) => ringAddresses);
-  const conf = corosyncConf({ qdevice: hasDevice }, addresses, cluster.hubAddress);
+  const conf = corosyncConf({ ...mode, qdevice: hasDevice && (mode.qdevice ?? true) }, addresses, cluster.hubAddress);
   for (const { configFile } of cluster.nodes) await writeFile(configFile, conf);
   const running = runningHosts(stage);
   await running[0]?.node.run("corosync-cfgtool -R");
   // A reload sets the expected votes to those of the node list, unless the members and the device have more.
-  const votes = Math.max(size, running.length + Number(hasDevice));
-  for (const { node } of running)
-    await until(`${node.name} expects ${votes} votes`, async () => (await node.quorumtool()).expectedVotes === votes);
+  const votes = Math.max(size, running.length + deviceVotesOf(stage));
+  for (const { node } of running) {
+    await until(`${node.name} expects ${votes} votes`, async () => {
+      assertExpectedVotes(stage, (await node.quorumtool()).expectedVotes, votes);
+      return true;
+    });
+  }
 }
 
 /** Nodes start one by one, because the expected votes can rise with each of them. */
@@ -190,14 +239,33 @@ async function startWhatIsStopped(stage: Stage): Promise<void> {
   if (stage.hasDevice) await Promise.all(hosts.map(({ device }) => start(device)));
   await Promise.all(hosts.map(({ exporter }) => start(exporter.service)));
   await check(stage);
-  for (const { checkedVotes } of hosts) assert.equal(checkedVotes, stage.size + Number(stage.hasDevice));
+  for (const { checkedVotes } of hosts) assertExpectedVotes(stage, checkedVotes, stage.size + deviceVotesOf(stage));
+}
+
+/** A corosync that tracks expected votes keeps its saved value in a reload, and only raises it as nodes join. */
+function assertExpectedVotes(stage: Stage, shown: number | undefined, votes: number): void {
+  const isTracked = ["expected_votes_tracking", "allow_downscale"].includes(stage.mode.name);
+  if (isTracked) assert.ok(Number(shown) >= runningHosts(stage).length, `${shown} expected votes`);
+  else assert.equal(shown, votes);
 }
 
 async function createHost(node: ClusterNode, launch: LaunchOptions): Promise<Host> {
   await node.bootHost();
   const isRegistered = async () => (await node.quorumtool()).flags.includes("Qdevice");
   const device = createService(node, ["corosync-qdevice", "-f"], isRegistered);
-  return { node, device, exporter: await startExporter(node, [], launch), changes: { up: 0, down: 0 }, isNew: true };
+  const exporter = await startExporter(node, [], launch);
+  const counts = { expectedVotesUp: 0, expectedVotesDown: 0, losses: 0, crashes: 0 };
+  return {
+    node,
+    device,
+    exporter,
+    counts,
+    settledMembers: 0,
+    loggedLosses: 0,
+    hadQuorum: false,
+    wasUnwatched: false,
+    isNew: true,
+  };
 }
 
 async function check(stage: Stage): Promise<void> {
@@ -205,54 +273,136 @@ async function check(stage: Stage): Promise<void> {
 }
 
 async function checkHost(stage: Stage, host: Host): Promise<void> {
-  const { node, exporter, changes } = host;
-  const { quorate, expectedVotes } = await untilSettled(stage, host);
+  const { node, exporter, counts } = host;
+  const status = await untilSettled(stage, host);
   if (!isRunning(exporter.service)) return;
   await exporter.shows(
-    `${expectedVotes} expected votes`,
-    ({ value }) => value("votequorum_expected_votes") === expectedVotes,
+    `${status.expectedVotes} expected votes, and ${status.quorate ? "" : "no "}quorum`,
+    ({ value }) =>
+      value("votequorum_expected_votes") === status.expectedVotes &&
+      value("votequorum_quorate") === Number(status.quorate),
   );
   await untilConfigured(exporter);
-  // As the metric's help says, a new corosync has not settled before it has quorum and expects its device.
-  const awaitsDevice = stage.hasDevice && expectedVotes === stage.size;
-  if (host.isNew && (!quorate || awaitsDevice)) return;
-
-  const { checkedVotes = expectedVotes } = host;
-  changes.up += Number(expectedVotes > checkedVotes);
-  changes.down += Number(expectedVotes < checkedVotes);
-  host.checkedVotes = expectedVotes;
-  host.isNew = false;
-  await until(`${node.name} has counted its way from ${checkedVotes} to ${expectedVotes} expected votes`, async () => {
-    const { value } = await exporter.scrape();
-    const counted = (direction: string) => value("votequorum_expected_votes_changes_total", { direction });
-    assert.deepEqual({ up: counted("up"), down: counted("down") }, changes);
+  followExpectedVotes(stage, host, status);
+  if (host.wasUnwatched) {
+    // An exporter that was stopped can only compare what it knew with what it finds.
+    takeLoggedLosses(host);
+    counts.losses += Number(host.hadQuorum && !status.quorate);
+  }
+  host.wasUnwatched = false;
+  host.hadQuorum = status.quorate;
+  await until(`${node.name} has counted what happened`, async () => {
+    counts.losses += takeLoggedLosses(host);
+    assert.deepEqual(await countsOf(exporter), counts);
     return true;
   });
 }
 
-function untilSettled(stage: Stage, { node }: Host): Promise<QuorumStatus> {
+function followExpectedVotes(stage: Stage, host: Host, { quorate, expectedVotes }: QuorumStatus): void {
+  // As the metric's help says, a new corosync has not settled before it has quorum and expects its device.
+  const awaitsDevice = expectedVotes >= stage.size && expectedVotes < stage.size + deviceVotesOf(stage);
+  if (host.isNew && (!quorate || awaitsDevice)) return;
+  const { checkedVotes = expectedVotes } = host;
+  host.counts.expectedVotesUp += Number(expectedVotes > checkedVotes);
+  host.counts.expectedVotesDown += Number(expectedVotes < checkedVotes);
+  host.checkedVotes = expectedVotes;
+  host.isNew = false;
+}
+
+function takeLoggedLosses(host: Host): number {
+  const before = host.loggedLosses;
+  host.loggedLosses = host.node.corosync.stderr.split(LOSS_IN_LOG).length - 1;
+  return host.loggedLosses - before;
+}
+
+/**
+ * The other checks end as soon as the counters are right, so they miss a count that comes after the last one. An exporter
+ * that stops applies all that it has read, and the next one compares that with corosync again.
+ */
+async function checkFinalCounts({ node, exporter, counts }: Host): Promise<void> {
+  await exporter.service.stop();
+  await exporter.service.start();
+  await untilConfigured(exporter);
+  assert.deepEqual({ [node.name]: await countsOf(exporter) }, { [node.name]: counts });
+}
+
+async function countsOf({ scrape }: Exporter): Promise<Counts> {
+  const { value } = await scrape();
+  return {
+    expectedVotesUp: Number(value("votequorum_expected_votes_changes_total", { direction: "up" })),
+    expectedVotesDown: Number(value("votequorum_expected_votes_changes_total", { direction: "down" })),
+    losses: Number(value("votequorum_quorum_changes_total", { to: "inquorate" })),
+    crashes: Number(value("corosync_crashes_total")),
+  };
+}
+
+function untilSettled(stage: Stage, host: Host): Promise<QuorumStatus> {
+  const { node } = host;
   const members = runningHosts(stage).length;
+  // A moment after nodes have left, last_man_standing lowers the expected votes of those that still have quorum.
+  const lowersVotes = stage.mode.name === "last_man_standing" && members < host.settledMembers;
+  host.settledMembers = members;
   return until(`${node.name} has the votes of ${members} members`, async () => {
     const status = await node.quorumtool();
-    const hasAllVotes = status.totalVotes >= members && status.expectedVotes >= members + Number(stage.hasDevice);
+    const hasAllVotes = status.totalVotes >= members && status.expectedVotes >= members + deviceVotesOf(stage);
+    const awaitsLowering = lowersVotes && status.quorate && status.expectedVotes > members;
     // corosync-quorumtool asks for quorum first, so after a join it can print the old answer beside the new members.
     const isConsistent = status.quorate === status.flags.includes("Quorate");
-    return status.members.length === members && hasAllVotes && isConsistent && status;
+    return status.members.length === members && hasAllVotes && !awaitsLowering && isConsistent && status;
   });
 }
 
-async function stopCorosync(host: Host): Promise<void> {
+/** A node may lose quorum through the stop of the others just before its own, and its exporter may still hear of that. */
+async function stopTogether(hosts: readonly Host[]): Promise<void> {
+  await Promise.all(hosts.map((host) => stopCorosync(host, { mayLoseQuorum: true })));
+}
+
+async function stopCorosync(host: Host, { mayLoseQuorum = false } = {}): Promise<void> {
+  const { node, exporter, counts } = host;
+  if (!isRunning(node.corosync)) return;
+  // A node that has quorum only through the device loses it when the device stops.
+  const hadDevice = isRunning(host.device);
   await stop(host.device);
-  await stop(host.node.corosync);
+  await node.corosync.stop();
+  if (isRunning(exporter.service)) {
+    await exporter.shows("that corosync is gone", ({ value }) => value("votequorum_up") === 0);
+    const counted = (await countsOf(exporter)).losses - counts.losses;
+    if (mayLoseQuorum || hadDevice) counts.losses += Math.min(counted, takeLoggedLosses(host));
+  }
+  forgetCorosync(host);
+}
+
+async function killCorosync(host: Host): Promise<void> {
+  const { node, exporter, device, counts } = host;
+  if (!isRunning(node.corosync)) return;
+  await node.corosync.kill();
+  await until(`the quorum device of ${node.name} has exited too`, () => !isRunning(device));
+  counts.crashes += Number(isRunning(exporter.service));
+  forgetCorosync(host);
+}
+
+function forgetCorosync(host: Host): void {
+  host.settledMembers = 0;
+  host.loggedLosses = 0;
+  host.hadQuorum = false;
   host.isNew = true;
+}
+
+async function stopExporter(host: Host): Promise<void> {
+  await stop(host.exporter.service);
+  host.wasUnwatched = true;
 }
 
 /** Leaves the host with a new boot ID, and nothing running. */
 async function shutDown(host: Host): Promise<void> {
   await stopCorosync(host);
-  await stop(host.exporter.service);
+  await stopExporter(host);
   await host.node.powerOff();
   await host.node.bootHost();
+}
+
+function deviceVotesOf({ mode, size, hasDevice }: Stage): number {
+  return hasDevice ? qdeviceVotesOf({ qdevice: "ffsplit", ...mode, nodes: size }) : 0;
 }
 
 function listedHosts({ hosts, size }: Stage): readonly Host[] {
