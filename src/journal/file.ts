@@ -6,7 +6,7 @@ import { UsageError } from "../config/usage-error.ts";
 import { errorCodeOf } from "../text.ts";
 import { type JournalContent, type JournalFileEntry, parseJournalContent, type PatchEntry } from "./content.ts";
 import { MAX_GROWTH_BYTES } from "./size.ts";
-import { isSymlink, tryAtTarget } from "./symlink.ts";
+import { isSymlink, leadsTo, tryAtTarget } from "./symlink.ts";
 
 /** `flock(2)`, exclusive and non-blocking. Returns false if another process holds the lock. */
 export type FileLocker = (fd: number) => boolean;
@@ -88,10 +88,22 @@ export async function readJournalFile(path: string, lock: FileLocker): Promise<J
   }
 }
 
-/** Whether somebody has deleted or emptied the open journal, or it has grown enough to be compacted. */
-export async function needsReplacing(file: FileHandle, compactBytes: number): Promise<boolean> {
-  const { size, nlink } = await file.stat();
-  return nlink === 0 || size < HEADER_PREFIX.length || size - compactBytes > MAX_GROWTH_BYTES;
+/** Whether somebody has deleted, moved or emptied the open journal, or it has grown enough to be compacted. */
+export async function needsReplacing(path: string, file: FileHandle, compactBytes: number): Promise<boolean> {
+  const { size } = await file.stat();
+  return size < HEADER_PREFIX.length || size - compactBytes > MAX_GROWTH_BYTES || !(await leadsTo(path, file));
+}
+
+/** Rejects if the file that has taken the place of the journal belongs to another program or another exporter. */
+export async function assertReplaceable(path: string, lock: FileLocker): Promise<void> {
+  if (!(await regularFileExists(path))) return;
+  const file = await open(path, "r");
+  try {
+    if (!lock(file.fd)) throw new Error(IN_USE_ERROR);
+    await classifyFileStart(file, path);
+  } finally {
+    await file.close();
+  }
 }
 
 /** Starts a new line first, because a power failure can truncate the last one. */

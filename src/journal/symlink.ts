@@ -7,7 +7,7 @@ export async function isSymlink(path: string): Promise<boolean> {
   return found?.isSymbolicLink() === true;
 }
 
-/** This becomes false if somebody changes the link or moves its target, or if a disk is mounted over the target. */
+/** This becomes false if somebody moves or deletes the file, changes a link to it, or mounts a disk over it. */
 export async function leadsTo(path: string, file: FileHandle): Promise<boolean> {
   const found = await stat(path).catch(() => undefined);
   const { dev, ino } = await file.stat();

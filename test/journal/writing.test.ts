@@ -1,6 +1,7 @@
 // What reaches the file and the subscribers, on a clock that the test sets.
 import assert from "node:assert/strict";
 import {
+  fstatSync,
   lstatSync,
   mkdirSync,
   promises as fs,
@@ -342,6 +343,58 @@ test("the next start finds all events after somebody has deleted the link or its
     await journal.flushed();
     assert.equal((await opened(t, link)).events().length, 2);
   }
+});
+
+test("the next start finds all events after somebody has moved the journal or its folder, or rotated it", async (t) => {
+  const changes: readonly ((path: string) => void)[] = [
+    (path) => renameSync(path, `${path}.old`),
+    (path) => renameSync(dirname(path), `${folderOf(t)}/old`),
+    (path) => {
+      renameSync(path, `${path}.1`);
+      writeFileSync(path, "");
+    },
+  ];
+  for (const change of changes) {
+    const path = emptyFile(t);
+    const journal = await opened(t, path);
+    journal.write([lost], { losses: 1 });
+    await journal.flushed();
+    change(path);
+    journal.refresh({ losses: 1 });
+    await journal.flushed();
+    const next = await opened(t, path);
+    assert.deepEqual([next.events().length, await next.restored], [1, { losses: 1 }]);
+  }
+});
+
+test("another program's file that takes the place of the journal stays, and is reported until it is gone", async (t) => {
+  const path = emptyFile(t);
+  const journal = await opened(t, path);
+  renameSync(path, `${path}.old`);
+  writeFileSync(path, "of another program");
+  journal.write([lost], {});
+  await journal.flushed();
+  assert.equal(readFileSync(path, "utf8"), "of another program");
+  assert.match(journal.problems().join(), /is not a journal of this exporter/);
+  rmSync(path);
+  journal.refresh({});
+  await journal.flushed();
+  assert.deepEqual([journal.problems(), (await opened(t, path)).events().length], [[], 1]);
+});
+
+test("the journal of another exporter that has started at the path of a moved one stays", async (t) => {
+  const path = emptyFile(t);
+  let lockedInode: number | undefined = undefined;
+  const journal = openJournal({ path }, { log, now: () => at(0), lock: (fd) => fstatSync(fd).ino !== lockedInode });
+  t.after(journal.close);
+  await journal.flushed();
+  renameSync(path, `${path}.old`);
+  await opened(t, path);
+  lockedInode = statSync(path).ino;
+  journal.write([lost], {});
+  await journal.flushed();
+  assert.equal(statSync(path).ino, lockedInode);
+  assert.match(journal.problems().join(), /another exporter uses it/);
 });
 
 test("a symbolic link that cannot be replaced is used again, without a warning, when its target is back", async (t) => {
