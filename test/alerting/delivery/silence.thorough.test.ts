@@ -184,6 +184,31 @@ test("the heartbeat stops within 30 minutes if the only receiver rejects every r
   assert.ok(lastBeat() > 60);
 });
 
+function beatMinutes({ deliveries }: PhoneCluster): readonly number[] {
+  return deliveries.filter(({ host }) => host === "heartbeat").map(({ minute }) => minute);
+}
+
+test("a second outage of a node does not put off the end of its heartbeat, if its only receiver stays dead", async () => {
+  using cluster = startPhoneCluster(3, { ...onlyPhone, heartbeats: [heartbeat] });
+  await cluster.pass(1);
+  for (const minutes of [15, 12]) {
+    await cluster.pass(0.25, { refuses: [1], split: [3] });
+    await cluster.pass(minutes, { refuses: [1] });
+  }
+  const lastBeat = Math.max(...beatMinutes(cluster));
+  assert.ok(lastBeat >= 20 && lastBeat <= 25, String(lastBeat));
+});
+
+test("the heartbeat goes on if its node's receiver fails in two incidents that are half an hour apart", async () => {
+  using cluster = startPhoneCluster(3, { ...onlyPhone, heartbeats: [heartbeat] });
+  await cluster.pass(1);
+  await cluster.pass(1, { refuses: [1], split: [3] });
+  await cluster.pass(30);
+  await cluster.pass(1, { refuses: [1], "power off": [1] });
+  await cluster.pass(5, { refuses: [1], "power off": [1] });
+  assert.equal(beatMinutes(cluster).filter((minute) => minute > 33).length, 2 * 5);
+});
+
 test("the heartbeat goes on for 20 minutes after a reload has added a failing receiver", async () => {
   const onlyHeartbeat = { ...onlyPhone, notifiers: [], heartbeats: [heartbeat] };
   using cluster = startPhoneCluster(1, onlyHeartbeat);
