@@ -12,6 +12,7 @@ import { withDeadline } from "../../net/deadline.ts";
 import { type Network, loadTlsOptions } from "../../net/network.ts";
 import { fullyQualifiedHostname } from "../../net/own-name.ts";
 import type { Mail } from "../formats/mail.ts";
+import { RejectedError } from "./answer.ts";
 import { type MailReceipt, mailReceipt, toDeliveryError, type SmtpStage } from "./smtp-answer.ts";
 
 /** Servers delay their greeting when they are busy, or to put off spammers. RFC 5321 allows this long. */
@@ -65,7 +66,14 @@ export async function sendMail(
   const login = smtpLogin(target);
   const server = smtpServerOptions(target, login);
   const ownName = await fullyQualifiedHostname();
-  const from = target.from ?? defaultSender(login, ownName);
+  // nodemailer silently leaves out an address that it cannot parse, whether of the sender or of a recipient.
+  const isValid = (address: string) =>
+    address.includes("@") && new MailComposer({ envelope: { from: address } }).compile().getEnvelope().from !== false;
+  const invalidCount = recipients.filter((address) => !isValid(address)).length;
+  const omission = invalidCount > 0 ? invalidRecipientsText(invalidCount, recipients.length) : undefined;
+  if (invalidCount === recipients.length) throw new RejectedError(omission);
+  // Mail providers refuse a sender other than the address of the account.
+  const from = [target.from ?? "", login?.user ?? ""].find(isValid) ?? `votequorum-exporter@${ownName ?? hostname()}`;
   const message = new MailComposer({
     ...mail,
     from,
@@ -112,7 +120,8 @@ export async function sendMail(
         smtp.send(message.getEnvelope(), Readable.from(data()), done),
       );
       await sendQuit(smtp);
-      return mailReceipt(sent?.rejectedErrors ?? [], recipients.length);
+      const receipt = mailReceipt(sent?.rejectedErrors ?? [], recipients.length);
+      return { ...receipt, caveat: receipt.caveat ?? omission };
     } finally {
       smtp.close();
       connection.destroy();
@@ -200,7 +209,7 @@ function addressLiteral({ localAddress = "127.0.0.1" }: Socket): string {
   return isIPv6(localAddress) ? `[IPv6:${localAddress.replace(/%.*/, "")}]` : `[${localAddress}]`;
 }
 
-/** Mail providers refuse a sender other than the address of the account. */
-function defaultSender(login: SmtpLogin | undefined, ownName = hostname()): string {
-  return login?.user.includes("@") ? login.user : `votequorum-exporter@${ownName}`;
+/** The text names no address, because the status may be readable without a login. */
+function invalidRecipientsText(invalid: number, all: number): string {
+  return `left out ${invalid} of ${all} recipients for an invalid address: check "to" in the URL`;
 }

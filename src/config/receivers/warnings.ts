@@ -9,6 +9,7 @@ export function receiverWarnings(config: ReceiversConfig): readonly string[] {
   return [
     ...formatWarnings(config),
     ...ntfyPathWarnings(config),
+    ...mailAddressWarnings(config),
     ...placeholderWarnings(config),
     ...secondLoginWarnings(config),
     ...ambiguousLoginWarnings(config),
@@ -39,6 +40,21 @@ function ntfyPathWarnings({ notifiers }: ReceiversConfig): readonly string[] {
           `The URL for ${name} goes on after the topic, so each message can replace the last one without a sound: end it with the topic`,
         ]
       : [];
+  });
+}
+
+/** Such an address does not make the file invalid, because the other recipients must still get their mail. */
+function mailAddressWarnings({ notifiers }: ReceiversConfig): readonly string[] {
+  const hasStrayDot = (address: string) => /^\.|@(?:.*\.)?\./.test(address);
+  return notifiers.flatMap((target) => {
+    if (target.service !== "mail") return [];
+    const { name, to, from = "" } = target;
+    const warning = (address: string, effect: string) =>
+      `The URL for ${name} has the invalid address ${address}, ${effect}: remove the stray dot`;
+    return [
+      ...to.filter(hasStrayDot).map((address) => warning(address, "which gets no mail")),
+      ...(hasStrayDot(from) ? [warning(from, "so the default sender is used")] : []),
+    ];
   });
 }
 

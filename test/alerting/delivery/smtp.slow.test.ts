@@ -145,6 +145,50 @@ test("a refused recipient is an error, and the others get the mail once", async 
   assert.deepEqual((await firstMail(server)).to, ["root@localhost"]);
 });
 
+for (const invalid of ["oncall@example..com", "oncall@.example.com", ".oncall@example.com"]) {
+  test(`the recipient ${invalid} is an error and is named by the check, and the others get the mail`, async (t) => {
+    await using server = await startMailServer();
+    const url = `smtp://localhost:${server.port}?to=ops@example.com,${invalid}`;
+    const { kind, reason = "" } = await send(t, { url });
+    assert.equal(kind, "accepted");
+    assert.match(reason, /^left out 1 of 2 recipients/);
+    assert.deepEqual((await firstMail(server)).to, ["ops@example.com"]);
+    const { warnings } = await readExporterConfig([`--notify.url=${url}`], {});
+    assert.ok(warnings.join().includes(`invalid address ${invalid}, which gets no mail`), warnings.join());
+  });
+}
+
+test("a mail without a valid recipient is rejected, and unusual valid addresses are not", async (t) => {
+  await using server = await startMailServer();
+  const url = `smtp://localhost:${server.port}?to=`;
+  const { kind, reason = "" } = await send(t, { url: `${url}ops@example..com` });
+  assert.equal(kind, "rejected");
+  assert.match(reason, /^left out 1 of 1 recipients/);
+  const unusual = `${url}root,Ops@Example.com,ops@example.com,a..b@example.com,c+d@example.com.`;
+  assert.deepEqual(await send(t, { url: unusual }), { kind: "accepted", reason: undefined });
+  assert.doesNotMatch((await readExporterConfig([`--notify.url=${unusual}`], {})).warnings.join(), /invalid address/);
+});
+
+for (const username of ["id..x@tenant..y", "CORP\\svc@corp.example"]) {
+  test(`the login ${username}, which is no address, gets the default sender`, async (t) => {
+    await using server = await startMailServer({ tls: { ...certificate, mode: "implicit" }, login: `${username}:pw` });
+    const url = `smtps://localhost:${server.port}?to=root`;
+    await send(t, { url, basic_auth: { username, password: "pw" }, ...trusting });
+    const { from, headers } = await firstMail(server);
+    assert.match(from, /^votequorum-exporter@./);
+    assert.equal(headers["from"], from);
+  });
+}
+
+test("an invalid from gets the default sender, and is named by the check", async (t) => {
+  await using server = await startMailServer();
+  const url = `smtp://localhost:${server.port}?to=root&from=cluster@example..com`;
+  await send(t, { url });
+  assert.match((await firstMail(server)).from, /^votequorum-exporter@./);
+  const { warnings } = await readExporterConfig([`--notify.url=${url}`], {});
+  assert.match(warnings.join(), /invalid address cluster@example\.\.com, so the default sender is used/);
+});
+
 test("a deferred mail is sent again only to the deferred recipient", async (t) => {
   const to = "root,busy,gone";
   await using busy = await startMailServer({
