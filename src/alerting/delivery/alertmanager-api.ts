@@ -17,7 +17,7 @@ const ALERT_EXPIRY_MS = 4 * 3_600_000;
 const MAX_CLOCK_SKEW_MS = 60_000;
 const CHECK_URL_ADVICE =
   "check the port, and that the path in the URL is Alertmanager's --web.route-prefix, without /api/v2/alerts";
-const DROPPED_BY_RELABEL_ERROR =
+export const DROPPED_BY_RELABEL_ERROR =
   "not sent, because alert_relabel_configs drops it: check the rules that keep or drop alerts, and note that a node's alerts have neither job nor instance";
 
 export interface AlertmanagerApi extends Pick<Relabelling, "saved" | "restore"> {

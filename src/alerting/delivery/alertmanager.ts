@@ -5,7 +5,7 @@ import type { AlertRoutes } from "../rules/routes.ts";
 import type { AlertmanagerStatus } from "../../api/status.ts";
 import type { AlertmanagerConfig } from "../../config/receivers/receivers-file.ts";
 import { errorText } from "../../text.ts";
-import { createAlertmanagerApi } from "./alertmanager-api.ts";
+import { createAlertmanagerApi, DROPPED_BY_RELABEL_ERROR } from "./alertmanager-api.ts";
 import {
   type AcceptedState,
   type AlertVersion,
@@ -19,7 +19,7 @@ import {
   worstError,
 } from "./alertmanager-record.ts";
 import { startDispatcher } from "./dispatcher.ts";
-import { createReceiverEndpoint, type DeliveryOutcome } from "./endpoint.ts";
+import { assertAcceptedWithoutWarning, createReceiverEndpoint, type DeliveryOutcome } from "./endpoint.ts";
 import type { ConfiguredReceiver, ReceiverDeps, Recorder } from "./receiver.ts";
 
 /** Alertmanager has no rate limit, and a repeated alert notifies nobody, so every failure is retried soon. */
@@ -148,11 +148,17 @@ export function startAlertmanager(config: AlertmanagerConfig, deps: Alertmanager
       recorded = updateAlertmanagerRecord(recorded, alerts, routes);
       dispatcher.wake();
     },
-    test(notification) {
+    async test(notification) {
+      // An Alertmanager that is meant for other alerts only has not failed, so its status stays as it is.
+      if (api.drops(notification.labels)) throw new Error(DROPPED_BY_RELABEL_ERROR);
       const isPage = notification.labels["severity"] === "critical";
       const endsAtMs = notification.startsAtMs + (isPage ? CRITICAL_TEST_DURATION_MS : WARNING_TEST_DURATION_MS);
-      const posted = api.post({ ...notification, endsAtMs });
-      return endpoint.count(posted.then(() => assertNotDropped(notification)));
+      const outcome = await endpoint.deliver(async () => {
+        await api.post({ ...notification, endsAtMs });
+        await assertNotDropped(notification);
+        return undefined;
+      });
+      assertAcceptedWithoutWarning(outcome);
     },
     reload: endpoint.reload,
     status: () => ({ ...endpoint.status(), pending: pending() }),

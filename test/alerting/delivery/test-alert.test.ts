@@ -9,11 +9,13 @@ import { startNotifyReceiver } from "../../../src/alerting/delivery/notify.ts";
 import type { Receiver } from "../../../src/alerting/delivery/receiver.ts";
 import { type TestAlert, testReceiver } from "../../../src/alerting/delivery/test-alert.ts";
 import { startWebhook } from "../../../src/alerting/delivery/webhook.ts";
+import { readExporterConfig } from "../../../src/config/config.ts";
 import { notifyUrlFormat } from "../../../src/config/receivers/notify-config.ts";
 import { alertmanagerFromUrl } from "../../../src/config/receivers/receivers-file.ts";
 import { webhookUrlFormat } from "../../../src/config/receivers/webhook-config.ts";
 import { currentQuorumState } from "../../../src/state/quorum/current.ts";
 import { at, healthy } from "../../helpers/events.ts";
+import { folderOf } from "../../helpers/folder.ts";
 import { firingAlert, realDeps, toAll } from "../../helpers/receivers.ts";
 import { startRecorder } from "../../helpers/recorder.ts";
 
@@ -54,7 +56,31 @@ for (const [kind, start] of Object.entries(starters)) {
     for (const right of ["", "ok", '{"ok":true}', '{"check":{"ok":false}}', '{"echo":"<html>"}'])
       assert.equal(await errorFor(right), "", right);
   });
+
+  test(`${kind}: the status shows the result of the last test`, async (t) => {
+    let status = 404;
+    using server = await startRecorder("127.0.0.1", (_, response) => response.writeHead(status).end());
+    const receiver = closedAfter(t, start(server.url));
+    const { error = "passed" } = await testReceiver(receiver, alert);
+    assert.deepEqual([receiver.status().error, receiver.status().failed], [error, 1]);
+    status = 200;
+    await testReceiver(receiver, alert);
+    assert.deepEqual([receiver.status().error, receiver.status().sent], [null, 1]);
+  });
 }
+
+test("a test that relabelling drops fails, but does not mark its Alertmanager as failing", async (t) => {
+  const folder = folderOf(t, {
+    "config.yml": JSON.stringify({
+      alertmanagers: [{ url: "http://127.0.0.1:1" }],
+      alerting: { alert_relabel_configs: [{ action: "drop", source_labels: ["severity"], regex: "critical" }] },
+    }),
+  });
+  const { alertmanagers } = await readExporterConfig([`--config.file=${folder}/config.yml`], {});
+  const receiver = closedAfter(t, startAlertmanager(alertmanagers[0] ?? assert.fail(), deps));
+  assert.match((await testReceiver(receiver, alert)).error ?? "", /alert_relabel_configs drops it/);
+  assert.equal(receiver.status().error, null);
+});
 
 test("a script that answers with HTML gets each alert and heartbeat once, and counts as working", async (t) => {
   using server = await startRecorder("127.0.0.1", (_, response) => response.end("<html>Thank you</html>"));
