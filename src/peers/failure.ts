@@ -110,7 +110,8 @@ const descriptionsByCode: Readonly<Record<FailureCode, FailureDescription>> = {
   "unknown-ca": {
     stage: "trust",
     reason: "unknown certificate authority",
-    fix: (file) => `Set tls_config.ca_file in ${file}.`,
+    fix: (file) =>
+      `Set tls_config.ca_file in ${file}. If that is right, check that cert_file in the node's web config has the whole chain, with the intermediate CA that issued its certificate.`,
   },
   expired: {
     stage: "trust",

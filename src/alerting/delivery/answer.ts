@@ -110,7 +110,7 @@ export const adviceByNetworkError: Readonly<Record<RequestErrorCode, string | un
   "not-http": `${CHECK_ADDRESS_ADVICE}, and whether that port needs https://`,
   "not-tls": "this port does not use TLS, so use another port or http://",
   "unknown-ca":
-    "set tls_config.ca_file in the receiver's entry to the certificate of its CA, or to its own if that is self-signed",
+    "set tls_config.ca_file in the receiver's entry to the certificate of its CA, or to its own if that is self-signed; if that CA is trusted already, check that the receiver sends the whole chain",
   "wrong-name": "use a name from the certificate in the URL, or set tls_config.server_name",
   expired: "renew the receiver's certificate, or correct this node's clock",
   tls: "compare tls_config with the receiver's TLS settings; it may need a client certificate",

@@ -75,7 +75,7 @@ function connectionFailureText(error: unknown, stage: SmtpStage): string {
  * that certificate in `ca_file` would help only for a short time.
  */
 const UNKNOWN_CA_ADVICE =
-  "set tls_config.ca_file in the receiver's entry to the certificate of its CA, or to its own if that is permanent; if the server keeps making new ones, as Exim does, give it a permanent one, or set tls_config.insecure_skip_verify, with which an impostor could read mail and login";
+  "set tls_config.ca_file in the receiver's entry to the certificate of its CA, or to its own if that is permanent; if that CA is trusted already, check that the server sends the whole chain; if the server keeps making new ones, as Exim does, give it a permanent one, or set tls_config.insecure_skip_verify, with which an impostor could read mail and login";
 
 function connectionErrorAdvice(code: RequestErrorCode, stage: SmtpStage): string | undefined {
   if (code === "not-tls")

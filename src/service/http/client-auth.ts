@@ -7,10 +7,13 @@ import { isDeepStrictEqual } from "node:util";
 import type { TlsConfig } from "../../config/web/web-tls.ts";
 import type { Warn } from "./http-error.ts";
 
+const REFUSED_BY_CLIENT_MESSAGE =
+  "A TLS client has refused this exporter: check the certificate and its chain in cert_file, and which CA the client trusts";
+
 /** Closes connections of clients that are not allowed, and logs address and reason. */
 export function enforceClientCertificates(server: Server, tls: TlsConfig, warn: Warn): void {
-  function refuse(client: TLSSocket, reason: string): void {
-    warn({ client: client.remoteAddress ?? "", reason }, "TLS client refused");
+  function refuse(client: TLSSocket, reason: string, message = "TLS client refused"): void {
+    warn({ client: client.remoteAddress ?? "", reason }, message);
     client.destroy();
   }
   // Runs before the server reads a request.
@@ -21,7 +24,9 @@ export function enforceClientCertificates(server: Server, tls: TlsConfig, warn: 
   server.on("tlsClientError", (error: Error, client: TLSSocket) => {
     const code = "code" in error ? String(error.code) : error.message;
     // ECONNRESET only means that the client closed the connection, so it is not logged as a refusal.
-    if (code !== "ECONNRESET") refuse(client, code);
+    if (code === "ECONNRESET") return;
+    // OpenSSL names an error after an alert only if the other side has sent that alert.
+    refuse(client, code, code.includes("_ALERT_") ? REFUSED_BY_CLIENT_MESSAGE : undefined);
   });
 }
 

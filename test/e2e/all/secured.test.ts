@@ -95,7 +95,7 @@ test("commands and molly-guard work on a secured cluster", async (t) => {
 
   await t.test("commands work with a private CA, a password and another port", async () => {
     await serve(web, { certifiesRing: true });
-    await allName(/Cannot query node2 and node3: unknown certificate authority.*ca_file/);
+    await allName(/Cannot query node2 and node3: unknown certificate authority.*ca_file.*whole chain/);
     await write("client.yml", client.slice(client.indexOf("tls_config")));
     await allName(/a login is required.*basic_auth/);
     await write("client.yml", client);

@@ -1,6 +1,8 @@
 // The cases of exporter-toolkit's tests (web/tls_config_test.go), and more.
 // @needs openssl
 import assert from "node:assert/strict";
+import { spawn } from "node:child_process";
+import { once } from "node:events";
 import { cpSync, mkdtempSync, readFileSync, renameSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
@@ -144,6 +146,16 @@ for (const { name, keys, client, error } of cases) {
     }
   });
 }
+
+test("a client that does not trust the certificate is logged as the one that has refused", async (t) => {
+  const { server, log } = await serve(t, { webConfigFile: writeWebConfig(folderOf(t), {}) });
+  const address = `127.0.0.1:${server.listeners()[0]?.port}`;
+  // Unlike Node.js, OpenSSL's client tells the server why it hangs up, as Prometheus does.
+  await once(spawn("openssl", ["s_client", "-verify_return_error", "-connect", address], { stdio: "ignore" }), "exit");
+  const lines = () => log.filter((line) => line.includes("TLS client"));
+  await until(() => lines().length > 0);
+  assert.match(lines().join(), /^A TLS client has refused this exporter: .*chain.*UNKNOWN_CA/);
+});
 
 test("prefer_server_cipher_suites decides whose order of cipher suites counts", async (t) => {
   const [first, second] = ["ECDHE-ECDSA-AES128-GCM-SHA256", "ECDHE-ECDSA-AES256-GCM-SHA384"];
