@@ -11,6 +11,7 @@ export type ManualLink = `${string}.md` | `${string}.md#${string}`;
 
 export const NO_EXPORTER_RUNBOOK: ManualLink = "VotequorumExporterDown.md";
 export const START_NODE_RUNBOOK: ManualLink = "CorosyncNodeLost.md#start-a-node";
+const CRASH_RUNBOOK = "CorosyncCrashed.md";
 const STUCK_RUNBOOK = "CorosyncMembershipStuck.md";
 
 /** The code of a finding, of a failed check, or of what a comparison of the nodes has shown. */
@@ -59,7 +60,7 @@ const linksByAbsence: LinksByCode = {
 const linksByDownReason: Readonly<Record<DownCode, ManualLink>> = {
   frozen: STUCK_RUNBOOK,
   connecting: STUCK_RUNBOOK,
-  crashed: START_NODE_RUNBOOK,
+  crashed: CRASH_RUNBOOK,
   exited: START_NODE_RUNBOOK,
   stopped: START_NODE_RUNBOOK,
   "not-started": START_NODE_RUNBOOK,
@@ -133,7 +134,7 @@ export function runbookFor(
     worst === "VotequorumWebhookFailing.md" && statuses.some(hasFailingAlertmanager)
       ? "VotequorumAlertsNotDelivered.md"
       : worst;
-  const leadsToStart = worst?.startsWith("CorosyncNodeLost.md") === true;
+  const leadsToStart = worst === CRASH_RUNBOOK || worst?.startsWith("CorosyncNodeLost.md") === true;
   return firstFound(Object.entries({ ...linksByCause, ...(leadsToStart && linksBeforeStart) })) ?? link;
 }
 

@@ -67,9 +67,11 @@ test("no lesser finding displaces an outage, on the same node or on another", ()
   ];
   // These keep the node out, or forbid its start, so their runbook is the way out of that outage.
   const causes = ["bound-to-loopback", "node-unlisted"];
+  const beforeStart = [...causes, "expected-votes-lowered", "retransmit-storm", "quorum-at-risk"];
   const waysOut: Readonly<Record<string, readonly string[]>> = {
     "CorosyncQuorumLost.md": causes,
-    "CorosyncNodeLost.md#start-a-node": [...causes, "expected-votes-lowered", "retransmit-storm", "quorum-at-risk"],
+    "CorosyncNodeLost.md#start-a-node": beforeStart,
+    "CorosyncCrashed.md": beforeStart,
   };
   for (const outage of outages) {
     const alone = runbookFor([outage]) ?? assert.fail();
@@ -131,6 +133,14 @@ test("a split brain precedes every cause, whose repair would reconnect its sides
     id < 5 ? seenBy(id, [1, 2, 3, 4]) : withQuorum(withFindings(seenBy(5, [5])), { quorate: true }),
   );
   assert.equal(clusterRunbook(nodes, seenBy(1, [1, 2, 3, 4]), ["ring-address-changed"]), "CorosyncSplitBrain.md");
+});
+
+test("a node whose corosync has crashed is led to the runbook for crashes, unless forced quorum forbids its start", () => {
+  assert.equal(runbookFor([down("crashed")]), "CorosyncCrashed.md");
+  assert.equal(
+    runbookFor([down("crashed"), withFindings(quorate, "expected-votes-lowered")]),
+    "CorosyncQuorumForced.md",
+  );
 });
 
 test("a node whose corosync is not running is led to the checks before a start, and a hanging one is not", () => {
