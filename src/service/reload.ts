@@ -42,9 +42,7 @@ interface ReloaderDeps extends Pick<ConfigSource, "read" | "keep"> {
 export function createReloader(first: StartupConfig, { read, keep, apply, log }: ReloaderDeps): Reloader {
   let { config, refusal } = first;
   let isRequested = false;
-  /** Whether a start or a reload has failed. Only then are the files applied without a request, once they are valid. */
-  let isLoadPending = refusal !== undefined;
-  /** Whether the hourly read, or its last retry, has failed. */
+  /** Whether the hourly read has failed. If its retry fails too, that counts as a failed reload. */
   let hasRenewalFailed = false;
   let timer: NodeJS.Timeout | undefined;
   let isClosed = false;
@@ -63,7 +61,7 @@ export function createReloader(first: StartupConfig, { read, keep, apply, log }:
   async function readAgain(): Promise<void> {
     const wasRequested = isRequested;
     isRequested = false;
-    if (wasRequested || isLoadPending) await load({ wasRequested });
+    if (wasRequested || refusal !== undefined) await load({ wasRequested });
     else await renewCopy();
     schedule();
   }
@@ -75,13 +73,11 @@ export function createReloader(first: StartupConfig, { read, keep, apply, log }:
       apply(next);
       config = next;
       refusal = undefined;
-      isLoadPending = false;
       hasRenewalFailed = false;
       for (const warning of config.warnings) log.warn(warning);
       log.info(loggableSettings(config), "Configuration reloaded");
       copying.start();
     } catch (error) {
-      isLoadPending = true;
       refuse(error, { wasRequested });
     }
   }
@@ -90,10 +86,7 @@ export function createReloader(first: StartupConfig, { read, keep, apply, log }:
   async function renewCopy(): Promise<void> {
     try {
       const next = await read();
-      const needsReload = hasConfigFileChanged(config, next);
-      if (!needsReload) config = next;
-      if (refusal !== undefined) logRepair({ needsReload });
-      refusal = undefined;
+      if (!hasConfigFileChanged(config, next)) config = next;
       hasRenewalFailed = false;
     } catch (error) {
       // One failure does not count, because the read may have met a file that was just being replaced.
@@ -112,17 +105,12 @@ export function createReloader(first: StartupConfig, { read, keep, apply, log }:
 
   function schedule(): void {
     clearTimeout(timer);
-    if (!isClosed)
-      timer = setTimeout(reading.start, isLoadPending || hasRenewalFailed ? RETRY_MS : CONFIG_COPY_INTERVAL_MS);
+    const hasFailed = refusal !== undefined || hasRenewalFailed;
+    if (!isClosed) timer = setTimeout(reading.start, hasFailed ? RETRY_MS : CONFIG_COPY_INTERVAL_MS);
   }
 
   function logRefusal({ reason, inForce }: ConfigLoadFailure): void {
     log.error(`${configFallbackText(inForce)}: ${reason}`);
-  }
-
-  function logRepair({ needsReload }: Pick<ConfigReport, "needsReload">): void {
-    if (needsReload) log.warn("The configuration can be loaded again, but its changes are not applied until a reload");
-    else log.info("The configuration is valid again");
   }
 
   function report(): ConfigReport {

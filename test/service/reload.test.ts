@@ -92,15 +92,23 @@ test("a renewed secret needs no reload, and reaches the copy of the last valid c
   assert.equal(kept.at(-1), "http://renewed");
 });
 
-test("a new secret that cannot be used is reported within an hour, and its repair applies no edit without a reload", async (t) => {
-  const { reloader, applied, errors, notes, write, pass } = await start(t, "webhooks: [{ url_file: secret }]");
+test("a new secret that cannot be used is reported within an hour, and the file is in force once that report ends", async (t) => {
+  const { reloader, applied, errors, write, pass } = await start(t, "webhooks: [{ url_file: secret }]");
   await write("", "secret");
   await pass(3_700);
   assert.deepEqual([reloader.isLoaded(), reloader.problems().length, errors.length], [false, 1, 1]);
-  await write(hook("draft"));
+  await write(hook("new"));
   await pass(16);
-  assert.deepEqual([reloader.isLoaded(), reloader.problems(), applied], [true, [], []]);
-  assert.match(notes.join(), /not applied until a reload$/);
+  assert.deepEqual([reloader.isLoaded(), reloader.problems(), applied], [true, [], ["http://new"]]);
+});
+
+test("a file that is emptied after the hourly read has failed loses no receiver, and stays reported", async (t) => {
+  const { reloader, applied, write, pass } = await start(t, hook("old"));
+  await write("{");
+  await pass(3_700);
+  await write("");
+  await pass(60);
+  assert.deepEqual([reloader.isLoaded(), applied], [false, []]);
 });
 
 test("a secret that is just being replaced at the hourly read is not reported, however often that happens", async (t) => {
