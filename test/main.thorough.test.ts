@@ -3,12 +3,14 @@
 import assert from "node:assert/strict";
 import { type ChildProcess, spawn } from "node:child_process";
 import { once } from "node:events";
+import { existsSync, writeFileSync } from "node:fs";
 import { createServer } from "node:http";
 import { type AddressInfo, connect } from "node:net";
 import { hostname } from "node:os";
 import { join } from "node:path";
 import { text } from "node:stream/consumers";
 import { test, type TestContext } from "node:test";
+import { hashSync } from "bcryptjs";
 import { folderOf } from "./helpers/folder.ts";
 import { makeCertificate, until } from "./helpers/serve.ts";
 import { needs } from "./helpers/needs.ts";
@@ -100,6 +102,25 @@ test("the exporter answers commands, reloads on SIGHUP, and exits with 0 on SIGT
 
   exporter.kill("SIGTERM");
   assert.equal(await ended(exporter), 0);
+});
+
+test("reload fails while the web config is invalid or has lost its users, and says why", HANG_GUARD, async (t) => {
+  const users = `basic_auth_users: { ann: "${hashSync("a", 4)}" }`;
+  const folder = folderOf(t, { "web.yml": users });
+  const webConfig = join(folder, "web.yml");
+  const flags = [`--journal.path=${join(folder, "journal.jsonl")}`, `--web.config.file=${webConfig}`];
+  start(t, folder, "--web.listen-address=127.0.0.1:0", ...flags);
+  await until(() => existsSync(join(folder, "control.sock")));
+  for (const [content, expected] of [
+    ["", /^1 The receivers are reloaded, but the web config is not.*web\.yml has no basic_auth_users/s],
+    ["{", /^1 The receivers are reloaded, but the web config is not.*web\.yml:1/s],
+    [users, /^0 The configuration is reloaded/],
+  ] as const) {
+    writeFileSync(webConfig, content);
+    const reload = start(t, folder, "reload");
+    const [code, said] = await Promise.all([ended(reload), text(reload.stdout)]);
+    assert.match(`${String(code)} ${said}`, expected);
+  }
 });
 
 test("the port offers no reload and shows no receiver's secret, and SIGINT stops cleanly", HANG_GUARD, async (t) => {

@@ -14,6 +14,8 @@ export const configReportSchema = v.object({
   fallback: v.fallback(v.optional(v.picklist(configFallbacks)), undefined),
   /** Whether the files are valid, but differ from those in force. */
   needsReload: v.optional(v.boolean(), false),
+  /** Set if the web config as it is now is not used. One of the warnings says why. */
+  isWebConfigRefused: v.optional(v.boolean()),
   /** One line for each receiver in force. */
   receivers: v.optional(v.array(v.string())),
   warnings: v.optional(v.array(v.string()), []),

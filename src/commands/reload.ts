@@ -16,11 +16,13 @@ export const command: Command<"reload"> = {
       print(`Not reloaded: ${printable(value.error)}`);
       return 1;
     }
-    print("The configuration is reloaded");
-    const { receivers, warnings } = value;
+    const { receivers, warnings, isWebConfigRefused = false } = value;
+    print(
+      isWebConfigRefused ? "The receivers are reloaded, but the web config is not" : "The configuration is reloaded",
+    );
     if (receivers?.length === 0) print("Warning: this node has no receivers");
     for (const line of receivers ?? []) print(printable(line));
     for (const warning of warnings) print(`Warning: ${printable(warning)}`);
-    return 0;
+    return isWebConfigRefused ? 1 : 0;
   },
 };

@@ -142,14 +142,14 @@ function createQnetdRoutes(
     addDocsAndAssetRoutes(app);
     if (!isControl) return;
     app.get("/-/status", async (_request, response) => {
-      const { addressProblems, configProblems, configWarnings } = await server();
+      const { addressProblems, configProblems, checkConfig } = await server();
       const findings = missingAddressFindings(addressProblems());
       response.json({
         up: device.clusters() !== undefined,
         summary: device.summary(),
         findings,
         problems: configProblems(),
-        warnings: await configWarnings(),
+        warnings: (await checkConfig()).warnings,
       });
     });
     app.post("/-/forget/:name", (request, response) => {

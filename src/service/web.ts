@@ -19,7 +19,7 @@ export interface Web {
   readonly statusPageUrl: () => string;
   /** Whether the last attempt to load the web config succeeded, or undefined without one. */
   readonly isConfigLoaded: () => boolean | undefined;
-  readonly configWarnings: Server["configWarnings"];
+  readonly checkConfig: Server["checkConfig"];
   readonly problems: () => readonly string[];
   readonly findings: () => readonly Finding[];
   readonly close: () => Promise<void>;
@@ -53,7 +53,7 @@ export function createWeb(config: Config, { hostname, controlSocket, webConfig, 
     tls: () => server?.tls(),
     statusPageUrl: () => config.externalUrl ?? ownUrl(),
     isConfigLoaded: () => (config.webConfigFile === undefined ? undefined : configProblems().length === 0),
-    configWarnings: async () => server?.configWarnings() ?? [],
+    checkConfig: async () => server?.checkConfig() ?? { warnings: [] },
     problems: () => server?.problems() ?? [],
     findings: () => [...configFindings(configProblems()), ...missingAddressFindings(server?.addressProblems() ?? [])],
     close: async () => server?.close(),

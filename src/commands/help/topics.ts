@@ -112,7 +112,7 @@ export const topics: Readonly<Record<ProgramMode, HelpTopic>> = {
       "Makes the running exporter read its receivers again. If it refuses them, it says why and keeps the old ones. `systemctl reload votequorum-exporter` runs this command. Run it as root.",
     exitCodes: {
       0: "The new configuration is in use",
-      1: "A file is invalid, or the exporter does not answer",
+      1: "A file is invalid, the web config is refused, or the exporter does not answer",
       2: "Invalid flag",
     },
     example: { purpose: "Apply a new receiver, and test it", arguments: "reload && votequorum-exporter test-alert" },

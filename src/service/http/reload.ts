@@ -4,21 +4,22 @@ import type { ConfigReport } from "../../api/config.ts";
 import { clientFileWarnings, DEFAULT_CLIENT_FILE } from "../../config/client/client-file.ts";
 import type { Reloader } from "../reload.ts";
 import type { AppOptions } from "./app.ts";
-import { warnIfStuck } from "./file-warnings.ts";
+import { type FileCheck, warnIfStuck } from "./file-warnings.ts";
 
 export function addReloadRoutes(
   app: Express,
   { isControl }: Pick<AppOptions, "isControl">,
   { reload, check }: Reloader,
-  webWarnings: () => Promise<readonly string[]>,
+  checkWebConfig: FileCheck,
 ): void {
   if (!isControl) return;
-  const clientWarnings = warnIfStuck(DEFAULT_CLIENT_FILE, clientFileWarnings);
+  const checkClientFile = warnIfStuck(DEFAULT_CLIENT_FILE, async () => ({ warnings: await clientFileWarnings() }));
 
   /** The web config and the client file need no reload, but whoever asks has to hear if they cannot be used. */
   async function withOtherFiles(reading: Promise<ConfigReport>): Promise<ConfigReport> {
-    const [report, ofWeb, ofClient] = await Promise.all([reading, webWarnings(), clientWarnings()]);
-    return { ...report, warnings: [...report.warnings, ...ofWeb, ...ofClient] };
+    const [report, ofWeb, ofClient] = await Promise.all([reading, checkWebConfig(), checkClientFile()]);
+    const warnings = [...report.warnings, ...ofWeb.warnings, ...ofClient.warnings];
+    return { ...report, warnings, ...(ofWeb.isRefused === true && { isWebConfigRefused: true }) };
   }
 
   app.post("/-/reload", async (request, response) => {

@@ -10,6 +10,7 @@ import { errorText } from "../../text.ts";
 import { type AddRoutes, createApp } from "./app.ts";
 import { admitSameClients, enforceClientCertificates } from "./client-auth.ts";
 import { NonPipelinedRequest } from "./connection-limit.ts";
+import type { FileCheck } from "./file-warnings.ts";
 import { createRateLimitedWarn, type Warn } from "./http-error.ts";
 import { type BoundListener, listen } from "./listen.ts";
 import { startListeners } from "./listeners.ts";
@@ -29,8 +30,8 @@ export interface Server {
   readonly tls: () => TlsConfig | undefined;
   /** The messages of `problems` that are about an invalid web config. */
   readonly configProblems: () => readonly string[];
-  /** Warnings about the web config as it is on the disk now. They name files, unlike `problems`. */
-  readonly configWarnings: () => Promise<readonly string[]>;
+  /** Checks the web config as it is on the disk now. The warnings name files, unlike `problems`. */
+  readonly checkConfig: FileCheck;
   /** Messages for operators, for example about an invalid web config. */
   readonly problems: () => readonly string[];
   /** For each listen address that is still missing, why it cannot be bound. */
@@ -108,7 +109,7 @@ export async function startServer(
     isTls,
     tls: () => web.current().tls,
     configProblems: web.problems,
-    configWarnings: web.warnings,
+    checkConfig: web.checkFiles,
     problems: () => [...web.problems(), ...problems],
     addressProblems: listeners.problems,
     async close() {

@@ -69,7 +69,7 @@ test("a file that loses client_allowed_sans does not admit the other certificate
   ]);
   await change([...TLS, ...CERTIFICATES]);
   assert.equal(await admits(certificate), false);
-  assert.match(String(await server.configWarnings()), /web\.yml has no client_allowed_sans any more/);
+  assert.match(String((await server.checkConfig()).warnings), /web\.yml has no client_allowed_sans any more/);
 });
 
 test("client_allowed_sans can be removed without a restart if clients need a password", async (t) => {
