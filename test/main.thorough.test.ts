@@ -112,7 +112,7 @@ test("reload fails while the web config is invalid or has lost its users, and sa
   start(t, folder, "--web.listen-address=127.0.0.1:0", ...flags);
   await until(() => existsSync(join(folder, "control.sock")));
   for (const [content, expected] of [
-    ["", /^1 The receivers are reloaded, but the web config is not.*web\.yml has no basic_auth_users/s],
+    ["", /^1 The receivers are reloaded, but the web config is not.*web\.yml has no authentication/s],
     ["{", /^1 The receivers are reloaded, but the web config is not.*web\.yml:1/s],
     [users, /^0 The configuration is reloaded/],
   ] as const) {
