@@ -10,11 +10,18 @@ export function checkScrapes({ scrapes, alertmanagers }: StatusDocument): readon
   // Exporters before 0.10.0 do not say.
   if (scrapes === undefined) return [];
   const age = durationText(scrapes.silentSeconds * 1e3);
+  const isRecent = scrapes.silentSeconds <= MAX_SILENT_SECONDS;
+  if (isRecent && !scrapes.isScraped) {
+    return [
+      passed("scrape", `It is too early to tell whether Prometheus scrapes this node: the exporter started ${age} ago`),
+    ];
+  }
   const seen = scrapes.isScraped
     ? `Prometheus last scraped this node ${age} ago`
     : `No Prometheus has scraped this node since the exporter started, ${age} ago`;
+  if (isRecent) return [passed("scrape", seen)];
   // A node that sends to no Alertmanager may well be run without Prometheus.
-  if (alertmanagers.length === 0 || scrapes.silentSeconds <= MAX_SILENT_SECONDS) return [passed("scrape", seen)];
+  if (alertmanagers.length === 0) return [passed("scrape", `${seen}; that is fine if you use none`)];
   return [
     warning(
       "scrape",

@@ -29,6 +29,14 @@ test("doctor does not warn between scrapes that are a minute apart, or before th
   }
 });
 
+test("soon after a start, doctor says that it is too early to tell whether the node is scraped", () => {
+  assert.match(checked({ alertmanagers, scrapes: { isScraped: false, silentSeconds: 5 } }), /too early to tell/);
+  assert.match(
+    checked({ alertmanagers, scrapes: { isScraped: true, silentSeconds: 5 } }),
+    /last scraped this node 5 s/,
+  );
+});
+
 test("somebody without Alertmanager gets no warning about scrapes", () => {
   assert.match(
     checked({ alertmanagers: [], scrapes: { isScraped: false, silentSeconds: 86_400 } }),

@@ -29,7 +29,11 @@ test("the tour prints what both READMEs show, and the status page shows the cut 
   for (const name of readFileSync("README.md", "utf8").match(/^votequorum_\w+/gm) ?? assert.fail()) {
     assert.ok(served.includes(`\n${name}{`), name);
   }
-  assert.match(await type("doctor"), /^ok +No Prometheus has scraped/m, "a look at the metrics is no scrape");
+  assert.match(
+    await type("doctor"),
+    /^ok +(?:It is too early to tell whether|No) Prometheus/m,
+    "a look at the metrics is no scrape",
+  );
   assertExample("tour-healthy", ...(await play("tour-healthy")));
 
   await headline(first, "No quorum");
