@@ -2,13 +2,14 @@
 import type { ClusterOptions } from "../../../lab/cluster.ts";
 import { PROFILES } from "../../../lab/profiles.ts";
 import { RESOLVE_AFTER_MS } from "../../../src/alerting/rules/alert.ts";
+import type { FindingCode } from "../../../src/state/health/table.ts";
 
 /** An expected number of notifications. */
 export type Count = number | { readonly min: number; readonly max: number };
 
 export const DEFAULT_NODES = 5;
 
-export interface Incident {
+export interface Incident extends Expectation {
   readonly name: string;
   readonly what: string;
   /** Default: 5 nodes with the lab's short timers. */
@@ -18,6 +19,11 @@ export interface Incident {
   /** Commands for the nodes before corosync starts. */
   readonly setup?: readonly string[];
   readonly steps: readonly string[];
+  /** What is different with the minimal rules. */
+  readonly minimal?: Partial<Expectation>;
+}
+
+interface Expectation {
   /** Firing notifications. */
   readonly pages: Count;
   readonly tickets: Count;
@@ -28,7 +34,11 @@ export interface Incident {
   /** Exactly the nodes in the first page. */
   readonly names?: readonly string[];
   /** Exactly the alerts in the first ticket, each as its name followed by its node, if it has one. */
-  readonly firstTicket?: readonly string[];
+  readonly firstTicket?: readonly string[] | undefined;
+  /** Exactly the names of the alerts whose tickets are resolved, sorted. */
+  readonly resolvedTickets?: readonly string[];
+  /** A finding that one of the tickets names. */
+  readonly finding?: FindingCode;
 }
 
 // Alertmanager notifies within group_interval.
@@ -49,12 +59,18 @@ const untilEarlyWarning = "wait 980";
  */
 const untilLasting = "wait 830";
 
+/** A ticket can outlast its fault by 5 minutes, and Alertmanager sends its end within group_interval. */
+const untilTicketResolved = "wait 620";
+
 /** The token timeout is 3.65 s. */
 const defaultTimers: ClusterOptions = { nodes: 3, timers: "default" };
 
 const PATIENT_LINK = String.raw`interface {\nlinknumber: 0\nknet_ping_interval: 500\nknet_ping_timeout: 3000\n}`;
 
 const CONF = "/etc/corosync/corosync.conf";
+
+export const EXPORTER_CONF = "/etc/corosync/exporter.yml";
+const JOURNAL = "/var/lib/corosync/journal.jsonl";
 
 const fiveNodes = [1, 2, 3, 4, 5];
 
@@ -86,6 +102,15 @@ export const incidents: readonly Incident[] = [
     pages: 1,
     within: [180],
     tickets: 1,
+  },
+  {
+    name: "two-shut-down",
+    what: "two nodes are shut down for 3 min",
+    steps: ["shutdown 4 5", "wait 180", "boot 4 5", "wait 240"],
+    pages: 1,
+    within: [180],
+    resolved: 1,
+    tickets: 0,
   },
   {
     name: "fenced",
@@ -245,6 +270,8 @@ export const incidents: readonly Incident[] = [
     within: [180],
     resolved: 1,
     tickets: 1,
+    // The first node pages after 80 s without quorum, and so does a bare majority that lasts as long.
+    minimal: { pages: { min: 1, max: 3 }, resolved: { min: 1, max: 3 } },
   },
   {
     name: "prometheus-down",
@@ -377,6 +404,7 @@ export const incidents: readonly Incident[] = [
     steps: [...flappingLink("ring1", 20, { down: 2, up: 13 }), "wait 120"],
     pages: 0,
     tickets: 1,
+    minimal: { tickets: 0 },
   },
   {
     name: "only-link-flapping",
@@ -386,6 +414,7 @@ export const incidents: readonly Incident[] = [
     steps: [...flappingLink("ring0", 20, { down: 2, up: 13 }), "wait 120"],
     pages: 0,
     tickets: 1,
+    minimal: { tickets: 0 },
   },
   {
     name: "two-node-off",
@@ -400,7 +429,8 @@ export const incidents: readonly Incident[] = [
     name: "two-node-split",
     what: "two_node: both nodes keep quorum without each other for 3 min",
     cluster: PROFILES.D,
-    steps: ["cut 2", "wait 180", "heal 2", untilResolved],
+    // The minimal rules keep the page open for 2 more minutes, in case a scrape has only failed.
+    steps: ["cut 2", "wait 180", "heal 2", "wait 120", untilResolved],
     pages: 1,
     resolved: 1,
     tickets: 1,
@@ -430,6 +460,7 @@ export const incidents: readonly Incident[] = [
     pages: 0,
     tickets: 1,
     firstTicket: ["CorosyncTokenLate"],
+    minimal: generalTicket("token-late"),
   },
   {
     name: "host-pauses",
@@ -439,6 +470,7 @@ export const incidents: readonly Incident[] = [
     pages: 0,
     tickets: 1,
     firstTicket: ["CorosyncNotScheduled node2"],
+    minimal: generalTicket("token-late"),
   },
   {
     name: "token-lost",
@@ -448,6 +480,7 @@ export const incidents: readonly Incident[] = [
     pages: 0,
     tickets: 1,
     firstTicket: ["CorosyncTokenLate"],
+    minimal: generalTicket("token-late"),
   },
   {
     name: "link-lossy",
@@ -459,6 +492,7 @@ export const incidents: readonly Incident[] = [
     pages: 0,
     tickets: 1,
     firstTicket: ["CorosyncLinkDegraded node3"],
+    minimal: generalTicket("link-loss"),
   },
   {
     name: "link-very-lossy",
@@ -468,6 +502,7 @@ export const incidents: readonly Incident[] = [
     pages: 0,
     tickets: 1,
     firstTicket: ["CorosyncLinkFlapping node3"],
+    minimal: generalTicket("link-loss"),
   },
   {
     name: "link-slow",
@@ -477,6 +512,7 @@ export const incidents: readonly Incident[] = [
     pages: 0,
     tickets: 1,
     firstTicket: ["CorosyncLinkDegraded node3"],
+    minimal: generalTicket("link-slow"),
   },
   {
     name: "retransmits",
@@ -494,6 +530,7 @@ export const incidents: readonly Incident[] = [
     pages: 0,
     tickets: 1,
     firstTicket: ["CorosyncRetransmitting"],
+    minimal: generalTicket("retransmits"),
   },
   {
     name: "stretched",
@@ -533,6 +570,7 @@ export const incidents: readonly Incident[] = [
     pages: 0,
     tickets: 1,
     firstTicket: ["CorosyncSplitBrainPossible"],
+    minimal: generalTicket("expected-votes-overridden"),
   },
   {
     name: "removed-and-added",
@@ -548,6 +586,8 @@ export const incidents: readonly Incident[] = [
     ],
     pages: 0,
     tickets: 0,
+    // The removed node is still a target, and its exporter cannot read corosync.
+    minimal: { tickets: 1, firstTicket: ["VotequorumExporterDown node4"] },
   },
   {
     name: "last-man-standing",
@@ -566,6 +606,69 @@ export const incidents: readonly Incident[] = [
     pages: 0,
     tickets: 1,
     firstTicket: ["CorosyncPathDown node1", "CorosyncPathDown node3"],
+    minimal: generalTicket("link-down"),
+  },
+  {
+    name: "link-down",
+    what: "one of a node's two links is dead for 14 min",
+    cluster: { nodes: 3, twoRings: true },
+    steps: ["on 2 ip link set ring1 down", untilLasting, "on 2 ip link set ring1 up", untilTicketResolved],
+    pages: 0,
+    tickets: 1,
+    firstTicket: ["CorosyncLinkDown node2"],
+    resolvedTickets: ["CorosyncLinkDown"],
+    minimal: { ...generalTicket("link-down"), resolvedTickets: ["CorosyncHealthWarning"] },
+  },
+  {
+    name: "configs-differ",
+    what: "a new config_version reaches one node 14 min before the others",
+    cluster: { nodes: 3 },
+    steps: [[1], [2, 3]].flatMap((nodes, index) => [
+      ...reload(nodes, `sed -i '/^totem {/a config_version: 9' ${CONF}`),
+      index === 0 ? untilLasting : untilTicketResolved,
+    ]),
+    pages: 0,
+    tickets: 1,
+    resolvedTickets: ["CorosyncConfigMismatch"],
+  },
+  {
+    name: "exporter-faults",
+    what: "for 14 min, four exporters each fail at one thing: config.yml, Alertmanager, a heartbeat, the journal",
+    cluster: { nodes: 4 },
+    alertmanagers: 1,
+    steps: [
+      ...configure(1, "no_such_key: 1"),
+      "on 2 nft add table inet fault",
+      "on 2 nft 'add chain inet fault output { type filter hook output priority 0; }'",
+      "on 2 nft add rule inet fault output tcp dport 9093 reject",
+      // A node checks an idle Alertmanager only at its start and every 5 minutes.
+      "restart 2",
+      ...configure(3, "heartbeats: [url: http://127.0.0.1:8/]"),
+      `on 4 rm ${JOURNAL} && mkdir ${JOURNAL}`,
+      untilLasting,
+      ...configure(1, "external_labels: {}"),
+      "on 2 nft delete table inet fault",
+      ...configure(3, "external_labels: {}"),
+      `on 4 rmdir ${JOURNAL}`,
+      untilTicketResolved,
+    ],
+    pages: 0,
+    tickets: 4,
+    resolvedTickets: [
+      "VotequorumAlertsNotDelivered",
+      "VotequorumConfigInvalid",
+      "VotequorumJournalFailing",
+      "VotequorumWebhookFailing",
+    ],
+    minimal: {
+      finding: "config-invalid",
+      resolvedTickets: [
+        "CorosyncHealthWarning",
+        "VotequorumAlertsNotDelivered",
+        "VotequorumJournalFailing",
+        "VotequorumWebhookFailing",
+      ],
+    },
   },
   {
     name: "healthy-hour",
@@ -584,6 +687,16 @@ export const incidents: readonly Incident[] = [
     tickets: 0,
   },
 ];
+
+/** The minimal rules raise a ticket for each finding of a fault, and update it for each node that reports it later. */
+function generalTicket(finding: FindingCode): Partial<Expectation> {
+  return { finding, tickets: { min: 1, max: 4 }, firstTicket: undefined };
+}
+
+/** Replaces config.yml of a node's exporter, and reloads it. */
+function configure(node: number, content: string): readonly string[] {
+  return [`on ${node} echo '${content}' >${EXPORTER_CONF}`, `on ${node} votequorum-exporter reload`];
+}
 
 /** Runs a command that changes corosync.conf on these nodes, and then reloads it. */
 function reload(nodes: readonly number[], edit: string): readonly string[] {

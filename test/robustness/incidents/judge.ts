@@ -40,6 +40,12 @@ export function judge(incident: Incident, recording: Recording): Outcome {
     ...checkDelays(pages, incident.within ?? [], recording),
     ...checkNames("the page names", pagedNodes, incident.names),
     ...checkNames("the ticket is", ticketAlerts, incident.firstTicket),
+    ...checkNames(
+      "resolved tickets are",
+      labelsIn(sentTo("tickets", "resolved"), "alertname"),
+      incident.resolvedTickets,
+    ),
+    ...checkFinding(tickets, incident.finding),
   ];
   return outcomeOf(checks, recording);
 }
@@ -50,9 +56,10 @@ const NODE_PAGE_SECONDS = 60;
 /** Allows for what the manual says about the setup. */
 export function judgeInSetup(
   incident: Incident,
-  { lagSeconds = 0, hasNamesake = false }: Setup,
+  { lagSeconds = 0, hasNamesake = false, hasMinimalRules = false }: Setup,
   recording: Recording,
 ): Outcome {
+  if (hasMinimalRules) return judgeMinimalRules(incident, recording);
   const within = (incident.within ?? []).map((seconds) =>
     seconds > NODE_PAGE_SECONDS ? seconds + lagSeconds : seconds,
   );
@@ -60,6 +67,19 @@ export function judgeInSetup(
     hasNamesake && alerts[0]?.labels["alertname"] === "CorosyncConfigMismatch";
   const notifications = recording.notifications.filter((one) => !isAboutName(one));
   return judge({ ...incident, within }, { ...recording, notifications });
+}
+
+/**
+ * The minimal rules raise a ticket for each quorum loss. It is listed but not counted, unless the row must cost no node
+ * its quorum.
+ */
+function judgeMinimalRules(incident: Incident, recording: Recording): Outcome {
+  const mayLoseQuorum = incident.pages !== 0 || recording.lossesMs.length > 0;
+  const notifications = recording.notifications.filter(
+    ({ alerts }) => !(mayLoseQuorum && alerts[0]?.labels["alertname"] === "CorosyncQuorumLostUnnoticed"),
+  );
+  const outcome = judge({ ...incident, ...incident.minimal }, { ...recording, notifications });
+  return { ...outcome, notifications: recording.notifications.map((one) => describe(one, recording.startMs)) };
 }
 
 export function judgeMessages({ expected }: WebhookIncident, recording: Recording): Outcome {
@@ -126,6 +146,16 @@ function checkNames(
   if (names === undefined || expected === undefined) return [];
   const list = [...new Set(names)].sort().join(" and ");
   return [{ isRight: list === expected.join(" and "), text: `${what} ${list}` }];
+}
+
+function checkFinding(tickets: readonly Notification[], expected: string | undefined): readonly Check[] {
+  if (expected === undefined) return [];
+  const codes = [...new Set(labelsIn(tickets, "code"))];
+  return [{ isRight: codes.includes(expected), text: `findings ${codes.join(" and ")} (expected ${expected})` }];
+}
+
+function labelsIn(notifications: readonly Notification[], label: string): readonly string[] {
+  return notifications.flatMap(({ alerts }) => alerts.flatMap(({ labels }) => labels[label] ?? []));
 }
 
 function describe(notification: Notification, startMs: number): string {

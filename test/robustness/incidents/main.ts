@@ -26,7 +26,8 @@ Prints the notifications next to the expected ones. Playing all of them takes ab
 Usage: npm run incidents -- [--parallel=N] [--seed=N] [--setup=SETUP[@FOLDER] …] [NAME …]
   --parallel=N   how many at once, default 4; each is a cluster of up to 7 nodes
   --seed=N       chooses the nodes that fail, default 1
-  --setup=SETUP  also watches the rows with Prometheus in this setup, with the programs in FOLDER or on the PATH
+  --setup=SETUP  watches the rows with Prometheus in this setup too, beside a Prometheus with the full rules, default
+                 minimal; its programs are in FOLDER or on the PATH
 Setups:
 ${Object.entries(SETUPS)
   .map(([name, { what }]) => `  ${name.padEnd(20)} ${what}`)
@@ -56,7 +57,7 @@ async function main(argv: readonly string[]): Promise<number> {
     options: {
       parallel: { type: "string", default: "4" },
       seed: { type: "string", default: "1" },
-      setup: { type: "string", multiple: true, default: [] },
+      setup: { type: "string", multiple: true, default: ["minimal"] },
       help: { type: "boolean", default: false },
     },
   });

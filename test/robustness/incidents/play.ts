@@ -5,14 +5,14 @@ import { startExporters, untilBootIsRecorded } from "../../../lab/exporter.ts";
 import { startMonitoring, type Webhook } from "../../../lab/monitoring.ts";
 import { until } from "../../../lab/until.ts";
 import { startRecorder } from "../../helpers/recorder.ts";
-import { DEFAULT_NODES, type Incident } from "./incidents.ts";
+import { DEFAULT_NODES, EXPORTER_CONF, type Incident } from "./incidents.ts";
 import { combine, judge, judgeInSetup, judgeMessages, type Outcome } from "./judge.ts";
 import { SHARED_NAME } from "./namesake.ts";
 import { type ChosenSetup, type RunningSetup, startSetup } from "./setups.ts";
 import { playSteps } from "./steps.ts";
 import type { WebhookIncident } from "./webhook-incidents.ts";
 
-/** The rules learn of pushing nodes and of a shared name once a minute, and vmalert reads its own results late. */
+/** The full rules learn of pushing nodes and of a shared name once a minute, and vmalert reads its own results late. */
 const SETTLE_SETUPS_MS = 120_000;
 
 /**
@@ -49,14 +49,17 @@ async function withPrometheus(
   const { alertmanagers, steps } = incident;
   const monitoring = await startMonitoring(cluster, speed, alertmanagers);
   const setups = await Promise.all(chosen.map((setup, index) => startSetup(cluster, setup, index)));
-  const exporters = await startExporters(cluster, [...monitoring.flags, ...(await configureNodes(cluster, setups))]);
+  const flags = [...monitoring.flags, `--config.file=${EXPORTER_CONF}`, ...(await configureNodes(cluster, setups))];
+  for (const node of cluster.nodes) await node.writeFile(EXPORTER_CONF, "external_labels: {}");
+  const exporters = await startExporters(cluster, flags);
   for (const { startAgent } of setups) cluster.nodes.forEach(startAgent);
   await until("Prometheus has scraped all nodes", async () => {
     const up = await monitoring.prometheus.query("votequorum_up == 1");
     return up.length === cluster.nodes.length;
   });
   for (const { untilAllReport } of setups) await untilAllReport();
-  await sleep(setups.length > 0 ? SETTLE_SETUPS_MS : 30_000 / speed);
+  const areSetupsSlow = chosen.some(({ hasMinimalRules }) => hasMinimalRules !== true);
+  await sleep(areSetupsSlow ? SETTLE_SETUPS_MS : 30_000 / speed);
   const times = await playSteps({ cluster, exporters, monitoring, setups }, steps);
   const recordingOf = ({ notifications }: Webhook) => ({ notifications, ...times });
   return combine(

@@ -13,7 +13,7 @@ export function renumberingOf(row: string, nodes: number, seed: number): Renumbe
 }
 
 export function renumberIncident(incident: Incident, seed: number): Incident {
-  const { name, cluster, setup = [], steps, names, firstTicket } = incident;
+  const { name, cluster, setup = [], steps, names, firstTicket, minimal } = incident;
   const idOf = renumberingOf(name, cluster?.nodes ?? DEFAULT_NODES, seed);
   const renamed = (texts: readonly string[]) => texts.map((text) => renumberText(text, idOf)).sort();
   return {
@@ -22,6 +22,7 @@ export function renumberIncident(incident: Incident, seed: number): Incident {
     steps: steps.map((step) => renumberStep(step, idOf)),
     ...(names && { names: renamed(names) }),
     ...(firstTicket && { firstTicket: renamed(firstTicket) }),
+    ...(minimal?.firstTicket && { minimal: { ...minimal, firstTicket: renamed(minimal.firstTicket) } }),
   };
 }
 

@@ -8,6 +8,7 @@ import type { Cluster, ClusterNode } from "../../../lab/cluster.ts";
 import { startWebhook, type Webhook } from "../../../lab/monitoring.ts";
 import { createService, type Service } from "../../../lab/service.ts";
 import { until } from "../../../lab/until.ts";
+import { MINIMAL_RULES } from "../../alerts/shipped.ts";
 import { serveNamesake } from "./namesake.ts";
 import { startRelay } from "./relay.ts";
 
@@ -26,12 +27,19 @@ export interface Setup {
   readonly lagSeconds?: number;
   /** As docs/alerting/alertmanager.md describes it. */
   readonly hasOwnSeverities?: boolean;
+  /** The server loads the minimal rules instead of the full ones. */
+  readonly hasMinimalRules?: boolean;
 }
 
 const ONE_INSTANCE = [{ target_label: "instance", replacement: "shop" }];
 
 export const SETUPS: Readonly<Record<string, Setup>> = {
-  scrape: { what: "Prometheus scrapes the nodes", server: "prometheus" },
+  minimal: {
+    what: "Prometheus scrapes the nodes, with the minimal rules",
+    server: "prometheus",
+    hasMinimalRules: true,
+  },
+  scrape: { what: "the same, with the full rules, as in all setups below", server: "prometheus" },
   "scrape-60s": {
     what: "the same, at Prometheus' default interval of 60 s",
     server: "prometheus",
@@ -147,7 +155,7 @@ function startAlertmanager(site: Site, webhook: Webhook): Promise<Service> {
 async function startPrometheus(site: Site): Promise<readonly Service[]> {
   const config = JSON.stringify({
     global: GLOBAL,
-    rule_files: [RULE_FILES],
+    rule_files: [site.setup.hasMinimalRules === true ? resolve(MINIMAL_RULES) : RULE_FILES],
     scrape_configs: await jobsOfServer(site),
     alerting: {
       alertmanagers: [{ static_configs: [{ targets: [addressOf(site, "alertmanager")] }] }],
