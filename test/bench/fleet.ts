@@ -1,5 +1,5 @@
-// 1,000 clusters in one real Prometheus with the shipped rules. Each has the metrics of one real cluster with another
-// name.
+// 1,000 clusters in one real Prometheus with one of the rule files. Each has the metrics of one real cluster with
+// another name.
 import { once } from "node:events";
 import { appendFileSync, rmSync } from "node:fs";
 import { createServer } from "node:http";
@@ -11,7 +11,7 @@ import { startExporters } from "../../lab/exporter.ts";
 import { type Prometheus, startPrometheus } from "../../lab/monitoring.ts";
 import { run } from "../../lab/process.ts";
 import { until } from "../../lab/until.ts";
-import { RULES, rules } from "../alerts/shipped.ts";
+import { groupsIn, MINIMAL_RULES, RULES, secondsOf } from "../alerts/shipped.ts";
 import type { Section } from "./measure.ts";
 
 const CLUSTERS = 1_000;
@@ -34,7 +34,13 @@ const figures = {
   "firing alerts": 'count(ALERTS{alertstate="firing"}) or vector(0)',
 };
 
-export async function measureFleet(): Promise<Section> {
+const ruleFiles = {
+  full: { file: RULES, titleEnd: "", pagesGroup: "corosync" },
+  minimal: { file: MINIMAL_RULES, titleEnd: ", with the minimal rules", pagesGroup: "corosync-minimal" },
+};
+
+export async function measureFleet(rules: keyof typeof ruleFiles): Promise<Section> {
+  const { file, titleEnd, pagesGroup } = ruleFiles[rules];
   const clusterName = "fleet";
   await using cluster = await startCluster({ nodes: NODES, clusterName, timers: "default" });
   const startSeconds = Math.floor(Date.now() / 1000);
@@ -44,7 +50,7 @@ export async function measureFleet(): Promise<Section> {
   using proxy = await serveFleet(cluster, clusterName);
   const prometheus = await startPrometheus(cluster, {
     global: { scrape_interval: `${INTERVAL_SECONDS}s` },
-    rule_files: [resolve(RULES)],
+    rule_files: [resolve(file)],
     scrape_configs: [
       { job_name: "corosync", proxy_url: proxy.url, static_configs: [{ targets }] },
       { job_name: "prometheus", static_configs: [{ targets: ["localhost:9090"] }] },
@@ -56,12 +62,14 @@ export async function measureFleet(): Promise<Section> {
   };
   await until("all nodes are scraped", async () => (await ask("sum(up)")) > CLUSTERS * NODES, 300_000);
   // Only series that exist get a past, and this one is recorded once a minute.
-  await until(
-    "the rules have seen all clusters",
-    async () => (await ask("count(cluster:corosync_totem_token_gap:max_ratio)")) === CLUSTERS,
-    300_000,
-  );
-  await addPast(prometheus, cluster, startSeconds);
+  if (rules === "full") {
+    await until(
+      "the rules have seen all clusters",
+      async () => (await ask("count(cluster:corosync_totem_token_gap:max_ratio)")) === CLUSTERS,
+      300_000,
+    );
+  }
+  await addPast(prometheus, cluster, pastReadBy(file), startSeconds);
   // Do not measure the start.
   await sleep(RUN_SECONDS * 1000);
   const rows = Object.entries(figures).map(async ([what, expression]) => {
@@ -78,8 +86,8 @@ export async function measureFleet(): Promise<Section> {
     ] as const;
   });
   return {
-    title: `${CLUSTERS} clusters of ${NODES} nodes`,
-    text: `In one Prometheus with the shipped rules, scraped every ${INTERVAL_SECONDS} s. Each rule group is listed with its interval, and the median and longest time of an evaluation in 3 minutes, with the history that the rules read. The pages are in the group \`corosync\`. If an evaluation takes longer than the interval, the next one is late or missed, and so are its alerts.`,
+    title: `${CLUSTERS} clusters of ${NODES} nodes${titleEnd}`,
+    text: `In one Prometheus with the ${rules} rules, scraped every ${INTERVAL_SECONDS} s. Each rule group is listed with its interval, and the median and longest time of an evaluation in 3 minutes, with the history that the rules read. The pages are in the group \`${pagesGroup}\`. If an evaluation takes longer than the interval, the next one is late or missed, and so are its alerts.`,
     table: [["", ""], ...(await Promise.all([...groupRows, ...rows]))],
   };
 }
@@ -114,11 +122,16 @@ async function serveFleet(cluster: Cluster, clusterName: string): Promise<Dispos
 }
 
 /** Adds history for range selectors. Without it, the rules would seem cheaper than they are. */
-async function addPast({ query, service }: Prometheus, { hub }: Cluster, endSeconds: number): Promise<void> {
+async function addPast(
+  { query, service }: Prometheus,
+  { hub }: Cluster,
+  periods: readonly Past[],
+  endSeconds: number,
+): Promise<void> {
   rmSync(PAST, { force: true });
   // Rules read some series over several ranges, and promtool refuses a sample that is older than the one before.
   const nextSeconds = new Map<string, number>();
-  for (const { selector, fromSeconds, toSeconds } of pastReadByRules()) {
+  for (const { selector, fromSeconds, toSeconds } of periods) {
     for (const { metric, value } of await query(selector)) {
       const name = metric["__name__"] ?? "";
       const labels = Object.entries(metric)
@@ -138,7 +151,7 @@ async function addPast({ query, service }: Prometheus, { hub }: Cluster, endSeco
   await service.stop();
   // promtool reads the whole file again for each block.
   await run(
-    `promtool tsdb create-blocks-from --max-block-duration=18h openmetrics ${PAST} ${hub.path("/run/prometheus")}`,
+    `promtool tsdb create-blocks-from --max-block-duration=54h openmetrics ${PAST} ${hub.path("/run/prometheus")}`,
   );
   rmSync(PAST);
   await service.start();
@@ -152,13 +165,15 @@ interface Past {
 }
 
 /** The ranges and offsets in the rules that reach back further than the benchmark runs, oldest first. */
-function pastReadByRules(): readonly Past[] {
-  const reference = /([\w:]*(?:corosync|votequorum)_[\w:]+(?:{[^}]*})?)(\[| offset )(\d+)([mh])\b/g;
+function pastReadBy(file: string): readonly Past[] {
+  const reference = /([\w:]*(?:corosync|votequorum)_[\w:]+(?:{[^}]*})?)(\[| offset )(\d+[mhd])\b/g;
   const periods = new Map<string, Past>();
-  const expressions = rules.map(({ expr }) => expr).join("\n");
+  const expressions = groupsIn(file)
+    .flatMap(({ rules }) => rules.map(({ expr }) => expr))
+    .join("\n");
   for (const match of expressions.matchAll(reference)) {
-    const [text, selector = "", operator, count, unit] = match;
-    const fromSeconds = Number(count) * (unit === "h" ? 3_600 : 60);
+    const [text, selector = "", operator, duration = ""] = match;
+    const fromSeconds = secondsOf(duration);
     // An offset moves along with the benchmark, which takes up to 15 minutes with its preparation.
     const toSeconds = operator === "[" ? 0 : fromSeconds - 900;
     periods.set(text, { selector, fromSeconds, toSeconds });

@@ -49,12 +49,14 @@ const parts: Readonly<Record<string, () => Promise<Section>>> = {
   page: () => measurePage(flags.compare),
   sizes: measureSizes,
   why: measureWhy,
-  fleet: measureFleet,
+  "fleet-full": () => measureFleet("full"),
+  "fleet-minimal": () => measureFleet("minimal"),
   timeline: () => measureTimeline(flags.compare),
 };
 
+const named = names.flatMap((name) => (name === "fleet" ? ["fleet-full", "fleet-minimal"] : name));
 // Checked first, so that a mistyped name does not show only after an hour.
-const chosen = (names.length > 0 ? names : Object.keys(parts)).map((name) => {
+const chosen = (names.length > 0 ? named : Object.keys(parts)).map((name) => {
   const part = parts[name];
   if (part === undefined) throw new Error(`There is no part ${name}: expected ${Object.keys(parts).join(", ")}`);
   return part;
