@@ -1,4 +1,4 @@
-// The recorded state of each cluster, which the dashboards show.
+// The recorded state of each cluster.
 import { test } from "node:test";
 import type { FindingCode } from "../../src/state/health/table.ts";
 import { needs } from "../helpers/needs.ts";
