@@ -1,4 +1,4 @@
-// 1,000 clusters in one real Prometheus with one of the rule files. Each has the metrics of one real cluster with
+// Many clusters in one real Prometheus with one of the rule files. Each has the metrics of one real cluster with
 // another name.
 import { once } from "node:events";
 import { appendFileSync, rmSync } from "node:fs";
@@ -14,7 +14,6 @@ import { until } from "../../lab/until.ts";
 import { groupsIn, MINIMAL_RULES, RULES, secondsOf } from "../alerts/shipped.ts";
 import type { Section } from "./measure.ts";
 
-const CLUSTERS = 1_000;
 const NODES = 5;
 const INTERVAL_SECONDS = 15;
 const RUN_SECONDS = 240;
@@ -35,16 +34,17 @@ const figures = {
 };
 
 const ruleFiles = {
-  full: { file: RULES, titleEnd: "", pagesGroup: "corosync" },
-  minimal: { file: MINIMAL_RULES, titleEnd: ", with the minimal rules", pagesGroup: "corosync-minimal" },
+  full: { file: RULES, clusters: 1_000, titleEnd: "", pagesGroup: "corosync" },
+  // These rules read a day of samples, and miss evaluations with 1,000 clusters on two processors.
+  minimal: { file: MINIMAL_RULES, clusters: 500, titleEnd: ", with the minimal rules", pagesGroup: "corosync-minimal" },
 };
 
 export async function measureFleet(rules: keyof typeof ruleFiles): Promise<Section> {
-  const { file, titleEnd, pagesGroup } = ruleFiles[rules];
+  const { file, clusters, titleEnd, pagesGroup } = ruleFiles[rules];
   const clusterName = "fleet";
   await using cluster = await startCluster({ nodes: NODES, clusterName, timers: "default" });
   const startSeconds = Math.floor(Date.now() / 1000);
-  const targets = Array.from({ length: CLUSTERS }, (_, index) =>
+  const targets = Array.from({ length: clusters }, (_, index) =>
     cluster.nodes.map(({ name }) => `${name}.c${index}:10064`),
   ).flat();
   using proxy = await serveFleet(cluster, clusterName);
@@ -60,12 +60,12 @@ export async function measureFleet(rules: keyof typeof ruleFiles): Promise<Secti
     const [series] = await prometheus.query(expression);
     return Number(series?.value[1]);
   };
-  await until("all nodes are scraped", async () => (await ask("sum(up)")) > CLUSTERS * NODES, 300_000);
+  await until("all nodes are scraped", async () => (await ask("sum(up)")) > clusters * NODES, 300_000);
   // Only series that exist get a past, and this one is recorded once a minute.
   if (rules === "full") {
     await until(
       "the rules have seen all clusters",
-      async () => (await ask("count(cluster:corosync_totem_token_gap:max_ratio)")) === CLUSTERS,
+      async () => (await ask("count(cluster:corosync_totem_token_gap:max_ratio)")) === clusters,
       300_000,
     );
   }
@@ -86,7 +86,7 @@ export async function measureFleet(rules: keyof typeof ruleFiles): Promise<Secti
     ] as const;
   });
   return {
-    title: `${CLUSTERS} clusters of ${NODES} nodes${titleEnd}`,
+    title: `${clusters} clusters of ${NODES} nodes${titleEnd}`,
     text: `In one Prometheus with the ${rules} rules, scraped every ${INTERVAL_SECONDS} s. Each rule group is listed with its interval, and the median and longest time of an evaluation in 3 minutes, with the history that the rules read. The pages are in the group \`${pagesGroup}\`. If an evaluation takes longer than the interval, the next one is late or missed, and so are its alerts.`,
     table: [["", ""], ...(await Promise.all([...groupRows, ...rows]))],
   };
