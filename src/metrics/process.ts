@@ -8,7 +8,7 @@ export const BUILD_INFO_HELP = "A metric with the constant value 1, labeled by v
 export const exporterSection: MetricSection = {
   title: "The exporter",
   absent:
-    "`votequorum_alerts_firing` has a series only until its alert resolves. `votequorum_alerts_missed_total` is absent until the journal was read, and the metrics with the label `alertmanager` are absent while no Alertmanager is configured.",
+    "`votequorum_alerts_firing` and `votequorum_quorum_lost_unnoticed` have a series only while they are 1. `votequorum_alerts_missed_total` is absent until the journal was read, and the metrics with the label `alertmanager` are absent while no Alertmanager is configured.",
   metrics: {
     votequorum_alerts_firing: {
       help: "1 for each alert that this node has open, also without a receiver. The severity is that before any relabelling.",
@@ -34,6 +34,14 @@ export const exporterSection: MetricSection = {
     votequorum_alerts_missed_total: {
       help: "Quorum losses that ended before any Alertmanager accepted the alert.",
       read: ({ counters, sources }) => counters && sources.missed(),
+    },
+    votequorum_quorum_lost_unnoticed: {
+      help: "1 for about 15 minutes after an outage of this node whose page no Alertmanager has accepted, also if the node was fenced or has no Alertmanager. The label losses is its count of quorum losses after the first such outage.",
+      read({ sources }) {
+        const losses = sources.unnoticedLosses();
+        return losses === undefined ? [] : [{ labels: { losses: String(losses) }, value: 1 }];
+      },
+      labelNames: ["losses"],
     },
     votequorum_connection_errors_total: {
       help: "Failed connections to corosync by error code (cs_error_t).",

@@ -1,7 +1,7 @@
 // Quorum and votes.
 import { type VotequorumFlag, hasFlag } from "../state/quorum/flags.ts";
 import { configuredVotes } from "../state/quorum/margin.ts";
-import type { ScrapeSnapshot, MetricSection } from "./section.ts";
+import type { MetricSample, ScrapeSnapshot, MetricSection } from "./section.ts";
 import { countMissingVoters } from "../state/verdict/voters.ts";
 import { isRetransmitStorm } from "../state/ring/degradation.ts";
 
@@ -20,7 +20,7 @@ const FIRST_CMAP_READ_SECONDS = 3;
 export const quorumSection: MetricSection = {
   title: "Quorum and votes",
   absent:
-    "While `votequorum_up` is 0, all others are absent. `votequorum_sync_in_progress` can also be absent for up to 3 s after connecting. It and `votequorum_sync_blocked_seconds` are absent while messages do not get through, if the exporter has seen no membership change since it connected.",
+    "While `votequorum_up` is 0, all others are absent. `votequorum_partition_age_seconds` is absent while no voter is missing, or the cluster does not work on this node. `votequorum_sync_in_progress` can also be absent for up to 3 s after connecting. It and `votequorum_sync_blocked_seconds` are absent while messages do not get through, if the exporter has seen no membership change since it connected.",
   metrics: {
     votequorum_up: {
       help: "Whether corosync answered within the last poll interval plus timeout (votequorum_getinfo).",
@@ -84,6 +84,11 @@ export const quorumSection: MetricSection = {
       help: "Node ID that leads this partition: nodes with the same value are in one partition (ring ID of the node list callback).",
       read: ({ quorum }) => quorum?.ringNodeId,
     },
+    votequorum_partition_age_seconds: {
+      help: "How long the cluster has worked on this node under the leader leader_id while voters are missing; an interruption of up to 30 s is included, unless quorum was lost (node list and quorum callbacks).",
+      read: partitionAge,
+      labelNames: ["leader_id"],
+    },
     votequorum_sync_in_progress: {
       help: "Whether a membership change is in progress, so that members and votes are provisional (node list and quorum callbacks, stats.srp.gather_entered).",
       read: isSyncing,
@@ -94,6 +99,12 @@ export const quorumSection: MetricSection = {
     },
   },
 };
+
+function partitionAge({ state: { partition }, quorum, at }: ScrapeSnapshot): readonly MetricSample[] {
+  if (quorum === undefined || partition === undefined) return [];
+  const seconds = (at.monotonicMs - partition.since.monotonicMs) / 1e3;
+  return [{ labels: { leader_id: String(partition.leaderId) }, value: seconds }];
+}
 
 /**
  * Returns undefined just after connecting, until cmap answers or times out, because no callback announces a sync that

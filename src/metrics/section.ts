@@ -22,6 +22,8 @@ export interface MetricsSources extends Pick<Store, "state" | "isRestored"> {
   readonly openAlerts: () => readonly OpenAlert[];
   /** Quorum losses that ended before any Alertmanager accepted the alert. */
   readonly missed: () => number | undefined;
+  /** The label `losses` of `votequorum_quorum_lost_unnoticed`, or undefined while there is no such series. */
+  readonly unnoticedLosses: () => number | undefined;
   /** Whether the last attempt to load the configuration succeeded. */
   readonly isConfigLoaded: () => boolean;
   /** Whether the last attempt to load the web configuration succeeded, or undefined without one. */

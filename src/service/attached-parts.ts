@@ -26,6 +26,7 @@ const factsWithoutParts: PartFacts = {
   watchesPeers: false,
   openAlerts: [],
   missed: undefined,
+  unnoticedLosses: undefined,
 };
 
 export function createAttachedParts(): AttachedParts {

@@ -69,6 +69,7 @@ export function createReaders(sources: Sources): Readers {
     receivers: () => parts.read("receivers"),
     openAlerts: () => parts.read("openAlerts"),
     missed: () => parts.read("missed"),
+    unnoticedLosses: () => parts.read("unnoticedLosses"),
     isConfigLoaded: reloader.isLoaded,
     isWebConfigLoaded: web.isConfigLoaded,
     certificates,

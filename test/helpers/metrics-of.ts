@@ -17,6 +17,7 @@ export function metricsOf(state: () => State, ms: number, sources: Partial<Metri
     receivers: () => [],
     openAlerts: () => [],
     missed: () => 0,
+    unnoticedLosses: () => undefined,
     isConfigLoaded: () => true,
     isWebConfigLoaded: () => undefined,
     certificates: () => [],

@@ -199,6 +199,7 @@ test("votequorum_receiver_healthy is 1 after a successful request, 0 after a fai
     ],
     alertmanagers: () => [{ url: "am", pending: 1, sent: 5, failed: 6, error: "refused", clockSkewSeconds: null }],
     missed: () => 7,
+    unnoticedLosses: () => 8,
   });
   assertValues(scrape, {
     "votequorum_receiver_healthy receiver=unused": undefined,
@@ -211,6 +212,7 @@ test("votequorum_receiver_healthy is 1 after a successful request, 0 after a fai
     votequorum_alerts_sent_total: 5,
     votequorum_alerts_failed_total: 6,
     votequorum_alerts_missed_total: 7,
+    "votequorum_quorum_lost_unnoticed losses=8": 1,
   });
 });
 

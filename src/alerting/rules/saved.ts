@@ -6,6 +6,7 @@ import { type Instant, instantAt } from "../../instant.ts";
 import { type Alert, alertNames, idleAlert, isOpen, alertKey, type AlertSubject } from "./alert.ts";
 import { emptyEvaluation, type AlertEvaluation } from "./evaluation.ts";
 import { type AlertRoute, routeOfAlert } from "./routes.ts";
+import type { UnnoticedLoss } from "./unnoticed.ts";
 
 /**
  * A resolved alert is restored only if it ended less than this long ago. It is restored because Alertmanager may not
@@ -45,6 +46,10 @@ const savedAlertSchema = v.object({
 
 type SavedAlert = Parsed<typeof savedAlertSchema>;
 
+const savedUnnoticedSchema = v.object({ losses: countSchema, resolvedAtMs: v.optional(epochMsSchema) });
+
+type SavedUnnoticedLoss = Parsed<typeof savedUnnoticedSchema>;
+
 /** A damaged field gets its default value, so that the other fields can still be restored. */
 const savedEvaluationSchema = v.fallback(
   v.object({
@@ -52,6 +57,7 @@ const savedEvaluationSchema = v.fallback(
     /** An open CorosyncQuorumLost in the format of the first release, which saved no other alerts. */
     loss: v.optional(v.unknown()),
     missed: v.fallback(countSchema, 0),
+    unnoticed: v.fallback(v.optional(savedUnnoticedSchema), undefined),
   }),
   { alerts: {}, missed: 0 },
 );
@@ -60,6 +66,7 @@ export interface SavedEvaluation {
   /** The alerts, by their keys from `alertKey`. */
   readonly alerts: Readonly<Record<string, SavedAlert & Partial<Alert["text"]>>>;
   readonly missed: number;
+  readonly unnoticed?: SavedUnnoticedLoss;
 }
 
 /**
@@ -68,13 +75,17 @@ export interface SavedEvaluation {
  */
 const emptyAlertText = { labels: {}, annotations: { summary: "", description: "" } };
 
-export function saveEvaluation({ alerts, routes, missed }: AlertEvaluation): SavedEvaluation {
+export function saveEvaluation({ alerts, routes, missed, unnoticed }: AlertEvaluation): SavedEvaluation {
   const entries = alerts
     .filter((alert) => alertEndTimeMs(alert) === undefined || alert.acceptedLabels !== undefined)
     .map(
       (alert) => [alertKey(alert), { ...emptyAlertText, ...saveAlert(alert, routeOfAlert(alert, routes)) }] as const,
     );
-  return { alerts: Object.fromEntries(entries), missed };
+  return {
+    alerts: Object.fromEntries(entries),
+    missed,
+    ...(unnoticed && { unnoticed: { losses: unnoticed.losses, resolvedAtMs: unnoticed.resolvedAt?.realtimeMs } }),
+  };
 }
 
 function saveAlert(alert: Alert, route: AlertRoute): SavedAlert {
@@ -107,7 +118,7 @@ function alertEndTimeMs({ phase, openedAtMs }: Alert): number | undefined {
  * again.
  */
 export function restoreEvaluation(input: unknown, now: Instant): AlertEvaluation {
-  const { alerts, loss, missed } = v.parse(savedEvaluationSchema, input);
+  const { alerts, loss, missed, unnoticed } = v.parse(savedEvaluationSchema, input);
   const entries = Object.entries({ CorosyncQuorumLost: loss, ...alerts });
   const restored = entries.flatMap(([key, value]) => {
     const parsed = v.safeParse(savedAlertSchema, value);
@@ -122,7 +133,14 @@ export function restoreEvaluation(input: unknown, now: Instant): AlertEvaluation
     alerts: restored.map(({ alert }) => alert),
     routes: new Map(restored.map(({ key, route }) => [key, route])),
     missed,
+    unnoticed: unnoticed && restoreUnnoticedLoss(unnoticed, now),
   };
+}
+
+function restoreUnnoticedLoss({ losses, resolvedAtMs }: SavedUnnoticedLoss, now: Instant): UnnoticedLoss {
+  if (resolvedAtMs === undefined) return { losses, resolvedAt: undefined };
+  // The time lies in the future if the clock has been set back since.
+  return { losses, resolvedAt: instantAt(Math.min(resolvedAtMs, now.realtimeMs), now) };
 }
 
 /**
@@ -139,7 +157,9 @@ export function mergeEvaluations(present: AlertEvaluation, restored: AlertEvalua
     alerts.set(key, alert);
     routes.set(key, routeOfAlert(alert, restored.routes));
   }
-  return { ...present, alerts: [...alerts.values()], routes, missed: present.missed + restored.missed };
+  const missed = present.missed + restored.missed;
+  const unnoticed = present.unnoticed ?? restored.unnoticed;
+  return { ...present, alerts: [...alerts.values()], routes, missed, unnoticed };
 }
 
 /**
