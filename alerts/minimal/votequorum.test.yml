@@ -93,27 +93,26 @@ tests:
     input_series:
       - series: votequorum_quorate{cluster_name="shop", node_name="n1", instance="n1", team="db", rack="r1"}
         values: 1x10
-      - series: votequorum_ring_representative_node_id{cluster_name="shop", node_name="n1", instance="n1", team="db", rack="r1"}
-        values: 1x10
-      - series: votequorum_missing_voters{cluster_name="shop", node_name="n1", instance="n1", team="db", rack="r1"}
-        values: 0 1x4 0x4
-      - series: votequorum_sync_blocked_seconds{cluster_name="shop", node_name="n1", instance="n1", team="db", rack="r1"}
-        values: 0x10
+      - series: votequorum_partition_age_seconds{cluster_name="shop", node_name="n1", instance="n1", team="db", rack="r1", leader_id="1"}
+        values: _ 30+60x4 stale
       - series: votequorum_quorate{cluster_name="shop", node_name="n2", instance="n2", team="db", rack="r2"}
         values: 1x10
-      - series: votequorum_ring_representative_node_id{cluster_name="shop", node_name="n2", instance="n2", team="db", rack="r2"}
-        values: 1 2 2 2 stale 2 1x4
-      - series: votequorum_missing_voters{cluster_name="shop", node_name="n2", instance="n2", team="db", rack="r2"}
-        values: 0 1x4 0x4
-      - series: votequorum_sync_blocked_seconds{cluster_name="shop", node_name="n2", instance="n2", team="db", rack="r2"}
-        values: 0x10
+      - series: votequorum_partition_age_seconds{cluster_name="shop", node_name="n2", instance="n2", team="db", rack="r2", leader_id="2"}
+        values: _ 30 90 150 stale 270 stale
     promql_expr_test:
+      - expr: *firing
+        eval_time: 1m40s
+        exp_samples: []
+      - expr: *firing
+        eval_time: 2m
+        exp_samples:
+          - { labels: '{alertname="CorosyncSplitBrain", team="db"}', value: 1 }
       - expr: *firing
         eval_time: 4m40s
         exp_samples:
           - { labels: '{alertname="CorosyncSplitBrain", team="db"}', value: 1 }
       - expr: *firing
-        eval_time: 9m
+        eval_time: 9m20s
         exp_samples: []
 
   - name: A split brain pages if Prometheus reaches only a side that has found the other
@@ -134,199 +133,49 @@ tests:
     input_series:
       - series: votequorum_quorate{cluster_name="shop", node_name="n1", instance="n1", team="db", rack="r1"}
         values: 1
-      - series: votequorum_ring_representative_node_id{cluster_name="shop", node_name="n1", instance="n1", team="db", rack="r1"}
-        values: 1
-      - series: votequorum_missing_voters{cluster_name="shop", node_name="n1", instance="n1", team="db", rack="r1"}
-        values: 1
-      - series: votequorum_sync_blocked_seconds{cluster_name="shop", node_name="n1", instance="n1", team="db", rack="r1"}
-        values: 0
-      - series: up{instance="n1", team="db", rack="r1"}
-        values: 1 0x5
+      - series: votequorum_partition_age_seconds{cluster_name="shop", node_name="n1", instance="n1", team="db", rack="r1", leader_id="1"}
+        values: 3600
       - series: votequorum_quorate{cluster_name="shop", node_name="n2", instance="n2", team="db", rack="r2"}
         values: 1x6
-      - series: votequorum_ring_representative_node_id{cluster_name="shop", node_name="n2", instance="n2", team="db", rack="r2"}
-        values: 1 2x5
-      - series: votequorum_missing_voters{cluster_name="shop", node_name="n2", instance="n2", team="db", rack="r2"}
-        values: 1 2x5
-      - series: votequorum_sync_blocked_seconds{cluster_name="shop", node_name="n2", instance="n2", team="db", rack="r2"}
-        values: 0x6
-      - series: up{instance="n2", team="db", rack="r2"}
-        values: 1x6
+      - series: votequorum_partition_age_seconds{cluster_name="shop", node_name="n2", instance="n2", team="db", rack="r2", leader_id="1"}
+        values: 3600
+      - series: votequorum_partition_age_seconds{cluster_name="shop", node_name="n2", instance="n2", team="db", rack="r2", leader_id="2"}
+        values: _ 50+60x5
     promql_expr_test:
       - expr: *fired
         eval_time: 6m
         exp_samples: []
 
-  - name: Another leader is no split brain on a node that has all voters, has no quorum, or is blocked
+  - name: Nodes that miss a voter under the same leader are no split brain
     interval: 1m
     input_series:
       - series: votequorum_quorate{cluster_name="shop", node_name="n1", instance="n1", team="db", rack="r1"}
-        values: 1x10
-      - series: votequorum_ring_representative_node_id{cluster_name="shop", node_name="n1", instance="n1", team="db", rack="r1"}
-        values: 1x10
-      - series: votequorum_missing_voters{cluster_name="shop", node_name="n1", instance="n1", team="db", rack="r1"}
-        values: 1x10
-      - series: votequorum_sync_blocked_seconds{cluster_name="shop", node_name="n1", instance="n1", team="db", rack="r1"}
-        values: 0x10
-      - series: votequorum_quorate{cluster_name="shop", node_name="n2", instance="n2", team="db", rack="r2"}
-        values: 1x2 0x2 1x4
-      - series: votequorum_ring_representative_node_id{cluster_name="shop", node_name="n2", instance="n2", team="db", rack="r2"}
-        values: 2x10
-      - series: votequorum_missing_voters{cluster_name="shop", node_name="n2", instance="n2", team="db", rack="r2"}
-        values: 0x2 1x7
-      - series: votequorum_sync_blocked_seconds{cluster_name="shop", node_name="n2", instance="n2", team="db", rack="r2"}
-        values: 0x5 30x4
+        values: 1x6
+      - series: votequorum_partition_age_seconds{cluster_name="shop", node_name="n1", instance="n1", team="db", rack="r1", leader_id="1"}
+        values: 0+60x6
+      - series: votequorum_partition_age_seconds{cluster_name="shop", node_name="n2", instance="n2", team="db", rack="r2", leader_id="1"}
+        values: 0+60x6
     promql_expr_test:
-      - expr: *firing
-        eval_time: 2m
+      - expr: *fired
+        eval_time: 6m
         exp_samples: []
-      - expr: *firing
-        eval_time: 5m
-        exp_samples:
-          - { labels: '{alertname="CorosyncQuorumLost", node_name="n2", team="db"}', value: 1 }
-      - expr: *firing
-        eval_time: 9m
-        exp_samples:
-          - { labels: '{alertname="CorosyncMembershipStuck", node_name="n2", team="db"}', value: 1 }
 
-  - name: A loss is a ticket although a scrape failed with it, and a second loss keeps that ticket open
+  - name: A loss is a ticket only if its node says that the page did not get out, and stays one through a failed scrape
     interval: 1m
     input_series:
       - series: votequorum_quorum_changes_total{cluster_name="shop", node_name="n1", instance="n1", team="db", rack="r1", to="inquorate"}
-        values: 3 3 stale 4 4 5x20
-      - series: votequorum_alerts_missed_total{cluster_name="shop", node_name="n1", instance="n1", team="db", rack="r1"}
-        values: 3 3 stale 3 4 4 5x20
+        values: 3 4 5x20
+      - series: votequorum_quorum_lost_unnoticed{cluster_name="shop", node_name="n1", instance="n1", team="db", rack="r1", losses="4"}
+        values: _ 1 stale 1x15 stale
+      - series: votequorum_quorum_changes_total{cluster_name="shop", node_name="n2", instance="n2", team="db", rack="r2", to="inquorate"}
+        values: 3 4x20
     promql_expr_test:
       - expr: &losses group by (node_name, team, losses) (ALERTS{alertname="CorosyncQuorumLostUnnoticed", alertstate="firing"})
         eval_time: 2m
-        exp_samples: []
-      - expr: *losses
-        eval_time: 3m
         exp_samples:
           - { labels: '{node_name="n1", team="db", losses="4"}', value: 1 }
       - expr: *losses
-        eval_time: 5m
-        exp_samples:
-          - { labels: '{node_name="n1", team="db", losses="4"}', value: 1 }
-      - expr: *losses
-        eval_time: 18m
-        exp_samples:
-          - { labels: '{node_name="n1", team="db", losses="4"}', value: 1 }
-      - expr: *losses
-        eval_time: 21m
-        exp_samples: []
-
-  - name: A flapping node has one ticket, which hides neither another node's loss nor its own after it has resolved
-    interval: 1m
-    input_series:
-      - series: votequorum_quorum_changes_total{cluster_name="shop", node_name="n1", instance="n1", team="db", rack="r1", to="inquorate"}
-        values: 0+3x20 60x19 61x5
-      - series: votequorum_quorum_changes_total{cluster_name="shop", node_name="n2", instance="n2", team="db", rack="r2", to="inquorate"}
-        values: 0x9 1x35
-    promql_expr_test:
-      - expr: *losses
-        eval_time: 36m
-        exp_samples: []
-      - expr: group by (node_name, losses) (last_over_time(ALERTS[1h]))
-        eval_time: 45m
-        exp_samples:
-          - { labels: '{node_name="n1", losses="3"}', value: 1 }
-          - { labels: '{node_name="n2", losses="1"}', value: 1 }
-          - { labels: '{node_name="n1", losses="61"}', value: 1 }
-
-  - name: A series of the ticket from before an edit of its labels and a restart of Prometheus is no second ticket
-    interval: 1m
-    input_series:
-      - series: votequorum_quorum_changes_total{cluster_name="shop", node_name="n1", instance="n1", team="db", to="inquorate"}
-        values: 0 0 1x10
-      - series: ALERTS{alertname="CorosyncQuorumLostUnnoticed", cluster_name="shop", node_name="n1", instance="n1", losses="1"}
-        values: 1
-      - series: ALERTS{alertname="CorosyncQuorumLostUnnoticed", cluster_name="shop", node_name="n1", instance="n1", losses="1", team="db"}
-        values: _ 1
-    promql_expr_test:
-      - expr: *losses
-        eval_time: 10m
-        exp_samples:
-          - { labels: '{node_name="n1", team="db", losses="1"}', value: 1 }
-
-  - name: The ticket has the labels that its target got shortly before the loss
-    interval: 1m
-    input_series:
-      - series: votequorum_quorum_changes_total{cluster_name="shop", node_name="n1", instance="n1", team="db", to="inquorate"}
-        values: 0x4 stale
-      - series: votequorum_quorum_changes_total{cluster_name="shop", node_name="n1", instance="n1", team="web", to="inquorate"}
-        values: _x5 0x4 1x20
-    promql_expr_test:
-      - expr: group by (team, losses) (last_over_time(ALERTS[1h]))
-        eval_time: 30m
-        exp_samples:
-          - { labels: '{team="web", losses="1"}', value: 1 }
-
-  - name: A loss of 8 minutes whose page the node did not send stays one ticket
-    interval: 1m
-    input_series:
-      - series: votequorum_quorum_changes_total{cluster_name="shop", node_name="n1", instance="n1", team="db", rack="r1", to="inquorate"}
-        values: 0 1x30
-      - series: votequorum_alerts_missed_total{cluster_name="shop", node_name="n1", instance="n1", team="db", rack="r1"}
-        values: 0x8 1x22
-    promql_expr_test:
-      - expr: group by (losses) (last_over_time(ALERTS[1h]))
-        eval_time: 30m
-        exp_samples:
-          - { labels: '{losses="1"}', value: 1 }
-
-  - name: A loss is a ticket if the node is fenced before the next scrape and returns much later, or has a new journal
-    interval: 1m
-    input_series:
-      - series: votequorum_quorum_changes_total{cluster_name="shop", node_name="n1", instance="n1", team="db", rack="r1", to="inquorate"}
-        values: 0 stale _x38 1x20
-      - series: votequorum_quorum_changes_total{cluster_name="shop", node_name="n2", instance="n2", team="db", rack="r2", to="inquorate"}
-        values: 7x38 0 1x20
-    promql_expr_test:
-      - expr: *fired
-        eval_time: 39m
-        exp_samples: []
-      - expr: *losses
-        eval_time: 40m
-        exp_samples:
-          - { labels: '{node_name="n1", team="db", losses="1"}', value: 1 }
-          - { labels: '{node_name="n2", team="db", losses="1"}', value: 1 }
-      - expr: *losses
-        eval_time: 56m
-        exp_samples: []
-
-  - name: An outage that is no counted loss, and whose page the node did not send, is a ticket too
-    interval: 1m
-    input_series:
-      - series: votequorum_alerts_missed_total{cluster_name="shop", node_name="n1", instance="n1", team="db", rack="r1"}
-        values: 3 3 stale _x10 4x20
-      - series: votequorum_quorum_changes_total{cluster_name="shop", node_name="n1", instance="n1", team="db", rack="r1", to="inquorate"}
-        values: 2 2 stale _x10 2x20
-    promql_expr_test:
-      - expr: *losses
-        eval_time: 13m
-        exp_samples:
-          - { labels: '{node_name="n1", team="db", losses="2"}', value: 1 }
-      - expr: *losses
-        eval_time: 17m
-        exp_samples: []
-
-  - name: A reboot, a new or older journal, a new target and a gain of quorum are no loss
-    interval: 1m
-    input_series:
-      - series: votequorum_quorum_changes_total{cluster_name="shop", node_name="n1", instance="n1", team="db", rack="r1", to="inquorate"}
-        values: 3 stale _x3 3x2 stale _x20 3x5
-      - series: votequorum_quorum_changes_total{cluster_name="shop", node_name="n2", instance="n2", team="db", rack="r2", to="inquorate"}
-        values: 3x5 0x30
-      - series: votequorum_quorum_changes_total{cluster_name="shop", node_name="n3", instance="n3", team="db", rack="r3", to="inquorate"}
-        values: 3x5 2x30
-      - series: votequorum_quorum_changes_total{cluster_name="shop", node_name="n4", instance="n4", team="db", rack="r4", to="inquorate"}
-        values: _x5 3x30
-      - series: votequorum_quorum_changes_total{cluster_name="shop", node_name="n1", instance="n1", team="db", rack="r1", to="quorate"}
-        values: 3x5 4x30
-    promql_expr_test:
-      - expr: *fired
-        eval_time: 35m
+        eval_time: 22m
         exp_samples: []
 
   - name: A missing node is a ticket, but not one that reboots, or that a node in another rack sees
@@ -341,11 +190,11 @@ tests:
       - series: votequorum_node_state{cluster_name="shop", node_name="n4", instance="n4", team="db", rack="r4", peer_name="n4", state="member"}
         values: 1x13
     promql_expr_test:
-      - expr: *firing
+      - expr: &lost group by (node_name, team) (ALERTS{alertname="CorosyncNodeLost", alertstate="firing"})
         eval_time: 11m
         exp_samples:
-          - { labels: '{alertname="CorosyncNodeLost", node_name="n2", team="db"}', value: 1 }
-      - expr: *firing
+          - { labels: '{node_name="n2", team="db"}', value: 1 }
+      - expr: *lost
         eval_time: 13m
         exp_samples: []
 
@@ -451,8 +300,47 @@ tests:
           - { labels: '{alertname="VotequorumExporterDown", team="db"}', value: 1 }
           - { labels: '{alertname="VotequorumExporterDown", team="mail"}', value: 1 }
       - expr: *firing
-        eval_time: 12m
+        eval_time: 14m
         exp_samples: []
+
+  - name: A member without a target is one ticket, also if its target was dropped, but not beside that of a dead exporter
+    interval: 1m
+    input_series:
+      - series: votequorum_up{cluster_name="shop", node_name="n1", instance="n1", team="db", rack="r1"}
+        values: 1x13
+      - series: up{instance="n1"}
+        values: 1x13
+      - series: votequorum_up{cluster_name="shop", node_name="n2", instance="n2", team="db", rack="r2"}
+        values: 1x13
+      - series: up{instance="n2"}
+        values: 1x13
+      - series: votequorum_quorate{cluster_name="shop", node_name="n1", instance="n1", team="db", rack="r1"}
+        values: 1x13
+      - series: votequorum_up{cluster_name="shop", node_name="n4", instance="n4", team="db", rack="r4"}
+        values: 1 stale
+      - series: up{instance="n4"}
+        values: 1 stale
+      - series: votequorum_up{cluster_name="shop", node_name="n5", instance="n5", team="db", rack="r5"}
+        values: 1 stale
+      - series: up{instance="n5"}
+        values: 1 0x12
+      - series: votequorum_node_state{cluster_name="shop", node_name="n1", instance="n1", team="db", rack="r1", peer_name="n2", peer_id="2", state="member"}
+        values: 1x13
+      - series: votequorum_node_state{cluster_name="shop", node_name="n1", instance="n1", team="db", rack="r1", peer_name="n3", peer_id="3", state="member"}
+        values: 1x13
+      - series: votequorum_node_state{cluster_name="shop", node_name="n2", instance="n2", team="db", rack="r2", peer_name="n3", peer_id="3", state="member"}
+        values: 1x13
+      - series: votequorum_node_state{cluster_name="shop", node_name="n1", instance="n1", team="db", rack="r1", peer_name="n4", peer_id="4", state="member"}
+        values: 1x13
+      - series: votequorum_node_state{cluster_name="shop", node_name="n1", instance="n1", team="db", rack="r1", peer_name="n5", peer_id="5", state="member"}
+        values: 1x13
+    promql_expr_test:
+      - expr: count by (node_name, team, reason) (ALERTS{alertstate="firing"})
+        eval_time: 12m
+        exp_samples:
+          - { labels: '{node_name="n3", team="db", reason="member-not-scraped"}', value: 1 }
+          - { labels: '{node_name="n4", team="db", reason="member-not-scraped"}', value: 1 }
+          - { labels: '{node_name="n5", team="db"}', value: 1 }
 
   - name: A target label that replaces the name of a cluster or node is a ticket, until it is dropped
     interval: 1m

@@ -4,7 +4,19 @@ import assert from "node:assert/strict";
 import { readFileSync } from "node:fs";
 import { test } from "node:test";
 import { healthTable, type FindingCode, toFindings } from "../../src/state/health/table.ts";
-import { type Alerts, finding, firedUntil, firingAt, type Node, play, SCRAPED_DEATH, sees, valueAt } from "./nodes.ts";
+import {
+  age,
+  type Alerts,
+  seriesOf,
+  finding,
+  firedUntil,
+  firingAt,
+  type Node,
+  play,
+  SCRAPED_DEATH,
+  sees,
+  valueAt,
+} from "./nodes.ts";
 import { assertRuleTests } from "./promtool.ts";
 import { MINIMAL_RULES } from "./shipped.ts";
 
@@ -30,7 +42,7 @@ test("quorum at risk pages, unless all missing nodes have paged themselves or qu
       atRisk("forced", { [finding("expected-votes-lowered")]: "_x2 1x40" }),
       atRisk("cold-start", { [AT_RISK]: "_x2 1x3 stale" }),
     ],
-    ["2m", "8m"].map((time) =>
+    ["2m20s", "8m"].map((time) =>
       firedUntil(time, [
         "CorosyncQuorumAtRisk two-off",
         "CorosyncQuorumAtRisk off-and-cut",
@@ -198,6 +210,24 @@ test("a finding of a newer exporter is a ticket that names it, whatever its seve
   assertRuleTests([{ interval: "1m", input_series, promql_expr_test }], "1m", [MINIMAL_RULES]);
 });
 
+test("a node that two jobs scrape breaks no rule, and its split brain pages", () => {
+  const sides = ["n1", "n2"].flatMap((name, index) =>
+    seriesOf({
+      cluster: "c",
+      name,
+      metrics: {
+        [age(index + 1)]: "0+60x20",
+        [finding("split-brain")]: "1x20",
+        [sees("n1")]: `${1 - index}x20`,
+        [sees("n2")]: `${index}x20`,
+      },
+    }),
+  );
+  const again = sides.map(({ series, values }) => ({ series: series.replace('job="v"', 'job="w"'), values }));
+  const promql_expr_test = [firedUntil("15m", ["CorosyncSplitBrain c"])];
+  assertRuleTests([{ interval: "1m", input_series: [...sides, ...again], promql_expr_test }], "20s", [MINIMAL_RULES]);
+});
+
 test("a node that is off is one ticket, and a member whose exporter is dead stays one through its reboot", () => {
   const withDeadTarget = (cluster: string, membership: string): readonly Node[] => [
     { cluster, ...SCRAPED_DEATH },
@@ -207,13 +237,13 @@ test("a node that is off is one ticket, and a member whose exporter is dead stay
   play(
     [
       ...withDeadTarget("off", "1x8 0x71"),
-      ...withDeadTarget("member", "1x22 0x2 1x53"),
+      ...withDeadTarget("member", "1x22 0x8 1x47"),
       // Its exporter stays dead after corosync is back.
       ...withDeadTarget("back", "1x8 0x14 1x56"),
     ],
     [
       firedUntil("25m", [...open, "CorosyncNodeLost back"]),
-      firingAt("25m40s", open),
+      firingAt("32m40s", open),
       firingAt("35m", [...open, "VotequorumExporterDown back"]),
     ],
     everyMinute,

@@ -68,6 +68,11 @@ export function finding(code: FindingCode): string {
   return `votequorum_finding{code="${code}",severity="warning"}`;
 }
 
+/** The name of the series that says for how long a node has had quorum under this leader, without some voters. */
+export function age(leaderId: number): string {
+  return `votequorum_partition_age_seconds{leader_id="${leaderId}"}`;
+}
+
 /** The name of the series that says whether a node sees this peer as a member. */
 export function sees(peer: string): string {
   return `votequorum_node_state{peer_name="${peer}",state="member"}`;

@@ -25,5 +25,5 @@ test("the project's README shows the first of the minimal rules as it is, and sa
   const [shown] = parse(/```yaml\n(.*?)```/s.exec(projectReadme)?.[1] ?? assert.fail()) as readonly object[];
   const [first = assert.fail()] = minimalRules;
   assert.deepEqual({ ...shown, annotations: first.annotations }, first);
-  assert.ok(projectReadme.includes(` ${minimalRules.length} independent alerts`));
+  assert.ok(projectReadme.includes(` ${minimalRules.length} plain rules`));
 });

@@ -9,6 +9,7 @@ const ruleSchema = v.object({
   record: v.optional(v.string()),
   expr: v.string(),
   for: v.optional(v.string()),
+  keep_firing_for: v.optional(v.string()),
   labels: v.optional(v.record(v.string(), v.string())),
   annotations: v.optional(v.record(v.string(), v.string())),
 });

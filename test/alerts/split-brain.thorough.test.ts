@@ -2,7 +2,7 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import { needs } from "../helpers/needs.ts";
-import { finding, firedUntil, firingAt, type Node, play, sees, valueAt } from "./nodes.ts";
+import { age, finding, firedUntil, firingAt, type Node, play, sees, valueAt } from "./nodes.ts";
 import { WITH_PUSH_RULES, WITHOUT_PUSH_RULES } from "./promtool.ts";
 import { MINIMAL_RULES, rules } from "./shipped.ts";
 
@@ -34,22 +34,17 @@ test("a split brain that one scraped node reports pages, and shows in the state 
   );
 });
 
-test("a node that waits for its quorum device is no side of a split brain, in either rule file", withPrometheus, () => {
-  const pair = (cluster: string, syncing: string): readonly Node[] =>
-    [1, 2].map((id) => ({
-      cluster,
-      name: `n${id}`,
-      metrics: {
-        [sees(`n${3 - id}`)]: "1 1 0x40",
-        votequorum_ring_representative_node_id: `1 1 ${id}x40`,
-        votequorum_missing_voters: "0 0 1x40",
-        votequorum_sync_blocked_seconds: "0x42",
-        votequorum_sync_in_progress: id === 1 ? syncing : "0x42",
-      },
-    }));
-  const nodes = [...pair("waits", "0 0 1x40"), ...pair("works", "0 0 1 0x39")];
+test("a sync is part of a split brain over a lossy ring, but not while it waits for a device", withPrometheus, () => {
+  const pair = (cluster: string, first: Node["metrics"]): readonly Node[] => [
+    { cluster, metrics: { [sees("n2")]: "1 1 0x40", ...first } },
+    { cluster, name: "n2", metrics: { [sees("n1")]: "1 1 0x40", [age(2)]: "_x2 0+15x40" } },
+  ];
+  const nodes = [
+    ...pair("waits", { votequorum_sync_in_progress: "0 0 1x40" }),
+    ...pair("lossy", { votequorum_sync_in_progress: `0 0 ${"0 1 ".repeat(20)}`.trim(), [age(1)]: "_x2 0+15x40" }),
+  ];
   for (const files of [WITHOUT_PUSH_RULES, [MINIMAL_RULES]]) {
-    play(nodes, [firedUntil("4m", ["CorosyncSplitBrain works"])], { files });
+    play(nodes, [firedUntil("4m", ["CorosyncSplitBrain lossy"])], { files });
   }
 });
 
