@@ -15,8 +15,8 @@ import { type Phase, traceOf } from "../state/ring/trace.ts";
 import { assertRuleTests, type InputSeries } from "./promtool.ts";
 
 interface Case {
-  /** Repeated for `FAULT_MINUTES`. */
-  readonly minute: readonly Phase[];
+  /** Repeated for at least `FAULT_MINUTES`. */
+  readonly cycle: readonly Phase[];
   readonly expected?: { readonly code: FindingCode; readonly alert: string };
 }
 
@@ -27,6 +27,7 @@ const SCRAPE_SECONDS = 30;
 
 const loss = { code: "link-loss", alert: "CorosyncLinkDegraded" } as const;
 const slow = { code: "link-slow", alert: "CorosyncLinkDegraded" } as const;
+const flapping = { code: "link-flapping", alert: "CorosyncLinkFlapping" } as const;
 const resent = { code: "retransmits", alert: "CorosyncRetransmitting" } as const;
 
 const steady = (fault: Omit<Phase, "seconds">) => [{ seconds: 60, ...fault }];
@@ -34,26 +35,28 @@ const resending = (perMinute: number, messagesPerSecond: number) =>
   steady({ retransmitsPerSecond: perMinute / 60, messagesPerSecond });
 
 const cases: Readonly<Record<string, Case>> = {
-  "0.6% loss": { minute: steady({ losesEvery: 166 }) },
-  "1.5% loss": { minute: steady({ losesEvery: 66 }), expected: loss },
-  "a round trip of 5 ms": { minute: steady({ roundTripMs: 5 }) },
-  "a round trip of 8 ms": { minute: steady({ roundTripMs: 8 }), expected: slow },
-  "2 retransmits a minute in a quiet cluster": { minute: resending(2, 1) },
-  "8 retransmits a minute in a quiet cluster": { minute: resending(8, 1) },
-  "12 retransmits a minute in a quiet cluster": { minute: resending(12, 1), expected: resent },
-  "0.8% retransmits in a busy cluster": { minute: resending(48, 100) },
-  "1.2% retransmits in a busy cluster": { minute: resending(72, 100), expected: resent },
+  "0.6% loss": { cycle: steady({ losesEvery: 166 }) },
+  "1.5% loss": { cycle: steady({ losesEvery: 66 }), expected: loss },
+  "a flap every 5 minutes": { cycle: [{ seconds: 300, flaps: 1 }] },
+  "a flap every 2 minutes": { cycle: [{ seconds: 120, flaps: 1 }], expected: flapping },
+  "a round trip of 5 ms": { cycle: steady({ roundTripMs: 5 }) },
+  "a round trip of 8 ms": { cycle: steady({ roundTripMs: 8 }), expected: slow },
+  "2 retransmits a minute in a quiet cluster": { cycle: resending(2, 1) },
+  "8 retransmits a minute in a quiet cluster": { cycle: resending(8, 1) },
+  "12 retransmits a minute in a quiet cluster": { cycle: resending(12, 1), expected: resent },
+  "0.8% retransmits in a busy cluster": { cycle: resending(48, 100) },
+  "1.2% retransmits in a busy cluster": { cycle: resending(72, 100), expected: resent },
   "a burst of retransmits each minute": {
-    minute: [{ seconds: 5, retransmitsPerSecond: 5 }, { seconds: 55 }],
+    cycle: [{ seconds: 5, retransmitsPerSecond: 5 }, { seconds: 55 }],
     expected: resent,
   },
 };
 
-for (const [name, { minute, expected }] of Object.entries(cases)) {
+for (const [name, { cycle, expected }] of Object.entries(cases)) {
   test(`${name}: ${expected ? "a warning and a ticket" : "neither a warning nor a ticket"}`, async () => {
     const states = statesAtScrapes([
       { seconds: 60 * HEALTHY_MINUTES },
-      ...Array.from({ length: FAULT_MINUTES }, () => minute).flat(),
+      ...Array.from({ length: FAULT_MINUTES }, () => cycle).flat(),
     ]);
     assert.deepEqual([...new Set(states.flatMap(codesIn))], expected ? [expected.code] : []);
     const tickets = {

@@ -29,7 +29,7 @@ export interface Warning {
 
 /**
  * A finding that becomes a warning if it lasts. If `sinceMs` is omitted, the time at which the finding was first seen
- * is used. If `subject` is omitted, "warning/CODE" is used.
+ * is used. If `subject` is omitted, it is derived from the finding's code.
  */
 export type WarningCandidate = Pick<Warning, "finding"> & Partial<Warning>;
 
@@ -56,11 +56,19 @@ export function updateWarnings(
     .filter((finding) => findingDefinitionOf(finding).effect === "degraded" || isAboutUnsafeVotes(finding))
     .map((finding): WarningCandidate => ({ finding }));
   const present = [...aboutCluster, ...aboutExporters()].map((concern) => {
-    const { subject = `warning/${concern.finding.code}`, peerName } = concern;
+    const { subject = subjectOf(concern.finding), peerName } = concern;
     const known = before.present.find((each) => each.subject === subject && each.peerName === peerName);
     return { subject, sinceMs: known?.sinceMs ?? nowMs, ...concern };
   });
   return { present, checkedAtMs: nowMs };
+}
+
+/**
+ * A link that loses pings also flaps, and either finding can come first. They share a subject, so that the link is
+ * reported once, also if an older exporter at its other end knows only the loss.
+ */
+function subjectOf(finding: Finding): string {
+  return `warning/${hasCode(finding, "link-flapping") ? "link-loss" : finding.code}`;
 }
 
 /**

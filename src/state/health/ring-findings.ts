@@ -14,7 +14,7 @@ import { type CurrentQuorum, currentStats } from "../quorum/current.ts";
 import type { Finding } from "./finding.ts";
 import { transportAdvice } from "./transport.ts";
 import { type DetectedFinding, type FindingCode, toFindings } from "./table.ts";
-import { lossRatio } from "../ring/link-quality.ts";
+import { FLAPPING_DOWNS, FLAPPING_WINDOW_MS, lossRatio } from "../ring/link-quality.ts";
 import { displayName } from "../quorum/names.ts";
 import type { State } from "../quorum/state.ts";
 import { lateTokensInLastHour } from "../ring/token-gaps.ts";
@@ -35,6 +35,7 @@ export function ringFindings(state: State, quorum: CurrentQuorum, now: Instant):
   return toFindings([
     detectTokenOverdue(quorum),
     detectUnreachableMembers(quorum.unreachable),
+    detectFlappingLinks(state, links),
     detectFaultyRings(stats),
     detectLateTokens(state, now),
     detectLinkPacketLoss(state, showing("loss")),
@@ -61,6 +62,21 @@ export function detectUnreachableMembers(unreachable: readonly string[]): Option
     subject: listText(unreachable),
     message: `All links to ${unreachable.join(", ")} are down. corosync still counts the votes of an unreachable member until the token and consensus timeouts have passed.`,
     nextSteps: [],
+  };
+}
+
+function detectFlappingLinks(state: State, links: readonly LinkAssessment[]): OptionalFinding {
+  const flapping = links.filter(({ isFlapping }) => isFlapping);
+  if (flapping.length === 0) return undefined;
+  return {
+    code: "link-flapping",
+    subject: linkNames(state, flapping),
+    message: describeLinks(
+      state,
+      flapping,
+      () => `went down at least ${FLAPPING_DOWNS} times in the last ${FLAPPING_WINDOW_MS / 60_000} minutes`,
+    ),
+    nextSteps: ["Check cables, network cards and switch ports."],
   };
 }
 

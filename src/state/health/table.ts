@@ -127,6 +127,8 @@ export const healthTable = {
     runbook: "CorosyncExpectedVotesTooHigh",
   },
   "no-margin": { effect: "risk", headline: "the next failure stops the cluster", runbook: null, isInSummary: true },
+  // A flapping link is down part of the time. It comes first, so that the headline does not change with each flap.
+  "link-flapping": { effect: "degraded", headline: "a link is flapping", runbook: "CorosyncLinkFlapping" },
   "link-down": { effect: "degraded", headline: "a link is down", runbook: "CorosyncLinkDown" },
   "ring-faulty": { effect: "degraded", headline: "a ring is faulty", runbook: "CorosyncRingFaulty" },
   "token-late": { effect: "degraded", headline: "the token was late", runbook: "CorosyncTokenLate" },

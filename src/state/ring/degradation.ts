@@ -1,7 +1,8 @@
-// Judges the network: which links lose pings, are slow or have a small MTU, and whether messages must be resent.
+// Judges the network: which links flap, lose pings, are slow or have a small MTU, and whether messages must be resent.
 import { type CmapStats, findLink, type KnetLink } from "../cmap/cmap-stats.ts";
 import type { Instant } from "../../instant.ts";
 import {
+  FLAPPING_DOWNS,
   highestMtuBytes,
   type LinkQuality,
   type PingLoss,
@@ -38,6 +39,7 @@ export interface LinkAssessment {
   /** The MTU that links with this number have, or recently had. */
   readonly usualMtuBytes: number;
   readonly signs: readonly DegradationSign[];
+  readonly isFlapping: boolean;
 }
 
 // alerts/votequorum.rules.yml has the same thresholds. test/alerts/thresholds.slow.test.ts compares them.
@@ -123,7 +125,9 @@ export function assessLinks(
     if (isLossy(loss)) signs.push("loss");
     if (isSlow(quality)) signs.push("latency");
     if ((link.mtuBytes ?? Infinity) < usualMtuBytes) signs.push("mtu");
-    return [{ link, loss, recentLatencySeconds: recentLatencySeconds(quality, link, now), usualMtuBytes, signs }];
+    const latencySeconds = recentLatencySeconds(quality, link, now);
+    const isFlapping = quality.downTimesMs.length >= FLAPPING_DOWNS;
+    return [{ link, loss, recentLatencySeconds: latencySeconds, usualMtuBytes, signs, isFlapping }];
   });
 }
 

@@ -1,4 +1,4 @@
-// Recent loss and latency of a knet link, from the differences between reads of its statistics.
+// Recent loss, latency and outages of a knet link, from the differences between reads of its statistics.
 import type { LinkId } from "../cmap/cluster-config.ts";
 import { CMAP_INTERVAL_MS, type KnetLink, type PingCounts } from "../cmap/cmap-stats.ts";
 import type { Instant } from "../../instant.ts";
@@ -16,6 +16,8 @@ export interface LinkQuality extends LinkId {
    */
   readonly unconfirmed: PingCounts;
   readonly usualLatency: BaselineLatency | undefined;
+  /** The latest times at which the link went down within `FLAPPING_WINDOW_MS`, by CLOCK_MONOTONIC. */
+  readonly downTimesMs: readonly number[];
 }
 
 /** The baseline for detecting a slow link: the lowest value of knet's average latency. */
@@ -56,6 +58,9 @@ interface ConsecutiveLinkReads {
 const QUALITY_PERIOD_MS = 30_000;
 export const RECENT_WINDOW_MS = 60_000;
 const HISTORY_MS = 600_000;
+/** A link is flapping if it went down this often within the window. The alert CorosyncLinkFlapping has the same values. */
+export const FLAPPING_DOWNS = 5;
+export const FLAPPING_WINDOW_MS = 900_000;
 /** A higher latency counts as usual after this time, which is longer than any backup takes. */
 const NEW_BASELINE_AFTER_MS = 6 * 3_600_000;
 /** If more pings than this go unanswered in a row, the link is treated as down, and they do not count as packet loss. */
@@ -93,6 +98,7 @@ export function updateLinkQuality(before: LinkQuality | undefined, reads: Consec
     answeredUntil,
     unconfirmed,
     usualLatency: updateBaselineLatency(before?.usualLatency, reads),
+    downTimesMs: updateDownTimes(before?.downTimesMs ?? [], reads),
   };
 }
 
@@ -142,6 +148,21 @@ function updateBaselineLatency(
   if (seconds === undefined) return usual;
   if (usual === undefined || seenMs - usual.seenMs > NEW_BASELINE_AFTER_MS) return { seconds, seenMs };
   return seconds > 2 * usual.seconds ? usual : { seconds: Math.min(seconds, usual.seconds), seenMs };
+}
+
+/**
+ * A node that is restarted takes its links down with it, and one that is cut off is an incident with its own alerts. So
+ * the count starts over whenever the peer is not a member.
+ */
+function updateDownTimes(
+  timesMs: readonly number[],
+  { previous, link, isMember, at }: ConsecutiveLinkReads,
+): readonly number[] {
+  if (!isMember) return [];
+  const recent = timesMs.filter((ms) => at.monotonicMs - ms < FLAPPING_WINDOW_MS);
+  const newDowns = Math.min(link.downCount - (previous ?? link).downCount, FLAPPING_DOWNS);
+  if (newDowns <= 0) return recent;
+  return [...recent, ...Array.from({ length: newDowns }, () => at.monotonicMs)].slice(-FLAPPING_DOWNS);
 }
 
 interface PingCountUpdate extends Pick<LinkQuality, "answeredUntil" | "unconfirmed"> {

@@ -1,10 +1,14 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
+import { dueMessage } from "../../../src/alerting/messages/due.ts";
+import { emptyMessageLog, recordDelivered } from "../../../src/alerting/messages/log.ts";
 import { noWarnings, updateWarnings } from "../../../src/alerting/messages/warnings.ts";
 import type { CorosyncEvent } from "../../../src/state/quorum/corosync-event.ts";
 import { currentQuorumState } from "../../../src/state/quorum/current.ts";
 import { flagBits } from "../../../src/state/quorum/flags.ts";
 import { at, cmap, config, healthy, membership, poll, run } from "../../helpers/events.ts";
+import { type Phase, traceOf } from "../../state/ring/trace.ts";
+import { working } from "../delivery/views.ts";
 
 function warningsAfter(...events: readonly CorosyncEvent[]): readonly string[] {
   const { state } = run(events, healthy);
@@ -39,4 +43,27 @@ test("a quiet message about votes has none of the steps that mend them, because 
     present.map(({ finding }) => finding.nextSteps),
     [[]],
   );
+});
+
+/** The titles of the quiet messages that a phone gets about a link. */
+function quietMessagesDuring(...phases: readonly Phase[]): readonly string[] {
+  const titles: string[] = [];
+  let [state, warnings, log] = [healthy, noWarnings, emptyMessageLog];
+  for (const event of traceOf([{ seconds: 60 }, ...phases])) {
+    ({ state } = run([event], state));
+    const nowMs = event.at.monotonicMs;
+    warnings = updateWarnings(warnings, state, currentQuorumState(state, event.at), event.at);
+    const input = { view: working, log, warnings: warnings.present, peerProblems: [], sending: [], nowMs };
+    const message = dueMessage("warning", input);
+    if (message === undefined) continue;
+    titles.push(message.text.title.replace(/^.*: /, ""));
+    log = recordDelivered(log, message.entries, nowMs);
+  }
+  return titles;
+}
+
+test("a link that both flaps and loses pings causes one quiet message, whichever comes first", () => {
+  const lossy = { seconds: 840, losesEvery: 10 };
+  assert.deepEqual(quietMessagesDuring({ seconds: 840, flaps: 5 }, lossy), ["a link is flapping"]);
+  assert.deepEqual(quietMessagesDuring(lossy, { ...lossy, flaps: 5 }), ["a link has been losing packets"]);
 });

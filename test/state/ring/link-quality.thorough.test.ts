@@ -66,6 +66,21 @@ test("one short outage is not called packet loss", () => {
   assert.equal(said(play({ seconds: 62 }, { ...CUT, seconds: 6 }, { seconds: 32 })), "");
 });
 
+test("a link is flapping while it has gone down 5 times in the last 15 minutes, also between two reads", () => {
+  const flapping = "Link 0 to node2 went down at least 5 times in the last 15 minutes.";
+  const after = (flaps: number, seconds: number) => said(play({ seconds: 60 }, { flaps, seconds }));
+  assert.deepEqual([after(4, 10), after(5, 10), after(1000, 890), after(1000, 910)], ["", flapping, flapping, ""]);
+});
+
+test("a link is not called flapping for outages before the exporter started, or for restarts of its peer", () => {
+  assert.equal(said(run([cmap(60_000, { downCount: 9, upCount: 9 })], healthy).state), "");
+  const restart = [
+    { ...CUT, seconds: 10, members: [1, 3] },
+    { flaps: 1, seconds: 30 },
+  ];
+  assert.equal(said(play({ seconds: 60 }, ...Array.from({ length: 8 }, () => restart).flat())), "");
+});
+
 test("the recent latency metric is within 2 ms of a changed round-trip time after 80 s, however long the link has been up", async () => {
   for (const before of [{ seconds: 60 }, WARM, { ...WARM, roundTripMs: 30 }]) {
     for (const roundTripMs of [0.2, 10, 50]) {

@@ -9,6 +9,8 @@ export interface Phase {
   readonly roundTripMs?: number;
   /** Every this many pings, one is lost. With 1, the link is down. */
   readonly losesEvery?: number;
+  /** How often the link goes down and comes back at the start. */
+  readonly flaps?: number;
   readonly mtuBytes?: number;
   readonly retransmitsPerSecond?: number;
   /** Default: 20 */
@@ -26,6 +28,7 @@ const cleared = {
   retransmits: 0,
   messagesReceived: 0,
   upCount: 0,
+  downCount: 0,
 };
 
 export function traceOf(phases: readonly Phase[]): readonly CorosyncEvent[] {
@@ -33,8 +36,10 @@ export function traceOf(phases: readonly Phase[]): readonly CorosyncEvent[] {
   let knet = { ...cleared, upCount: 1 };
   let ms = 5000;
   for (const phase of phases) {
-    const { roundTripMs = 0.2, losesEvery = Infinity, members = [1, 2, 3] } = phase;
+    const { roundTripMs = 0.2, losesEvery = Infinity, flaps = 0, members = [1, 2, 3] } = phase;
     if (phase.isCleared === true) knet = { ...cleared };
+    knet.downCount += flaps;
+    knet.upCount += flaps;
     events.push(...membership(ms, members));
     for (let second = 0; second < phase.seconds; second += 1) {
       ms += 1000;
@@ -53,11 +58,12 @@ export function traceOf(phases: readonly Phase[]): readonly CorosyncEvent[] {
 }
 
 function read(ms: number, knet: typeof cleared, { losesEvery, mtuBytes = 1446 }: Phase): CorosyncEvent {
-  const { sent, answered, latencySamples, upCount, retransmits } = knet;
+  const { sent, answered, latencySamples, upCount, downCount, retransmits } = knet;
   const connected = losesEvery !== 1;
   const { stats, ...event } = cmap(ms, {
     connected,
     upCount,
+    downCount,
     latencySamples,
     latencySeconds: connected ? knet.microseconds / 1e6 : undefined,
     mtuBytes: connected ? mtuBytes : undefined,
