@@ -62,6 +62,16 @@ const untilLasting = "wait 830";
 /** A ticket can outlast its fault by 5 minutes, and Alertmanager sends its end within group_interval. */
 const untilTicketResolved = "wait 620";
 
+/** The minimal rules keep this page open for 3 more minutes, in case an exporter has only restarted. */
+const untilSplitBrainResolved = "wait 300";
+
+/** The exporters of two nodes cannot query each other, while Prometheus reaches both. */
+const withoutPeerQueries = [1, 2].flatMap((node) => [
+  `on ${node} nft add table inet peers`,
+  `on ${node} nft 'add chain inet peers output { type filter hook output priority 0; }'`,
+  `on ${node} nft add rule inet peers output oifname != lo tcp dport 10064 drop`,
+]);
+
 /** The token timeout is 3.65 s. */
 const defaultTimers: ClusterOptions = { nodes: 3, timers: "default" };
 
@@ -136,6 +146,8 @@ export const incidents: readonly Incident[] = [
     steps: ["unplug 1", "lost 1", "wait 2", "off 1", "wait 780", "boot 1", untilTicket],
     pages: 0,
     tickets: 2,
+    // The third is CorosyncQuorumLostUnnoticed.
+    minimal: { tickets: 3 },
   },
   { name: "one-off", what: "one node loses power", steps: ["off 1", "wait 780"], pages: 0, tickets: 1 },
   {
@@ -401,20 +413,20 @@ export const incidents: readonly Incident[] = [
     name: "link-flapping",
     what: "one of two links goes down for 2 s again and again",
     cluster: { nodes: 5, twoRings: true },
-    steps: [...flappingLink("ring1", 20, { down: 2, up: 13 }), "wait 120"],
+    steps: [...flappingLink("ring1", 20, { down: 2, up: 13 }), "wait 660"],
     pages: 0,
     tickets: 1,
-    minimal: { tickets: 0 },
+    minimal: generalTicket("link-flapping"),
   },
   {
     name: "only-link-flapping",
     what: "the only link of a node goes down for 2 s again and again",
     // Each flap costs the token. With the lab's short timers, a command that starts late can also cost quorum.
     cluster: { nodes: 5, timers: "default" },
-    steps: [...flappingLink("ring0", 20, { down: 2, up: 13 }), "wait 120"],
+    steps: [...flappingLink("ring0", 20, { down: 2, up: 13 }), "wait 660"],
     pages: 0,
     tickets: 1,
-    minimal: { tickets: 0 },
+    minimal: generalTicket("link-flapping"),
   },
   {
     name: "two-node-off",
@@ -429,18 +441,33 @@ export const incidents: readonly Incident[] = [
     name: "two-node-split",
     what: "two_node: both nodes keep quorum without each other for 3 min",
     cluster: PROFILES.D,
-    // The minimal rules keep the page open for 2 more minutes, in case a scrape has only failed.
-    steps: ["cut 2", "wait 180", "heal 2", "wait 120", untilResolved],
+    steps: ["cut 2", "wait 180", "heal 2", untilSplitBrainResolved],
     pages: 1,
+    within: [180],
     resolved: 1,
     tickets: 1,
     firstTicket: ["CorosyncPeerVanished node1", "CorosyncPeerVanished node2"],
   },
   {
+    name: "split-and-restarts",
+    what: "two_node: during a split that only Prometheus sees, first an exporter restarts, and then Prometheus",
+    cluster: PROFILES.D,
+    setup: withoutPeerQueries,
+    steps: [
+      ...["cut 2", "wait 150", "restart 1", "wait 240"],
+      ...["stop prometheus", "wait 10", "start prometheus", "wait 300"],
+      ...["heal 2", untilSplitBrainResolved],
+    ],
+    pages: 1,
+    within: [180],
+    resolved: 1,
+    tickets: 1,
+  },
+  {
     name: "two-node-fenced",
-    what: "two_node: both nodes keep quorum without each other, until one is fenced 30 s after the cut",
+    what: "two_node: both nodes keep quorum without each other, until one is fenced 45 s after the cut",
     cluster: { ...PROFILES.D, timers: "default" },
-    steps: ["cut 2", "wait 30", "off 2", "wait 240"],
+    steps: ["cut 2", "wait 45", "off 2", "wait 240"],
     pages: 0,
     tickets: 1,
   },

@@ -59,7 +59,7 @@ export function judgeInSetup(
   { lagSeconds = 0, hasNamesake = false, hasMinimalRules = false }: Setup,
   recording: Recording,
 ): Outcome {
-  if (hasMinimalRules) return judgeMinimalRules(incident, recording);
+  if (hasMinimalRules) return judge({ ...incident, ...incident.minimal }, recording);
   const within = (incident.within ?? []).map((seconds) =>
     seconds > NODE_PAGE_SECONDS ? seconds + lagSeconds : seconds,
   );
@@ -67,19 +67,6 @@ export function judgeInSetup(
     hasNamesake && alerts[0]?.labels["alertname"] === "CorosyncConfigMismatch";
   const notifications = recording.notifications.filter((one) => !isAboutName(one));
   return judge({ ...incident, within }, { ...recording, notifications });
-}
-
-/**
- * The minimal rules raise a ticket for each quorum loss. It is listed but not counted, unless the row must cost no node
- * its quorum.
- */
-function judgeMinimalRules(incident: Incident, recording: Recording): Outcome {
-  const mayLoseQuorum = incident.pages !== 0 || recording.lossesMs.length > 0;
-  const notifications = recording.notifications.filter(
-    ({ alerts }) => !(mayLoseQuorum && alerts[0]?.labels["alertname"] === "CorosyncQuorumLostUnnoticed"),
-  );
-  const outcome = judge({ ...incident, ...incident.minimal }, { ...recording, notifications });
-  return { ...outcome, notifications: recording.notifications.map((one) => describe(one, recording.startMs)) };
 }
 
 export function judgeMessages({ expected }: WebhookIncident, recording: Recording): Outcome {
