@@ -44,22 +44,28 @@ node -e 'const [a, b] = process.versions.node.split(".").map(Number); process.ex
   fail "Node.js $(node -v) is too old: 20.19 or newer is needed"
 
 install_packages() {
-  # Their daemons must not start on this host: they are for private clusters.
-  policy=/usr/sbin/policy-rc.d
-  if [ ! -e $policy ]; then
-    trap 'rm -f $policy' EXIT
-    printf '#!/bin/sh\nexit 101\n' >$policy
-    chmod 755 $policy
-  fi
+  # Their daemons must not start on this host: they are for private clusters. Packages start them with these two programs,
+  # which do nothing in the PATH that dpkg gets. Unlike a policy-rc.d, that cannot outlast an interruption.
+  stubs=$PWD/build/no-daemons
+  mkdir -p "$stubs"
+  ln -sf /bin/true "$stubs/invoke-rc.d"
+  ln -sf /bin/true "$stubs/deb-systemd-invoke"
   export DEBIAN_FRONTEND=noninteractive
   # An update also fails because of a repository that is not needed.
+  apt-get update -qq >build/apt.log 2>&1 || true
+  # If the terminal is closed, apt finishes its work. If apt is terminated, the units are still disabled below.
+  trap '' HUP
+  trap : TERM
+  status=0
   # shellcheck disable=SC2086 # a list of words
-  { apt-get update -qq || true; apt-get install -y -qq --no-install-recommends $missing; } >build/apt.log 2>&1 ||
-    $without "apt-get failed, see build/apt.log. To try again: apt-get install --no-install-recommends$missing"
-  # Nor at the next boot. What was there before is left alone, and most packages have no unit.
+  apt-get install -y -qq --no-install-recommends -o "DPkg::Path=$stubs:/usr/sbin:/usr/bin:/sbin:/bin" $missing \
+    >>build/apt.log 2>&1 || status=$?
+  # Nor may the daemons start at the next boot. What was there before is left alone, and most packages have no unit.
   for package in $missing; do
     systemctl disable --quiet "$package" 2>/dev/null || true
   done
+  [ $status -eq 0 ] ||
+    $without "apt-get failed, see build/apt.log. To try again: apt-get install --no-install-recommends$missing"
 }
 
 mkdir -p build
