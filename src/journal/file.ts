@@ -1,11 +1,11 @@
 // The format of the journal: a first line that identifies the file, then one line of JSON per write.
-import { constants } from "node:fs";
-import { appendFile, type FileHandle, link, mkdir, open, rename, rm, stat } from "node:fs/promises";
+import { constants, type Stats } from "node:fs";
+import { appendFile, type FileHandle, link, lstat, mkdir, open, rename, rm, stat } from "node:fs/promises";
 import { dirname } from "node:path";
 import { UsageError } from "../config/usage-error.ts";
 import { errorCodeOf } from "../text.ts";
 import { type JournalContent, type JournalFileEntry, parseJournalContent, type PatchEntry } from "./content.ts";
-import { MAX_GROWTH_BYTES } from "./size.ts";
+import { MAX_FILES_KEPT_ASIDE, MAX_GROWTH_BYTES } from "./size.ts";
 import { isSymlink, leadsTo, tryAtTarget } from "./symlink.ts";
 
 /** `flock(2)`, exclusive and non-blocking. Returns false if another process holds the lock. */
@@ -46,7 +46,9 @@ interface JournalFile extends JournalContent {
   readonly file: FileHandle | undefined;
   /** If false, the file has to be replaced. */
   readonly canAppend: boolean;
-  /** Where the file is kept, if its start is damaged. */
+  /** The size of the file when it was read. */
+  readonly size: number;
+  /** If the start of the journal is damaged, this is a second name of the file, which stays when the journal is replaced. */
   readonly keptAs?: string | undefined;
 }
 
@@ -61,6 +63,7 @@ export async function readJournalFile(path: string, lock: FileLocker): Promise<J
       followsLink: false,
       file: undefined,
       canAppend: false,
+      size: 0,
       events: [],
       eventBytes: 0,
       saved: undefined,
@@ -81,29 +84,56 @@ export async function readJournalFile(path: string, lock: FileLocker): Promise<J
     const canAppend = start === "header" && isWritable && size - content.eventBytes <= MAX_GROWTH_BYTES;
     // A read-only journal counts as stale, because the previous exporter could neither write to it nor mark it.
     const isStale = content.isStale || mtimeMs === STALE_MARKER_MTIME.getTime() || !isWritable;
-    return { ...content, followsLink, file, canAppend, isStale, keptAs };
+    return { ...content, followsLink, file, canAppend, size, isStale, keptAs };
   } catch (error) {
     await file.close();
     throw error;
   }
 }
 
-/** Whether somebody has deleted, moved or emptied the open journal, or it has grown enough to be compacted. */
-export async function needsReplacing(path: string, file: FileHandle, compactBytes: number): Promise<boolean> {
-  const { size } = await file.stat();
-  return size < HEADER_PREFIX.length || size - compactBytes > MAX_GROWTH_BYTES || !(await leadsTo(path, file));
+/**
+ * Renames the file that has taken the place of the journal, and returns its new name. Returns undefined if there is nothing
+ * to keep: no file, an empty one, or a symbolic link, whose target is not touched. Rejects if another exporter uses it.
+ * @param own the open journal, which is still at the path if somebody has overwritten it in place
+ */
+export async function keepAside(
+  path: string,
+  own: FileHandle | undefined,
+  lock: FileLocker,
+): Promise<string | undefined> {
+  const found = await lstatIfExists(path);
+  if (found === undefined || found.isSymbolicLink()) return undefined;
+  if (found.isFile()) {
+    const isOwn = own !== undefined && (await leadsTo(path, own));
+    if (!isOwn && (await isLocked(path, lock))) throw new Error(IN_USE_ERROR);
+    if (found.size === 0) return undefined;
+  }
+  // When all names are taken, the last is used again, because the first files are likely to have the longest history.
+  let number = 1;
+  while (number < MAX_FILES_KEPT_ASIDE && (await lstatIfExists(`${path}.replaced-${number}`))) number += 1;
+  const keptAs = `${path}.replaced-${number}`;
+  await rename(path, keptAs);
+  return keptAs;
 }
 
-/** Rejects if the file that has taken the place of the journal belongs to another program or another exporter. */
-export async function assertReplaceable(path: string, lock: FileLocker): Promise<void> {
-  if (!(await regularFileExists(path))) return;
-  const file = await open(path, "r");
+/** A file that cannot be opened counts as unlocked, because an exporter of the same user could not open it either. */
+async function isLocked(path: string, lock: FileLocker): Promise<boolean> {
+  const file = await open(path, "r").catch((error: unknown) => {
+    if (errorCodeOf(error) === "EACCES") return undefined;
+    throw error;
+  });
   try {
-    if (!lock(file.fd)) throw new Error(IN_USE_ERROR);
-    await classifyFileStart(file, path);
+    return file !== undefined && !lock(file.fd);
   } finally {
-    await file.close();
+    await file?.close();
   }
+}
+
+async function lstatIfExists(path: string): Promise<Stats | undefined> {
+  return lstat(path).catch((error: unknown) => {
+    if (errorCodeOf(error) === "ENOENT") return undefined;
+    throw error;
+  });
 }
 
 /** Starts a new line first, because a power failure can truncate the last one. */

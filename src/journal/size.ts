@@ -9,6 +9,8 @@ export const MAX_JOURNAL_EVENTS = 10_000;
 export const NEWEST_EVENTS_KEPT = 1_000;
 /** The file is compacted when it has grown by this much, so that it is never more than 1 MiB larger than its events. */
 export const MAX_GROWTH_BYTES = 0.75 * MIB;
+/** Of the files that take the place of the journal, at most this many are kept. The manual names this number. */
+export const MAX_FILES_KEPT_ASIDE = 3;
 /**
  * The maximum length of one event as JSON, chosen so that a page of 1,000 events fits the response size that commands
  * accept.

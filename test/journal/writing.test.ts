@@ -231,14 +231,17 @@ test("a symbolic link to the journal stays, whether its target is missing, empty
 
 /** Lets the creation of files beside `target` fail. The mode of the folder would not keep root from it. */
 function failBeside(t: TestContext, target: string, code: string, suffix = "."): void {
+  failToOpen(t, (path) => path.startsWith(`${target}${suffix}`), code);
+}
+
+function failToOpen(t: TestContext, isRefused: (path: string) => boolean, code: string): void {
   const { link, open: openFile } = fs;
-  const isBeside = (path: string) => path.startsWith(`${target}${suffix}`);
   const fail = () => Promise.reject(Object.assign(new Error(code), { code }));
   const mocks = [
     t.mock.method(fs, "open", (path: string, flags: string | number, mode?: number) =>
-      isBeside(path) ? fail() : openFile(path, flags, mode),
+      isRefused(path) ? fail() : openFile(path, flags, mode),
     ),
-    t.mock.method(fs, "link", (from: string, to: string) => (isBeside(to) ? fail() : link(from, to))),
+    t.mock.method(fs, "link", (from: string, to: string) => (isRefused(to) ? fail() : link(from, to))),
   ];
   syncBuiltinESMExports();
   t.after(() => {
@@ -367,19 +370,88 @@ test("the next start finds all events after somebody has moved the journal or it
   }
 });
 
-test("another program's file that takes the place of the journal stays, and is reported until it is gone", async (t) => {
+/** Puts a new file at the path, as `mv` does. */
+function moveInto(path: string, text: string): void {
+  writeFileSync(`${path}.new`, text);
+  renameSync(`${path}.new`, path);
+}
+
+test("whatever takes the place of the journal is kept under another name, and the next start finds all events", async (t) => {
+  const backup = `{"journal":"votequorum-exporter"}${'\n{"events":[],"saved":{"losses":7}}'.repeat(20)}`;
+  const withoutHeader = '{"patch":{"second":1}}';
+  for (const replace of [moveInto, writeFileSync]) {
+    for (const text of [backup, withoutHeader, "of another program"]) {
+      const warn = t.mock.method(log, "warn");
+      const path = emptyFile(t);
+      const journal = await opened(t, path);
+      journal.write([lost], { losses: 1 });
+      await journal.flushed();
+      replace(path, text);
+      journal.refresh({ losses: 1 });
+      await journal.flushed();
+      assert.deepEqual([journal.problems(), readFileSync(`${path}.replaced-1`, "utf8")], [[], text]);
+      assert.match(JSON.stringify(warn.mock.calls.map((call) => call.arguments)), /journal\.replaced-1/);
+      const next = await opened(t, path);
+      assert.deepEqual([next.events().length, await next.restored], [1, { losses: 1 }]);
+      warn.mock.restore();
+    }
+  }
+});
+
+test("a file that the service may not read takes the place of the journal without stopping its writes", async (t) => {
   const path = emptyFile(t);
   const journal = await opened(t, path);
-  renameSync(path, `${path}.old`);
-  writeFileSync(path, "of another program");
+  moveInto(path, "of root");
+  failToOpen(t, (name) => name === path, "EACCES");
   journal.write([lost], {});
   await journal.flushed();
-  assert.equal(readFileSync(path, "utf8"), "of another program");
-  assert.match(journal.problems().join(), /is not a journal of this exporter/);
-  rmSync(path);
-  journal.refresh({});
+  assert.deepEqual([journal.problems(), readFileSync(`${path}.replaced-1`, "utf8")], [[], "of root"]);
+  assert.match(readFileSync(path, "utf8"), /quorum-lost/);
+});
+
+test("a journal on a disk that is mounted late is kept, also if the service could not write until then", async (t) => {
+  const path = `${folderOf(t)}/journal`;
+  let isMounted = false;
+  failToOpen(t, () => !isMounted, "EROFS");
+  const journal = await opened(t, path);
+  assert.match(journal.problems().join(), /EROFS/);
+  isMounted = true;
+  writeFileSync(path, "the history");
+  journal.write([lost], {});
   await journal.flushed();
-  assert.deepEqual([journal.problems(), (await opened(t, path)).events().length], [[], 1]);
+  assert.deepEqual([journal.problems(), readFileSync(`${path}.replaced-1`, "utf8")], [[], "the history"]);
+});
+
+test("of the files that take the journal's place, the first two and the last are kept, and no empty one", async (t) => {
+  const path = emptyFile(t);
+  const journal = await opened(t, path);
+  for (const text of ["", "a", "b", "c", "d", ""]) {
+    moveInto(path, text);
+    journal.write([lost], {});
+    await journal.flushed();
+  }
+  const kept = readdirSync(dirname(path)).filter((name) => name !== "journal");
+  assert.deepEqual(
+    kept.map((name) => readFileSync(`${dirname(path)}/${name}`, "utf8")),
+    ["a", "b", "d"],
+  );
+});
+
+test("a line that a full disk has cut short does not make the journal look like another file", async (t) => {
+  const path = emptyFile(t);
+  const journal = await opened(t, path);
+  const handle = await open(path);
+  await handle.close();
+  async function appendPart(this: FileHandle, text: string): Promise<never> {
+    await this.write(text.slice(0, 5));
+    throw new Error("ENOSPC");
+  }
+  t.mock.method(Object.getPrototypeOf(handle) as FileHandle, "appendFile", appendPart, { times: 1 });
+  for (const state of [1, 2]) {
+    journal.write([lost], state);
+    await journal.flushed();
+  }
+  assert.deepEqual([journal.errors(), readdirSync(dirname(path))], [1, ["journal"]]);
 });
 
 test("the journal of another exporter that has started at the path of a moved one stays", async (t) => {
