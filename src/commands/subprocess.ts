@@ -1,11 +1,16 @@
 // Runs a program of the host, with limits on its time and its output.
 import { execFile, type ExecFileException } from "node:child_process";
+import { constants } from "node:os";
 
 const MAX_OUTPUT_BYTES = 8 * 1024 * 1024;
 
-/** A shell reports these failures of a program as exit codes. */
+/** A program gets these signals through its own fault, such as a failed assertion. */
+const CRASH_SIGNALS = ["SIGABRT", "SIGSEGV", "SIGFPE"] as const;
+
+/** A shell reports these failures of a program as exit codes. For a signal, it adds 128 to the signal's number. */
 const SHELL_CANNOT_EXECUTE = 126;
 const SHELL_SIGNALS = { first: 129, last: 192 };
+const SHELL_CRASHES = CRASH_SIGNALS.map((name) => 128 + constants.signals[name]);
 /** The shell's own code for a missing program, 127, is also that of a program that cannot load a library. */
 const NOT_FOUND = 128;
 
@@ -16,8 +21,8 @@ const NOT_FOUND = 128;
 const SHIELD_SCRIPT = `trap "" HUP INT PIPE; command -v "$0" >/dev/null || exit ${NOT_FOUND}; "$0" "$@"; exit $?`;
 
 /**
- * "failed" means an exit code that reports failure, and "aborted" that the program could not be started or was ended by a
- * signal.
+ * "failed" means a crash or an exit code that reports failure, and "aborted" that the program could not be started or was
+ * killed from outside.
  */
 export type ToolFailure = "not-installed" | "too-slow" | "too-large" | "failed" | "aborted";
 
@@ -29,7 +34,10 @@ interface ToolResult {
 }
 
 export interface ToolOptions {
-  /** For a program that cleans up only if it ends by itself. The wait ends at the deadline, but the program goes on. */
+  /**
+   * If true, the program is not killed at the deadline: the caller gets "too-slow", and the program runs on. Set this for a
+   * program that would leave files behind if it were killed.
+   */
   readonly mustFinish?: boolean;
 }
 
@@ -62,12 +70,13 @@ export function createToolRunner(env: NodeJS.ProcessEnv, timeoutMs: number): Run
 function classifyShellError(error: ExecFileException): ToolFailure {
   const { code } = error;
   if (code === NOT_FOUND) return "not-installed";
+  if (SHELL_CRASHES.some((crash) => crash === code)) return "failed";
   const isSignal = typeof code === "number" && code >= SHELL_SIGNALS.first && code <= SHELL_SIGNALS.last;
   return isSignal || code === SHELL_CANNOT_EXECUTE ? "aborted" : classifyExecError(error);
 }
 
-function classifyExecError({ code }: ExecFileException): ToolFailure {
-  if (typeof code === "number") return "failed";
+function classifyExecError({ code, signal }: ExecFileException): ToolFailure {
+  if (typeof code === "number" || CRASH_SIGNALS.some((crash) => crash === signal)) return "failed";
   switch (code) {
     case "ENOENT":
       return "not-installed";

@@ -27,6 +27,8 @@ test("a program that must finish reports the same failures as any other", async 
     assert.equal((await run("false", [], options)).failure, "failed");
     assert.equal((await run("/nonexistent", [], options)).failure, "not-installed");
     assert.equal((await run("sh", ["-c", "kill -KILL $$"], options)).failure, "aborted");
+    for (const crash of ["ABRT", "SEGV"])
+      assert.equal((await run("sh", ["-c", `ulimit -c 0; kill -${crash} $$`], options)).failure, "failed");
     // The dynamic loader exits with 127 if a library is missing, as a shell does if the program is.
     assert.equal((await run("sh", ["-c", "exit 127"], options)).failure, "failed");
     assert.equal((await run("sh", ["-c", "exit 255"], options)).failure, "failed");
