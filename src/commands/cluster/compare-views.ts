@@ -178,7 +178,11 @@ function reportMissingNodes(
 
 function reportUnansweredNodes(silent: readonly NodeStatus[], views: readonly NodeView[]): OptionalConclusion {
   if (silent.length === 0) return undefined;
-  const mayBeQuorate = views.every(({ quorum }) => !quorum.quorate) && silent.some(({ status }) => status === null);
-  const caveat = mayBeQuorate ? "there may be quorum, so run this there as well" : '"?" means unknown, not down';
-  return { code: "no-answer", severity: "warning", text: `no answer from ${joinNodeNames(silent)}: ${caveat}` };
+  // A node whose exporter answers is not named as a place of quorum, because this command would learn no more there.
+  const unreachable = silent.filter(({ status }) => status === null);
+  const mayBeQuorate = views.every(({ quorum }) => !quorum.quorate) && unreachable.length > 0;
+  const text = mayBeQuorate
+    ? `no answer from ${joinNodeNames(unreachable)}: there may be quorum, so run this there as well`
+    : `no answer from ${joinNodeNames(silent)}: "?" means unknown, not down`;
+  return { code: "no-answer", severity: "warning", text };
 }
