@@ -88,7 +88,7 @@ export function createAlertmanagerApi(
   async function isFiring(labels: Labels | undefined): Promise<boolean> {
     if (labels === undefined) return false;
     const query = new URLSearchParams();
-    for (const [name, value] of Object.entries(labels)) query.append("filter", `${name}=${JSON.stringify(value)}`);
+    for (const [name, value] of Object.entries(labels)) query.append("filter", `${name}=${quoted(value)}`);
     const alerts = await request("GET", `/api/v2/alerts?${query.toString()}`);
     if (!alerts.startsWith("[")) throw new Error(`is not an Alertmanager: ${CHECK_URL_ADVICE}`);
     return !/^\[\s*\]/.test(alerts);
@@ -129,6 +129,11 @@ export function createAlertmanagerApi(
     saved: relabelling.saved,
     restore: relabelling.restore,
   };
+}
+
+/** Alertmanager's filters know only these three escapes, so they would misread the `\t` of JSON. */
+function quoted(value: string): string {
+  return `"${value.replace(/["\\]/g, "\\$&").replaceAll("\n", "\\n")}"`;
 }
 
 function explainRefusal(response: HttpResponse): string | undefined {

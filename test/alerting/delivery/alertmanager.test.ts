@@ -50,3 +50,20 @@ test("a quorum loss sends one firing and one resolved notification, even if the 
     ],
   );
 });
+
+test("an alert that Alertmanager has is not called dropped, whatever characters its labels have", async () => {
+  const network = await startNetwork();
+  after(() => network.hub.end());
+  const { url } = await startAlertmanager(network, '{"route":{"receiver":"x"},"receivers":[{"name":"x"}]}');
+  const sender = startSender(alertmanagerFromUrl(url) ?? assert.fail(), realDeps);
+  after(sender.close);
+  const { annotations } = firingAlert("CorosyncQuorumLost").text ?? assert.fail();
+  for (const site of ["rack\t1", "a\r\nb\n", '"a", \\t \\n \\', "Zürich\u0007"]) {
+    await sender.test({
+      labels: { alertname: "Test", site },
+      annotations,
+      startsAtMs: Date.now(),
+      endsAtMs: undefined,
+    });
+  }
+});
