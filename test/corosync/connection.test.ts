@@ -116,6 +116,16 @@ test("failed connections describe the installation from the second one on, until
   );
 });
 
+test("a container that has reached corosync before logs a failed connection at once, and blames no option", async (t) => {
+  const { env } = process;
+  t.after(() => (process.env = env));
+  process.env = { container: "docker" };
+  const { corosync } = start(t);
+  await corosync.votequorum().send(answer, exit, { ...refusal, code: "CS_ERR_LIBRARY" });
+  assert.match(corosync.log.at(-1) ?? "", /^warn Cannot monitor corosync: /);
+  assert.doesNotMatch(corosync.log.join(), /container/);
+});
+
 for (const { title, withFile, withoutFile, isReported } of [
   { title: "has just removed its PID file", withFile: [connected(0)], withoutFile: [], isReported: true },
   { title: "removed its PID file after hanging up", withFile: [connected(0), exit], withoutFile: [], isReported: true },

@@ -302,6 +302,9 @@ test("with a node list, only this node's bound addresses are read, and knet is p
   assert.deepEqual(await askedWith(refused, probe), ["1", "2", "3"]);
   assert.deepEqual(await askedWith({}, probe), []);
   assert.deepEqual(await askedWith({ ...refused, "totem.transport": "udpu" }, probe), []);
+  const priority = /interface\.(\d)\.knet_link_priority/;
+  assert.deepEqual(await askedWith({}, priority), ["0", "1"]);
+  assert.deepEqual(await askedWith({ "totem.transport": "udpu" }, priority), [], "only knet has options for each link");
 });
 
 test("the links of a node list without node IDs are those of its first node", async () => {

@@ -41,3 +41,8 @@ test("if an unsynced line reads as zeroes, including its line break, the synced 
     assert.deepEqual([events.length, saved, damaged, isStale], [1, 1, 1, false]);
   }
 });
+
+test("a valid line brings the state up to date, even if a text in it has a brace", async () => {
+  const { saved, isStale } = await parse(['{"savde":1}', '{"saved":"{"}']);
+  assert.deepEqual([saved, isStale], ["{", false]);
+});
