@@ -671,12 +671,13 @@ export const incidents: readonly Incident[] = [
       // A node checks an idle Alertmanager only at its start and every 5 minutes.
       "restart 2",
       ...configure(3, "heartbeats: [url: http://127.0.0.1:8/]"),
-      `on 4 rm ${JOURNAL} && mkdir ${JOURNAL}`,
+      // A folder at this name keeps the exporter from writing its journal anew.
+      `on 4 mkdir ${JOURNAL}.tmp && rm ${JOURNAL}`,
       untilLasting,
       ...configure(1, "external_labels: {}"),
       "on 2 nft delete table inet fault",
       ...configure(3, "external_labels: {}"),
-      `on 4 rmdir ${JOURNAL}`,
+      `on 4 rmdir ${JOURNAL}.tmp`,
       untilTicketResolved,
     ],
     pages: 0,
