@@ -8,7 +8,6 @@ const DETAILS: readonly (string | number | undefined)[] = [
   "wake-ups",
   "requests/s",
   "scrape, ms",
-  "`--no-collector.cmap`",
   "files",
   "lines",
   "express with a constant body",
