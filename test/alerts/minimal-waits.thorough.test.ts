@@ -1,7 +1,7 @@
 // When each minimal alert begins and ends: late enough for a reboot, in time, and not because a scrape has failed.
 // @needs prometheus
 import { test } from "node:test";
-import { age, finding, type Node, play, sees } from "./nodes.ts";
+import { age, finding, firedUntil, type Node, play, sees } from "./nodes.ts";
 import type { QueryTest } from "./promtool.ts";
 import { MINIMAL_RULES, secondsOf } from "./shipped.ts";
 
@@ -152,6 +152,11 @@ test("a dead cluster of the name that Debian gives is remembered for a day too",
     const nodes = [{ ...dead, cluster: "debian", name, instance: "a" }, ...earlier.map(withoutTarget)];
     play(nodes, expectationsOf(fault, "debian", "4m"), options);
   }
+});
+
+test("a split brain that an exporter has found for 45 s is left to fencing", () => {
+  const found = { cluster: "c", metrics: { [finding("split-brain")]: "_x2 1x3 stale" } };
+  play([found], [firedUntil("5m", [])], { files: [MINIMAL_RULES] });
 });
 
 function withoutTarget(node: Node): Node {

@@ -105,6 +105,34 @@ test("the ticket about a target label names that label in its summary", needs("p
   assertRuleTests(tests, "1m", [MINIMAL_RULES]);
 });
 
+test("the tickets about votes name the number of votes that corosync reports", needs("prometheus"), () => {
+  const cases = [
+    { alertname: "CorosyncQuorumForced", metric: "votequorum_expected_votes", code: "expected-votes-lowered" },
+    { alertname: "CorosyncExpectedVotesTooHigh", metric: "votequorum_quorum_votes", code: "quorum-raised" },
+  ];
+  const tests = cases.map(({ alertname, metric, code }) => {
+    const { annotations = {} } = rules.find(({ alert }) => alert === alertname) ?? assert.fail();
+    const filled = Object.entries(annotations).map(
+      ([name, text]) =>
+        [name, text.replace("{{ $labels.cluster_name }}", "shop").replace("{{ $value }}", "4")] as const,
+    );
+    const ticket = {
+      exp_labels: { cluster_name: "shop", severity: "warning" },
+      exp_annotations: Object.fromEntries(filled),
+    };
+    return {
+      interval: "1m",
+      input_series: [
+        { series: `${metric}{cluster_name="shop"}`, values: "4x10" },
+        { series: `votequorum_finding{cluster_name="shop",code="${code}",severity="warning"}`, values: "1x10" },
+      ],
+      promql_expr_test: [],
+      alert_rule_test: [{ alertname, eval_time: "10m", exp_alerts: [ticket] }],
+    };
+  });
+  assertRuleTests(tests, "1m", [MINIMAL_RULES]);
+});
+
 // With scrapes every 60 s, a later check could find the node's alert resolved, and the rule's still firing.
 test("Alertmanager checks the rule's page for a quorum loss within seconds of the evaluation that follows a scrape", () => {
   const { for: wait = "" } = rules.find(({ alert }) => alert === "CorosyncQuorumLost") ?? assert.fail();
