@@ -152,16 +152,49 @@ test("the manual's steps lead from Debian's files to a delivered page, and each 
     await passes(nodeAlerts.check, 3);
   });
 
-  const checkOfReceiver = blockForSymptom("The test page does not arrive");
+  const checkOfReceiver = blockForSymptom("The test page or ticket does not arrive");
 
-  await t.test("the test page is the first that reaches the pager", async () => {
+  /** The receivers that have got a test alert of this node. */
+  const receiversOfTest = (nodeName: string) =>
+    webhook.notifications
+      .filter(({ alerts }) => alerts.some(({ labels }) => labels["node_name"] === nodeName))
+      .map(({ receiver }) => receiver);
+
+  await t.test("the test alerts are the first that reach the pager and the receiver of tickets", async () => {
     await failsNow(checkOfReceiver);
     await second.run(testPage.commands);
     const { receiver, alerts } = await until("Alertmanager has sent something", () => webhook.notifications[0]);
     const sent = alerts.map(({ labels }) => [receiver, labels["alertname"], labels["node_name"]]);
     assert.deepEqual(sent, [["pager", "CorosyncTestAlert", "node2"]]);
     await monitor.run(checkOfReceiver);
+    await monitor.run(checkOfReceiver.replace("=pager", "=tickets"));
+    await until("the ticket has arrived", () => receiversOfTest("node2").includes("tickets"));
   });
+
+  async function restartAlertmanager(): Promise<void> {
+    await monitor.run("systemctl restart prometheus-alertmanager");
+    await until("Alertmanager is ready", () => monitor.run("curl -fs localhost:9093/-/ready"));
+  }
+
+  for (const { wrong, other, node, nodeName } of [
+    { wrong: "pager", other: "tickets", node: monitor, nodeName: "node1" },
+    { wrong: "tickets", other: "pager", node: third, nodeName: "node3" },
+  ]) {
+    await t.test(`with a wrong URL for ${wrong}, only ${other} gets its test alert`, async () => {
+      // A shorter group_wait than the example's keeps the wait short. The restart drops the test alerts from before.
+      const mistyped = example.replace(webhook.url + wrong, "http://127.0.0.1:1/").replace("wait: 80s", "wait: 1s");
+      await write(monitor, ALERTMANAGER_CONFIG, mistyped);
+      await restartAlertmanager();
+      await node.run(testPage.commands);
+      await until(`Alertmanager has failed to reach ${wrong}`, () =>
+        monitor.run(
+          "curl -fs localhost:9093/metrics | grep '^alertmanager_notification_requests_failed_total.* [1-9]'",
+        ),
+      );
+      await until(`${other} has its test alert`, () => receiversOfTest(nodeName).includes(other));
+      assert.ok(!receiversOfTest(nodeName).includes(wrong));
+    });
+  }
 
   async function loadPrometheus(config: object, jobSettings: object = {}): Promise<void> {
     const [job] = parse(scrape.yaml) as readonly object[];
@@ -258,8 +291,7 @@ test("the manual's steps lead from Debian's files to a delivered page, and each 
   await t.test("with routes by team, the check of the receiver fails while the node lacks that label", async () => {
     // The test alert from before would take the new route too, but a restart makes Alertmanager forget it.
     await writeRoutes([{ matchers: ['team="db"'], receiver: "pager" }], []);
-    await monitor.run("systemctl restart prometheus-alertmanager");
-    await until("Alertmanager is ready", () => monitor.run("curl -fs localhost:9093/-/ready"));
+    await restartAlertmanager();
     await monitor.run(testPage.commands);
     await failsNow(checkOfReceiver);
     await write(monitor, NODE_CONFIG, `${nodeAlerts.yaml}external_labels:\n  team: db`);
