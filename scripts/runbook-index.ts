@@ -40,7 +40,7 @@ const ruleFileSchema = v.object({ groups: v.array(v.object({ rules: v.array(rule
 export function runbookIndex(): string {
   return `# Runbooks
 
-Each alert has a runbook, which starts with what to do now. On a node, \`votequorum-exporter runbook NAME\` prints it. For planned work, see [maintenance](../operate/maintenance.md).
+Each alert has a runbook, which starts with what to do now. On a node, \`votequorum-exporter runbook NAME\` prints it. Run the commands of a runbook as root. For planned work, see [maintenance](../operate/maintenance.md).
 
 ## Critical
 

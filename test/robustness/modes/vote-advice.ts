@@ -41,7 +41,7 @@ export const voteAdviceRows: readonly Row[] = [
       await stage.stopQdevices(listed());
       await observe(stage);
       const [steps] =
-        /If it has exited.*restart corosync-qdevice.*Quorum is lost in between/.exec(PAIR_WITH_FFSPLIT) ??
+        /If corosync-qdevice has exited.*restart corosync-qdevice.*Quorum is lost in between/.exec(PAIR_WITH_FFSPLIT) ??
         assert.fail();
       await cluster.qnetd.start();
       await stage.reload(commandIn(steps, "corosync-cfgtool"));
@@ -81,7 +81,10 @@ export const voteAdviceRows: readonly Row[] = [
       assert.equal(await haveQuorum([first, second]), true);
       const sides = `(${first.name} / [^/]*${second.name}|${second.name}[^/]* / ${first.name})`;
       const warning = new RegExp(`split brain.* ${sides}.* - Do not reconnect the partitions yet\\.`);
-      assert.match(await runbookAfter(first, "status --cluster", warning), /Power off each node of the other side/);
+      assert.match(
+        await runbookAfter(first, "status --cluster", warning),
+        /Power off each node of the side that you give up/,
+      );
       await keepingQuorum(others, async () => {
         await stop([first]);
         await first.heal();
