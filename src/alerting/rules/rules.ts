@@ -209,8 +209,8 @@ function observePeerVanished(input: RuleInput): readonly RuleObservation[] {
 }
 
 /**
- * Returns the peers of the alert whose latest departure was a clean stop. A node that vanished can come back and be
- * stopped before its alert has resolved.
+ * A peer that vanished can come back, and then be stopped cleanly while the alert about it is still open. Returns the IDs
+ * of such peers, so that their absence is no longer reported as a failure.
  */
 function cleanlyStoppedPeerIds(subject: AlertSubject, input: RuleInput): Alert["stoppedIds"] {
   const { stoppedIds, vanished } = input;

@@ -37,7 +37,10 @@ export function withoutSupersededFindings(status: StatusDocument, nodes: readonl
   return yieldToSplitBrain(cause ? withoutEffectsOfCause(findings, cause) : findings, nodes);
 }
 
-/** Keeps what does not work on a node, and drops what only follows from the cause that the comparison has found. */
+/**
+ * If differing settings keep the nodes apart, findings such as a late token are only effects of that, and would send the
+ * reader to the network. So drop those, and keep the findings that report the outage itself, such as "no-quorum".
+ */
 function withoutEffectsOfCause(
   findings: readonly Finding[],
   cause: Conclusion<SettingsProblemCode>,
