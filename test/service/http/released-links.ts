@@ -4,6 +4,7 @@ const runbooks = [
   "CorosyncConfigMismatch",
   "CorosyncCrashed",
   "CorosyncExpectedVotesTooHigh",
+  "CorosyncHealthWarning",
   "CorosyncLinkDegraded",
   "CorosyncLinkDown",
   "CorosyncLinkFlapping",
