@@ -2,12 +2,20 @@
 import { createHash } from "node:crypto";
 import type { ClusterConfig } from "../state/cmap/cluster-config.ts";
 import type { KnetLink } from "../state/cmap/cmap-stats.ts";
+import { qdeviceAlgorithm, qdeviceTieBreaker } from "../state/cmap/qdevice.ts";
 import type { CurrentQuorum } from "../state/quorum/current.ts";
 import { adaptsExpectedVotes } from "../state/quorum/flags.ts";
 import { configuredExpectedVotes } from "../state/quorum/margin.ts";
 import { nodeName } from "../state/quorum/names.ts";
 import { peerLabelNames, peerLabels } from "./nodes.ts";
-import type { MetricDefinition, MetricsByName, ScrapeSnapshot, MetricSection, MetricValue } from "./section.ts";
+import type {
+  MetricDefinition,
+  MetricsByName,
+  ScrapeSnapshot,
+  MetricSample,
+  MetricSection,
+  MetricValue,
+} from "./section.ts";
 
 const linkMetrics: MetricsByName = {
   corosync_knet_link_connected: linkMetric(
@@ -109,6 +117,11 @@ const configMetrics: MetricsByName = {
     help: "Whether a quorum device is configured (quorum.device.model).",
     read: ({ config }) => config?.hasQdevice,
   },
+  corosync_qdevice_info: {
+    help: "1 with the configured settings of the quorum device, or their defaults; absent without one (quorum.device.model, quorum.device.net).",
+    read: qdeviceInfo,
+    labelNames: ["model", "algorithm", "host", "tie_breaker"],
+  },
 };
 
 export const cmapSection: MetricSection = {
@@ -133,6 +146,18 @@ export function linkMetric(
       }),
     labelNames: [...peerLabelNames, "link"],
   };
+}
+
+function qdeviceInfo({ config }: ScrapeSnapshot): readonly MetricSample[] {
+  if (config?.hasQdevice !== true) return [];
+  const { quorum } = config;
+  const labels = {
+    model: String(quorum["quorum.device.model"] ?? ""),
+    algorithm: qdeviceAlgorithm(quorum),
+    host: String(quorum["quorum.device.net.host"] ?? ""),
+    tie_breaker: qdeviceTieBreaker(quorum),
+  };
+  return [{ labels, value: 1 }];
 }
 
 /** The hash must not change between versions, because nodes can run different ones. */

@@ -4,6 +4,7 @@ import assert from "node:assert/strict";
 import { test } from "node:test";
 import { parseSamples, type Scrape } from "../../lab/samples.ts";
 import type { MetricsSources } from "../../src/metrics/section.ts";
+import { parseClusterConfig } from "../../src/state/cmap/cluster-config.ts";
 import type { CorosyncEvent } from "../../src/state/quorum/corosync-event.ts";
 import { flagBits } from "../../src/state/quorum/flags.ts";
 import {
@@ -65,6 +66,24 @@ test("a configured quorum device is a missing voter while it does not vote", asy
   const flags = flagBits.quorate | flagBits.qdevice_registered | flagBits.qdevice_cast_vote;
   assertValues(await scrapeAfter([read]), { corosync_qdevice_configured: 1, votequorum_missing_voters: 1 });
   assertValues(await scrapeAfter([read, poll(1200, [1, 2, 3], { flags })]), { votequorum_missing_voters: 0 });
+});
+
+test("the settings of a quorum device are labels, with corosync's defaults, and absent without a device", async () => {
+  async function infoWith(device: Readonly<Record<string, string>>): Promise<readonly string[]> {
+    const keys = Object.entries(device).map(([key, value]) => [`quorum.device.${key}`, value] as const);
+    const { hasQdevice, quorum } = parseClusterConfig(Object.fromEntries(keys));
+    const { state } = run([{ ...cmap(1100), config: { ...config([1, 2, 3]), hasQdevice, quorum } }], healthy);
+    const text = await metricsOf(() => state, 1100).render();
+    return text.match(/(?<=^corosync_qdevice_info\{).*(?=,cluster_name=.* 1$)/gm) ?? [];
+  }
+  assert.deepEqual(await infoWith({ model: "net", "net.host": "qnetd1" }), [
+    'model="net",algorithm="ffsplit",host="qnetd1",tie_breaker="lowest"',
+  ]);
+  assert.deepEqual(
+    await infoWith({ model: "net", "net.host": 'a"} 1\n\\<b>', "net.algorithm": "lms", "net.tie_breaker": "2" }),
+    [String.raw`model="net",algorithm="lms",host="a\"} 1\n\\<b>",tie_breaker="2"`],
+  );
+  assert.deepEqual(await infoWith({ "net.host": "qnetd1" }), []);
 });
 
 test("a quorum loss that is over still shows in the counters, with its times in seconds", async () => {

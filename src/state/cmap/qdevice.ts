@@ -21,6 +21,11 @@ export function qdeviceAlgorithm(quorum: QuorumOptions = {}): string {
   return String(quorum["quorum.device.net.algorithm"] ?? "ffsplit");
 }
 
+/** lowest, highest or a node ID. The partition that has this node wins a tie. */
+export function qdeviceTieBreaker(quorum: QuorumOptions): string {
+  return String(quorum["quorum.device.net.tie_breaker"] ?? "lowest");
+}
+
 /** With lms and wait_for_all, corosync-qdevice keeps voting without qnetd, but only until the membership changes. */
 export function mayVoteWithoutQnetd(quorum: QuorumOptions | undefined, hasWaitForAllFlag: boolean): boolean {
   return qdeviceAlgorithm(quorum) === "lms" && (hasWaitForAllFlag || Number(quorum?.["quorum.wait_for_all"]) > 0);
