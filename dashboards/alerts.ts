@@ -3,15 +3,17 @@ import type { Panel } from "@grafana/schema";
 import { OUR_ALERTS } from "./conditions.ts";
 import { clusterColumn, runbookLink } from "./dashboard.ts";
 import { colours } from "./fields.ts";
-import { anyOf, indented } from "./parts.ts";
-import { knownClusters, THIS_CLUSTER } from "./queries.ts";
+import { enclosed, indented } from "./parts.ts";
+import { THIS_CLUSTER } from "./queries.ts";
 import { type Column, table, textRow } from "./tables.ts";
 
-const FROM_RULES = "The alerts that the rules raise, including those about the quorum device.";
-const FORCED_QUORUM = "The ticket about forced quorum, also while it is pending.";
-
-/** The node that has one of these open need not be the one that is at fault, so its name would mislead. */
+/**
+ * The node that has one of these open is not the one that is at fault. It sends them only to webhooks, apart from
+ * CorosyncPeerVanished with two_node, and its findings say the same.
+ */
 const ABOUT_OTHERS = "CorosyncNodeLost|CorosyncPeerVanished|CorosyncQdeviceNotVoting";
+
+const ROW_LABELS = "alertname, cluster_name, node_name, code, severity";
 
 const UNKNOWN_AGE = { value: -1, text: "Unknown", colour: colours.transparent };
 
@@ -22,47 +24,43 @@ export const alertsOfFleet = firingAlerts(7, 'cluster_name=~".*"', [clusterColum
 
 /** @param clusters a label matcher, such as cluster_name="shop" */
 function firingAlerts(id: number, clusters: string, moreColumns: readonly Column[]): Panel {
-  const hasFullRules = `group(instance:votequorum_cluster:last{${clusters}})`;
-  const isScraped = `group(${knownClusters(clusters)})`;
-  const listed = anyOf(
-    { meaning: FROM_RULES, expr: fromRules(clusters) },
-    { meaning: FORCED_QUORUM, expr: forcedQuorum(clusters) },
-    { meaning: "The alerts that nodes have open.", expr: `votequorum_alerts_firing{${clusters}}` },
-  );
-  // An empty table cannot say "None", because it is also empty while Prometheus is down. The minimal rules record no series,
-  // so they leave no trace until one of them fires.
+  // An empty table cannot say "None", because it is also empty while Prometheus is down.
   const note = `(
-# The note for an empty table, if the full rules are loaded.
-${textRow("note", "None", hasFullRules)}
-# Other rules leave no trace until one of them fires.
-or on () ${textRow("note", "None, or no rules are loaded", isScraped)}
-# Without any node, nothing is known.
-or on () ${textRow("note", "Unknown: no node is scraped", "vector(1)")}
+  # The note for an empty table, if the full rules are loaded.
+  ${textRow("note", "None", `group(instance:votequorum_cluster:last{${clusters}})`)}
+  # Other rules leave no trace until one of them fires.
+  or on () ${textRow("note", "None, or no rules are loaded", `group(votequorum_up{${clusters}})`)}
+  # Without any node, nothing is known.
+  or on () ${textRow("note", "Unknown: no node is scraped", "vector(1)")}
 )
-# There is no note while the table lists any of the following.
-unless on () (\n${indented(listed)}\n)`;
+# There is no note while a rule fires, or a node has an alert open.
+unless on () ${enclosed("", fromRules(clusters))}
+unless on () ${fromNodes(clusters)}`;
   return table({
     id,
     title: "Firing alerts",
     description:
-      "The alerts that Prometheus' rules and the scraped nodes have open, including silenced ones. Only a rule says for how long. CorosyncQuorumForced is listed while it is pending too. Click an alert to open its runbook.",
+      "The alerts of Prometheus' rules, and those that the scraped nodes have open about themselves, including silenced ones. Only a rule says for how long. Finding: what CorosyncHealthWarning is about. Click an alert to open its runbook.",
     columns: [
       { heading: "Alert", label: "alertname", link: runbookLink, width: 240 },
       // The note has no runbook, so it has its own column, which appears only in place of the one above.
       { heading: "Alerts", label: "note", width: 240 },
       ...moreColumns,
       { heading: "Node", label: "node_name", isShortened: true },
+      { heading: "Finding", label: "code" },
       { heading: "Severity", label: "severity", width: 85 },
       {
         heading: "For",
-        expr: blankIfMissing(ages(clusters), ["node_name"]),
+        expr: blankIfMissing(ages(clusters), ["node_name", "code"]),
         unit: "s",
         decimals: 0,
         states: [UNKNOWN_AGE],
         width: 80,
       },
     ],
-    moreRows: [blankIfMissing(note, [...moreColumns.flatMap(({ label }) => label ?? []), "node_name", "severity"])],
+    moreRows: [
+      blankIfMissing(note, [...moreColumns.flatMap(({ label }) => label ?? []), "node_name", "code", "severity"]),
+    ],
     sortBy: "Severity",
   });
 }
@@ -78,38 +76,32 @@ function blankIfMissing(expr: string, labels: readonly string[]): string {
   );
 }
 
-/** In seconds, with one series for each alert and node, however many rules and nodes raise it. */
+/** In seconds, with one series for each row, however many rules and jobs report it. */
 function ages(clusters: string): string {
-  const startTimes = `
-  # ${FROM_RULES}
-  ${fromRules(clusters)}
-  # ${FORCED_QUORUM}
-  or on (alertname, cluster_name) label_replace(${forcedQuorum(clusters)}, "severity", "pending", "", "")`;
-  return `time() - min by (alertname, cluster_name, node_name, severity) (${withInstanceAsNode(startTimes)})
+  return `
+# The alerts of the rules, with their age.
+time() - ${enclosed(`min by (${ROW_LABELS})`, withInstanceAsNode(fromRules(clusters)))}
 # The alerts that nodes have open about themselves. They export no start time.
-or ${UNKNOWN_AGE.value} * group by (alertname, cluster_name, node_name, severity) (
-  votequorum_alerts_firing{${clusters}, alertname!~"${ABOUT_OTHERS}"}
-)
-# Their other alerts have one row each, unless a rule has raised the same.
-or on (alertname, cluster_name) ${UNKNOWN_AGE.value} * group by (alertname, cluster_name, severity) (
-  votequorum_alerts_firing{${clusters}}
-)`;
+or ${UNKNOWN_AGE.value} * ${enclosed(`group by (${ROW_LABELS})`, fromNodes(clusters))}`;
 }
 
 /** An alert about a target whose node is unknown, or about the host of a quorum device, names only an instance. */
 function withInstanceAsNode(alerts: string): string {
-  const both = `label_join(${alerts},\n  # An alert that names no node shows its instance instead.\n  "names", " ", "node_name", "instance")`;
-  return `label_replace(${both}, "node_name", "$1", "names", " (.+)")`;
+  return `label_replace(label_join(
+${indented(alerts)},
+  # An alert that names no node shows its instance instead.
+  "names", " ", "node_name", "instance"), "node_name", "$1", "names", " (.+)"
+)`;
 }
 
-/** CorosyncQnetdDown has no cluster_name, because it covers all clusters of a quorum device. */
 function fromRules(clusters: string): string {
-  return `(ALERTS_FOR_STATE{${OUR_ALERTS}, ${clusters}}
-    or ALERTS_FOR_STATE{alertname="CorosyncQnetdDown"} and on (job, instance) instance:corosync_qnetd_cluster:last{${clusters}})
-  and ignoring (alertstate) ALERTS{alertstate="firing"}`;
+  return `(
+  ALERTS_FOR_STATE{${OUR_ALERTS}, ${clusters}}
+  # This alert has no cluster_name, because it covers all clusters of a quorum device.
+  or ALERTS_FOR_STATE{alertname="CorosyncQnetdDown"} and on (job, instance) instance:corosync_qnetd_cluster:last{${clusters}}
+) and ignoring (alertstate) ALERTS{alertstate="firing"}`;
 }
 
-/** Forcing quorum resolves the pages, so the table would be empty for the 10 minutes that this ticket waits. */
-function forcedQuorum(clusters: string): string {
-  return `ALERTS_FOR_STATE{alertname="CorosyncQuorumForced", ${clusters}}`;
+function fromNodes(clusters: string): string {
+  return `votequorum_alerts_firing{${clusters}, alertname!~"${ABOUT_OTHERS}"}`;
 }

@@ -9,9 +9,10 @@ import { silentClusters } from "./queries.ts";
 export const CLUSTER = {
   splitBrain: { value: 10, text: "Split brain", colour: colours.urgent },
   unresponsive: { value: 9, text: "Unresponsive", colour: colours.urgent },
-  corosyncDown: { value: 8.5, text: "Corosync down", colour: colours.urgent },
+  noCorosync: { value: 8.5, text: "No corosync answers", colour: colours.urgent },
   noQuorum: { value: 8, text: "No quorum", colour: colours.urgent },
   blocked: { value: 7, text: "Blocked services", colour: colours.urgent },
+  forcedAndPaging: { value: 6.5, text: "Forced, critical alert", colour: colours.urgent },
   forced: { value: 6, text: "Forced quorum", colour: colours.forced },
   partial: { value: 5, text: "Lost on some nodes", colour: colours.urgent },
   atRisk: { value: 4, text: "Yes, but at risk", colour: colours.urgent },
@@ -24,7 +25,7 @@ export const CLUSTER = {
 export const clusterStates: readonly State[] = Object.values(CLUSTER);
 
 export const clusterStatesExplained =
-  "Red and orange need attention now. Yellow has quorum, and can wait. Unresponsive: no exporter responds. Corosync down: exporters respond, but corosync is stopped, hangs or refuses them. No quorum: on any node that responds. Blocked: cluster membership is stuck, even if corosync reports quorum. Forced: votes were changed by hand, so the missing nodes could form a second partition with quorum. At risk: two or more voters (nodes or the quorum device) are missing, and one more failure stops the cluster. Critical alert: a rule or a node has one open, for example because corosync has crashed. Misconfigured: expected votes are too high, or corosync.conf allows a split brain.";
+  "Red and orange need attention now. Yellow has quorum, and can wait. Unresponsive: no exporter responds. No corosync answers: on each node whose exporter responds, corosync is stopped, hangs or refuses it. No quorum: on any node that responds. Blocked: cluster membership is stuck, even if corosync reports quorum. Forced: votes were changed by hand, so the missing nodes could form a second partition with quorum. At risk: two or more voters (nodes or the quorum device) are missing, and one more failure stops the cluster. Critical alert: a rule or a node has one open, for example because corosync has crashed. Misconfigured: expected votes are too high, or corosync.conf allows a split brain.";
 
 /**
  * The states of a cluster in which a node reports. Every red one comes before all others, so that none hides a page.
@@ -34,6 +35,7 @@ export const clusterStatesExplained =
 export function reportedCases(clusters: string, by: string): readonly Case[] {
   const quorate = selector("votequorum_quorate", clusters);
   const forced = finding("expected-votes-lowered", clusters);
+  const pages = openAlerts("critical", clusters);
   return [
     {
       state: CLUSTER.splitBrain,
@@ -50,6 +52,11 @@ export function reportedCases(clusters: string, by: string): readonly Case[] {
       when: "cluster membership is stuck on a node, even if corosync reports quorum.",
       condition: `${selector("votequorum_sync_blocked_seconds", clusters)} > 0`,
     },
+    {
+      state: CLUSTER.forcedAndPaging,
+      when: "votes were changed by hand, and a rule or a node has a page open.",
+      condition: `${forced}\nand on (${by}) ${pages}`,
+    },
     { state: CLUSTER.partial, when: "at least one node has no quorum.", condition: `${quorate} == 0` },
     {
       state: CLUSTER.atRisk,
@@ -59,7 +66,7 @@ export function reportedCases(clusters: string, by: string): readonly Case[] {
     {
       state: CLUSTER.paging,
       when: "a rule or a node has a page open.",
-      condition: `${openAlerts("critical", clusters)}\nand on (${by}) ${quorate}`,
+      condition: `${pages}\nand on (${by}) ${quorate}`,
     },
     {
       state: CLUSTER.forced,
@@ -94,8 +101,8 @@ export function clusterCases(clusters: string, by: string): readonly Case[] {
   return [
     ...reportedCases(clusters, by),
     {
-      state: CLUSTER.corosyncDown,
-      when: "exporters respond, but none of them can read corosync.",
+      state: CLUSTER.noCorosync,
+      when: "the exporters that respond cannot read corosync. It may run on the other nodes.",
       condition: selector("votequorum_up", clusters),
     },
     { state: CLUSTER.unresponsive, when: "no exporter responds.", condition: silentClusters(clusters) },

@@ -24,7 +24,7 @@ export interface Dashboard {
   readonly description: string;
   /** Adds the variable `$cluster_name`. */
   readonly isOfOneCluster: boolean;
-  /** The first screen. */
+  /** What is not collapsed. It begins with the first screen. */
   readonly rows: readonly Row[];
   readonly sections: readonly Section[];
 }

@@ -1,7 +1,10 @@
 // Token headroom and link quality, on both dashboards.
+import type { FindingCode } from "../src/state/health/table.ts";
+import { finding } from "./conditions.ts";
 import { clusterColumn } from "./dashboard.ts";
 import { colours } from "./fields.ts";
 import { chart } from "./panels.ts";
+import { enclosed } from "./parts.ts";
 import { ALL_CLUSTERS, THIS_CLUSTER } from "./queries.ts";
 import { highest, highestInStep, lowest, rose } from "./steps.ts";
 import { table } from "./tables.ts";
@@ -127,7 +130,12 @@ export const clustersByHeadroom = table({
       expr: headroom({
         tokenLosses: `increase(${TOKEN_LOSSES}{${ALL_CLUSTERS}}[$__range])`,
         blockedSeconds: worst(BLOCKED),
-        gapRatio: worst("cluster:corosync_totem_token_gap:max_ratio"),
+        gapRatio: `(
+  ${worst("cluster:corosync_totem_token_gap:max_ratio")}
+  # Only the full rules record that series.
+  or ${worst("corosync_totem_token_longest_gap_seconds")}
+  / ${worst("corosync_totem_token_timeout_seconds")}
+)`,
       }),
       unit: "percentunit",
       decimals: 0,
@@ -139,32 +147,44 @@ export const clustersByHeadroom = table({
     },
   ],
   sortBy: "Headroom",
-  noValue: "Unknown: no token statistics, or the full rules are not loaded",
+  noValue: "Unknown: no node reports its token statistics",
 });
 
-const worstLoss = worst("path:corosync_knet_lossy:ratio");
-const worstLatency = worst("path:corosync_knet_slow:seconds");
-const worstRetransmits = worst("cluster:corosync_totem_retransmitting:ratio");
+/** The value is below any that the rules record. */
+const WARNED = { value: 0.001, text: "A node warned", colour: colours.transparent };
+
+function peakOrWarning(recorded: string, code: FindingCode): string {
+  return `${worst(recorded)}
+# Only the full rules record that series. ${WARNED.value} stands for a node's warning.
+or ${WARNED.value} * group by (cluster_name) (present_over_time(${finding(code, ALL_CLUSTERS)}[$__range]))`;
+}
+
+const worstLoss = peakOrWarning("path:corosync_knet_lossy:ratio", "link-loss");
+const worstLatency = peakOrWarning("path:corosync_knet_slow:seconds", "link-slow");
+const worstRetransmits = peakOrWarning("cluster:corosync_totem_retransmitting:ratio", "retransmits");
 
 export const clustersByLinkQuality = table({
   id: 10,
   title: "Lossy and slow links, worst first",
   description:
-    "Peaks in the selected time range, for clusters that lost or retransmitted at least 1% of their packets, or had a link much slower than usual. A link that is down raises an alert instead. Needs the full rules.",
+    "Peaks in the selected time range, for clusters that lost or retransmitted at least 1% of their packets, or had a link much slower than usual. A link that is down raises an alert instead. Only the full rules record the peaks. Without them, a cluster is listed if one of its nodes has warned of it, and the cluster's dashboard has the numbers.",
   by: "cluster_name",
   columns: [
     clusterColumn,
     {
       heading: "Packet loss",
-      expr: `${worstLoss}\nor ${worstLatency} * 0\nor ${worstRetransmits} * 0`,
+      expr: `${worstLoss}
+# The other rows need a value too, so that the table can be sorted.
+or 0 * ${enclosed("", worstLatency)}
+or 0 * ${enclosed("", worstRetransmits)}`,
       unit: "percentunit",
       decimals: 0,
-      states: [{ value: 0, text: "None reported", colour: colours.transparent }],
+      states: [{ value: 0, text: "None reported", colour: colours.transparent }, WARNED],
     },
-    { heading: "Unusual latency", expr: worstLatency, unit: "s", decimals: 0 },
-    { heading: "Retransmits", expr: worstRetransmits, unit: "percentunit", decimals: 0 },
+    { heading: "Unusual latency", expr: worstLatency, unit: "s", decimals: 0, states: [WARNED] },
+    { heading: "Retransmits", expr: worstRetransmits, unit: "percentunit", decimals: 0, states: [WARNED] },
   ],
   sortBy: "Packet loss",
   isDescending: true,
-  noValue: "None reported, or the full rules are not loaded",
+  noValue: "None reported",
 });

@@ -6,6 +6,7 @@ import {
   type ThresholdsConfig,
   ThresholdsMode,
   type ValueMap,
+  type ValueMapping,
 } from "@grafana/schema";
 
 /** The options of a field that all types of panels have. */
@@ -53,6 +54,23 @@ export const withoutDomainOrPort: StandardOptions = {
     options: { pattern, result: { text: "$1", index } },
   })),
 };
+
+/** What is shown in place of the values of a label. */
+export interface Texts {
+  readonly byLabel: Readonly<Record<string, string>>;
+  /** For any other value, which is shown as it is by default. */
+  readonly otherwise?: string;
+}
+
+export function shownAs({ byLabel, otherwise }: Texts): StandardOptions {
+  const options = Object.fromEntries(Object.entries(byLabel).map(([label, text]) => [label, { text }]));
+  const mappings: ValueMapping[] = [{ type: MappingType.ValueToText, options }];
+  // The first mapping that matches decides.
+  if (otherwise !== undefined) {
+    mappings.push({ type: MappingType.RegexToText, options: { pattern: ".+", result: { text: otherwise } } });
+  }
+  return { mappings };
+}
 
 export interface ValueOptions {
   /** One of https://github.com/grafana/grafana/blob/main/packages/grafana-data/src/valueFormats/categories.ts */

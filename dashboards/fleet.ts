@@ -142,15 +142,13 @@ const notMonitored = stat({
   id: 5,
   title: "Nodes not monitored",
   description:
-    "Nodes that report nothing about quorum, because the host, its exporter or corosync is down, or because they are not scraped. With rules, this includes targets that were never scraped. These can be nodes that a cluster lists too, so the number is a lower bound.",
-  expr: `# The higher of two counts, because a node can be in both. The first counts by cluster.
+    "Nodes that report nothing about quorum, because the host, its exporter or corosync is down, or because they are not scraped. If the rules know of more targets that were never scraped, their number is shown instead, so this is a lower bound.",
+  expr: `# The higher of two counts, because a node can be in both.
 max(
 ${indented(enclosed("sum", NOT_MONITORED))}
-  # The second counts targets: those that were never scraped, which only the rules know.
-  or count_values("targets", group by (cluster_name, instance) (
+  # The targets that were never scraped, which only the rules know. Without a label, "or" would drop this count.
+  or count_values("never_scraped", group by (instance) (
     ${NEVER_SCRAPED}
-    # It adds the targets of the clusters in which no node reports.
-${indented(indented(`or ${SILENT_TARGETS}`))}
   ))
 )`,
   noValue: "Unknown",
@@ -167,6 +165,8 @@ function latest(timestamps: string): string {
   return ofKnownClusters(`1000 * max by (cluster_name) (${timestamps})`);
 }
 
+const MISSING_VOTERS = `votequorum_missing_voters{${ALL_CLUSTERS}}`;
+
 const noneKnown: State = { value: 0, text: "None known", colour: colours.transparent };
 
 const clusters = table({
@@ -179,7 +179,10 @@ const clusters = table({
     { heading: "Quorum", expr: STATES, width: 170, states: withoutGreen(clusterStates) },
     {
       heading: "Missing voters",
-      expr: `min by (cluster_name) (votequorum_missing_voters{${ALL_CLUSTERS}})`,
+      expr: `# The most that a node with quorum misses, because the quorum device can vote for only some of them.
+max by (cluster_name) (${MISSING_VOTERS} and votequorum_quorate == 1)
+# Without quorum, those that the largest partition misses.
+or min by (cluster_name) (${MISSING_VOTERS})`,
       thresholds: zeroIsGood,
     },
     { heading: "Failures tolerated", expr: toleratedFailures(ALL_CLUSTERS), thresholds: zeroIsBad },
@@ -240,6 +243,13 @@ or -group by (cluster_name) (instance:corosync_qnetd_cluster:last{${ALL_CLUSTERS
       states: [{ value: -1, text: "Not reported", colour: colours.text }],
       thresholds: zeroIsGood,
     },
+    {
+      heading: "Configured host",
+      label: "host",
+      expr: `# A cluster has one row, also while its nodes differ.
+topk by (cluster_name) (1, group by (cluster_name, host, algorithm) (corosync_qdevice_info{${ALL_CLUSTERS}}))`,
+    },
+    { heading: "Algorithm", label: "algorithm" },
   ],
   sortBy: "Nodes without its vote",
   isDescending: true,

@@ -34,9 +34,11 @@ const linkCases: readonly Case[] = [
     when: "every other node has counted an outage of this link, or reports it as disconnected.",
     condition: `${enclosed(
       "max by (peer_name, link)",
-      `0 * (${WENT_DOWN})
+      `# Each other node gives 0 if it has counted an outage,
+0 * (${WENT_DOWN})
+# and otherwise 1 if all its scrapes show the link as connected, or else 0.
 or ${ALWAYS_CONNECTED}
-# A node that was away itself cannot know that the link stayed up.
+# A node that missed scrapes gives no 1, because it cannot know that the link stayed up.
 unless (${ALWAYS_CONNECTED} == 1
   and on (job, instance) ${MISSED_SCRAPES})`,
     )} == 0`,
@@ -104,6 +106,26 @@ and on (node_name) ${highest("corosync_qdevice_configured")} == 1`,
   noValue: "None reported: no quorum device is configured, or there is no data",
 });
 
+const deviceSettings = table({
+  id: 27,
+  title: "Settings of the quorum device",
+  description:
+    "What the running configuration of each node says, with corosync's defaults filled in. Tie breaker: of two equal partitions, the one with the lowest, the highest or this node ID gets the vote.",
+  columns: [
+    {
+      heading: "Node",
+      label: "node_name",
+      expr: `group by (node_name, model, host, algorithm, tie_breaker) (corosync_qdevice_info{${THIS_CLUSTER}})`,
+    },
+    { heading: "Model", label: "model" },
+    { heading: "Host", label: "host" },
+    { heading: "Algorithm", label: "algorithm" },
+    { heading: "Tie breaker", label: "tie_breaker" },
+  ],
+  sortBy: "Node",
+  noValue: "None reported: no quorum device is configured, the exporters are older than 0.16.0, or there is no data",
+});
+
 const LEAVES = `votequorum_node_leaves_total{${THIS_CLUSTER}}`;
 
 /** Every row needs a value, so that the table can be sorted. A member without an exporter counts no losses. */
@@ -149,5 +171,9 @@ export const networkSections: readonly Section[] = [
       row(9, { panel: tokenHeadroom, width: 8 }, { panel: packetLoss, width: 8 }, { panel: latency, width: 8 }),
     ],
   },
-  { id: 17, title: "Quorum device", rows: [row(6, { panel: quorumDevice, width: 24 })] },
+  {
+    id: 17,
+    title: "Quorum device",
+    rows: [row(6, { panel: quorumDevice, width: 24 }), row(5, { panel: deviceSettings, width: 24 })],
+  },
 ];

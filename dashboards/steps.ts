@@ -41,6 +41,9 @@ export const MISSED_SCRAPES = `${SCRAPES}\n  < scalar(max(${SCRAPES})) - 1`;
 /** The name of the hidden variable that lists the jobs which do not scrape this cluster. */
 export const OTHER_JOBS = "other_jobs";
 
+/** The targets of which most scrapes in the step failed. */
+export const MOSTLY_FAILED = `avg_over_time(up{job!~"$${OTHER_JOBS}"}${IN_STEP}) < 0.5`;
+
 /**
  * Leaves out the nodes that reported nothing for most of the step.
  * @param matching is needed if the series have more labels than votequorum_up, such as "on (node_name) "
@@ -48,7 +51,7 @@ export const OTHER_JOBS = "other_jobs";
 export function unlessMostlySilent(expr: string, matching = ""): string {
   return `${expr}
 # Leave out a node if most of its scrapes failed, or if it mostly could not read corosync.
-unless on (job, instance) avg_over_time(up{job!~"$${OTHER_JOBS}"}${IN_STEP}) < 0.5
+unless on (job, instance) ${MOSTLY_FAILED}
 unless ${matching}avg_over_time(votequorum_up{${THIS_CLUSTER}}${IN_STEP}) < 0.5`;
 }
 

@@ -14,7 +14,9 @@ import {
   colours,
   fieldOptions,
   NO_DATA,
+  shownAs,
   type State,
+  type Texts,
   type ValueOptions,
   withoutDomainOrPort,
 } from "./fields.ts";
@@ -26,6 +28,7 @@ export interface Column extends ValueOptions {
   readonly expr?: string;
   /** Shows this label instead of the value. */
   readonly label?: string;
+  readonly texts?: Texts;
   /** In pixels. */
   readonly width?: number;
   readonly minWidth?: number;
@@ -180,13 +183,14 @@ function tableDefaults(options: ValueOptions): FieldConfig {
 }
 
 function columnOverride(column: Column): Override {
-  const { heading, label, states, thresholds, width, minWidth, isShortened = false, link } = column;
+  const { heading, label, texts, states, thresholds, width, minWidth, isShortened = false, link } = column;
   return override(
     { id: "byName", options: heading },
     {
       ...blankIfEmpty,
       ...(label !== undefined && asText),
       ...(isShortened && withoutDomainOrPort),
+      ...(texts && shownAs(texts)),
       ...(states && noFill),
       ...fieldOptions(column),
       ...(link && { links: [link] }),

@@ -3,6 +3,7 @@ import assert from "node:assert/strict";
 import { test } from "node:test";
 import * as v from "valibot";
 import { colours } from "../../dashboards/fields.ts";
+import { healthTable } from "../../src/state/health/table.ts";
 import { cluster, fleet, marksOf, type Panel, panelOf } from "./shipped.ts";
 
 const panels = [...cluster.panels, ...fleet.panels];
@@ -212,8 +213,36 @@ test("no panel gives good news while Prometheus is down", () => {
   }
 });
 
-test("the table of lossy links says that it is also empty without the full rules", () => {
-  assert.match(panelOf(fleet, "Lossy and slow links, worst first").fieldConfig.defaults.noValue ?? "", /full rules/);
+// getValueMappingResult takes the first mapping that matches, and a link gets the mapped text as __value.text.
+test("each finding links to its runbook, and one of a newer exporter to the general one", () => {
+  const { overrides } = panelOf(cluster, "What each node warns of").fieldConfig;
+  const { properties } = overrides.find(({ matcher }) => matcher.options === "Runbook") ?? assert.fail();
+  const valueOf = (wanted: string) => properties.find(({ id }) => id === wanted)?.value;
+  const text = v.object({ text: v.string() });
+  const [known, others] = v.parse(
+    v.strictTuple([
+      v.object({ options: v.record(v.string(), text) }),
+      v.object({ options: v.object({ pattern: v.literal(".+"), result: text }) }),
+    ]),
+    valueOf("mappings"),
+  );
+  assert.deepEqual(Object.keys(known.options), Object.keys(healthTable));
+  assert.equal(known.options["link-loss"]?.text, "CorosyncLinkDegraded");
+  assert.equal(others.options.result.text, "CorosyncHealthWarning");
+  assert.match(JSON.stringify(valueOf("links")), /runbooks\/\$\{__value\.text\}\.md/);
+});
+
+test("the host of a quorum device is only text, and no link", () => {
+  for (const [panel, heading] of [
+    [panelOf(cluster, "Settings of the quorum device"), "Host"],
+    [panelOf(fleet, "Quorum devices and their clusters"), "Configured host"],
+  ] as const) {
+    const column = panel.fieldConfig.overrides.find(({ matcher }) => matcher.options === heading);
+    assert.deepEqual(
+      column?.properties.map(({ id }) => id),
+      ["noValue", "unit", "custom.wrapText"],
+    );
+  }
 });
 
 // validateAndUpdate selects the first option if the new ones lack the chosen one. An error leaves no options.

@@ -4,12 +4,19 @@ import { test } from "node:test";
 import { cluster, fleet, queriesOf, queryOf, statesOf } from "./shipped.ts";
 
 const LONGEST_QUERY = 1_500;
+const LONGEST_LIST_OF_STATES = 1_700;
 
-const queries = [cluster, fleet].flatMap(queriesOf).map((expr) => expr.replace(/^ *(#.*\n?)?/gm, "").trim());
+const shipped = [cluster, fleet].flatMap(queriesOf);
+const queries = shipped.map(withoutComments);
 
-test("no query has more than 1,500 characters without its comments and indentation", () => {
+function withoutComments(expr: string): string {
+  return expr.replace(/^ *(#.*\n?)?/gm, "").trim();
+}
+
+test("no query has more than 1,500 characters without comments and indentation, or 1,700 if it lists states", () => {
+  const limitOf = (expr: string) => (expr.includes("# The first block") ? LONGEST_LIST_OF_STATES : LONGEST_QUERY);
   assert.deepEqual(
-    queries.filter((expr) => expr.length > LONGEST_QUERY),
+    shipped.filter((expr) => withoutComments(expr).length > limitOf(expr)),
     [],
   );
 });

@@ -28,6 +28,8 @@ interface PrometheusOfAnIncident {
 /** Only these rules are loaded, because the rest of the dashboards must work without any. */
 const earlyWarnings = rules.filter(({ record = "" }) => /^(path|cluster):corosync_.*(ratio|seconds)$/.test(record));
 
+const DEVICE = { "quorum.device.model": "net", "quorum.device.net.host": "qnetd1" };
+
 /** The queries are instant ones, for which the step after now has no samples. They get the one before instead. */
 const STEP_SECONDS = 3;
 
@@ -106,7 +108,7 @@ function stateOf(ownNodeId: number, members: readonly number[]): State {
     {
       kind: "cmap",
       at: at(2000),
-      config: { ...config, ownNodeId, clusterName: "shop", hasQdevice: true },
+      config: { ...config, ownNodeId, clusterName: "shop", hasQdevice: true, quorum: { ...config.quorum, ...DEVICE } },
       stats: stats && { ...stats, pauses },
     },
     {

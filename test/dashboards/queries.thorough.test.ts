@@ -40,7 +40,7 @@ test("the fleet dashboard lists every quorum device that is down, and the cluste
     'corosync_qnetd_up{instance="other"}': "1 0x19",
   };
   const down = (instance: string) => ({
-    [`{alertname="CorosyncQnetdDown",node_name="${instance}",severity="warning"}`]: 19 * 60,
+    [`{alertname="CorosyncQnetdDown",code=" ",node_name="${instance}",severity="warning"}`]: 19 * 60,
   });
   assertQuery(queryOf(fleet, "Firing alerts"), input, { ...down("used"), ...down("other") });
   assertQuery(queryOf(cluster, "Firing alerts"), input, down("used"));
@@ -50,7 +50,7 @@ test("the table of alerts keeps its columns while there is no alert, or Grafana 
   assertQuery(
     `group without (note) (${seriesShownIn(cluster, "Firing alerts")})`,
     { 'votequorum_up{cluster_name="shop"}': "1x20", 'votequorum_quorate{cluster_name="shop"}': "1x20" },
-    { '{node_name=" ",severity=" "}': 1 },
+    { '{code=" ",node_name=" ",severity=" "}': 1 },
   );
 });
 
@@ -240,7 +240,7 @@ test("the page of a node whose corosync has crashed is red, listed and counted, 
     [of("n2", "votequorum_quorate")]: "1x20",
     [of("n2", "votequorum_missing_voters")]: "0x16 1x3",
   };
-  const row = '{alertname="CorosyncQuorumLost",cluster_name="shop",node_name="n1",severity="critical"}';
+  const row = '{alertname="CorosyncQuorumLost",code=" ",cluster_name="shop",node_name="n1",severity="critical"}';
   for (const rules of ANY_RULES) {
     assertHeadline(input, "Yes, critical alert", rules);
     assertQuery(queryOf(fleet, "Clusters that need attention now"), input, { "{}": 1 }, rules);
@@ -250,13 +250,20 @@ test("the page of a node whose corosync has crashed is red, listed and counted, 
   }
 });
 
-test("the headline is red while one of our rules pages, also if quorum is forced", () => {
+test("the headline is red while one of our rules pages, and still says that quorum is forced", () => {
   const quorate = { [of("n1", "votequorum_quorate")]: "1x20" };
   const forced = { [of("n1", "votequorum_finding").replace("{", '{code="expected-votes-lowered",')]: "1x20" };
   const alert = (name: string, state: string) => ({
     [`ALERTS{cluster_name="shop",alertname="${name}",alertstate="${state}",severity="critical"}`]: "1x20",
   });
-  assertHeadline({ ...quorate, ...forced, ...alert("CorosyncQuorumLost", "firing") }, "Yes, critical alert");
+  const page = alert("CorosyncQuorumLost", "firing");
+  assertHeadline({ ...quorate, ...page }, "Yes, critical alert");
+  for (const others of [{}, { [of("n2", "votequorum_quorate")]: "0x20" }]) {
+    const input = { ...quorate, ...forced, ...page, ...others };
+    assertHeadline(input, "Forced, critical alert");
+    const state = { '{cluster_name="shop"}': stateOf("Quorum", "Forced, critical alert") };
+    assertQuery(queryOf(fleet, "Clusters, worst first"), input, state, []);
+  }
   assertHeadline({ ...quorate, ...alert("CorosyncQuorumLost", "pending"), ...alert("DiskFull", "firing") }, "Yes");
 });
 
@@ -267,15 +274,94 @@ test("a loss that both the node and a rule report is one row, without a note tha
     [alertOf("n1", "CorosyncQuorumLost", "critical")]: "_x15 1x5",
     [of("n2", "votequorum_quorate")]: "1x20",
   };
-  const row = { '{alertname="CorosyncQuorumLost",cluster_name="shop",node_name="n1",severity="critical"}': 5 * 60 };
+  const row = {
+    '{alertname="CorosyncQuorumLost",code=" ",cluster_name="shop",node_name="n1",severity="critical"}': 5 * 60,
+  };
   assertQuery(seriesShownIn(cluster, "Firing alerts"), input, row, [MINIMAL_RULES]);
 });
 
-test("a warning that nodes have open about another one is one row that names none of them, and is counted", () => {
-  const input = Object.fromEntries(["n1", "n2"].map((node) => [alertOf(node, "CorosyncNodeLost", "warning"), "1x20"]));
-  const row = '{alertname="CorosyncNodeLost",cluster_name="shop",node_name=" ",severity="warning"}';
-  assertQuery(seriesShownIn(cluster, "Firing alerts"), input, { [row]: UNKNOWN_AGE }, []);
-  assertQuery(queryOf(fleet, "Clusters with a warning"), input, { "{}": 1 }, []);
+test("an alert that nodes have open about another one is not listed, but its cluster has a warning", () => {
+  for (const name of ["CorosyncNodeLost", "CorosyncPeerVanished", "CorosyncQdeviceNotVoting"]) {
+    const input = { [of("n1", "votequorum_up")]: "1x20", [alertOf("n1", name, "warning")]: "1x20" };
+    const shown = `group by (alertname, note) (${seriesShownIn(cluster, "Firing alerts")})`;
+    assertQuery(shown, input, { '{note="None, or no rules are loaded"}': 1 }, []);
+    assertQuery(queryOf(fleet, "Clusters with a warning"), input, { "{}": 1 }, []);
+  }
+});
+
+function findingOf(node: string, code: string, severity = "warning"): string {
+  return of(node, "votequorum_finding").replace("}", `,code="${code}",severity="${severity}"}`);
+}
+
+test("each CorosyncHealthWarning has a row that names its finding", () => {
+  const input = { [findingOf("n1", "link-down")]: "1x20", [findingOf("n1", "token-late")]: "1x20" };
+  const rowOf = (code: string) => ({ [`{alertname="CorosyncHealthWarning",code="${code}"}`]: 1 });
+  for (const dashboard of [cluster, fleet]) {
+    const shown = `count by (alertname, code) (${queryOf(dashboard, "Firing alerts")})`;
+    assertQuery(shown, input, { ...rowOf("link-down"), ...rowOf("token-late") }, [MINIMAL_RULES]);
+  }
+});
+
+test("each warning of a node is listed once, unlike a remark and the missing margin of a healthy pair", () => {
+  const input = {
+    [findingOf("n1", "no-quorum", "critical")]: "1x20",
+    [findingOf("n2", "link-loss")]: "1x20",
+    [findingOf("n2", "link-loss").replace("{", '{job="second",')]: "1x20",
+    [findingOf("n2", "link-down")]: "1x18 stale",
+    [findingOf("n2", "no-margin")]: "1x20",
+    [findingOf("n2", "mtu-differs", "info")]: "1x20",
+  };
+  const rows = {
+    '{node_name="n1",code="no-quorum",runbook="no-quorum"}': 1,
+    '{node_name="n2",code="link-loss",runbook="link-loss"}': 1,
+  };
+  assertQuery(queryOf(cluster, "What each node warns of"), input, rows, []);
+});
+
+test("without the full rules, the fleet lists the clusters whose nodes have warned of their links", () => {
+  const title = "Lossy and slow links, worst first";
+  const warned = { '{cluster_name="shop"}': 0.001 };
+  for (const [heading, code] of [
+    ["Packet loss", "link-loss"],
+    ["Unusual latency", "link-slow"],
+    ["Retransmits", "retransmits"],
+  ] as const) {
+    const input = { [findingOf("n1", code)]: "1x5 stale" };
+    assertQuery(columnOf(fleet, title, heading), input, warned, []);
+    assertQuery(`count(${queryOf(fleet, title)})`, input, { "{}": 1 }, []);
+  }
+});
+
+test("without the full rules, the fleet shows the token headroom too", () => {
+  const input = {
+    [of("n1", "corosync_totem_token_timeout_seconds")]: "4x20",
+    [of("n1", "corosync_totem_token_longest_gap_seconds")]: "0 3x4 0x15",
+  };
+  assertQuery(queryOf(fleet, "Token headroom, lowest first"), input, { '{cluster_name="shop"}': 0.25 }, []);
+});
+
+test("a node that alone lacks the vote of the quorum device is marked, and the fleet counts a missing voter", () => {
+  const node = (name: string, hasVote: number) => ({
+    [of(name, "votequorum_quorate")]: "1x20",
+    [of(name, "corosync_qdevice_configured")]: "1x20",
+    [of(name, "votequorum_qdevice_cast_vote")]: `${hasVote}x20`,
+    [of(name, "votequorum_missing_voters")]: `${1 - hasVote}x20`,
+  });
+  const input = { ...node("n1", 1), ...node("n2", 0) };
+  assertNodes(input, { n1: "Quorum", n2: "Quorum, no device vote", "Quorum device": "Voting" }, []);
+  assertQuery(columnOf(fleet, "Clusters, worst first", "Missing voters"), input, { '{cluster_name="shop"}': 1 }, []);
+});
+
+test("the fleet counts the voters that the largest partition misses, with or without quorum", () => {
+  for (const quorate of ["1x20", "0x20"]) {
+    const input = {
+      [of("n1", "votequorum_quorate")]: quorate,
+      [of("n1", "votequorum_missing_voters")]: "2x20",
+      [of("n2", "votequorum_quorate")]: "0x20",
+      [of("n2", "votequorum_missing_voters")]: "4x20",
+    };
+    assertQuery(columnOf(fleet, "Clusters, worst first", "Missing voters"), input, { '{cluster_name="shop"}': 2 }, []);
+  }
 });
 
 test("a crash after which corosync is back before the next scrape is counted", () => {
@@ -419,7 +505,7 @@ test("the fleet dashboard shows a token headroom of 0 if membership was stuck ea
   );
 });
 
-test("both dashboards tell a corosync that is down on all nodes from nodes that do not answer", () => {
+test("both dashboards tell exporters that cannot read corosync from nodes that do not answer", () => {
   const stopped = (node: string) => ({
     [`up{instance="${node}"}`]: "1x20",
     [of(node, "votequorum_up")]: "1x10 0x9",
@@ -431,8 +517,8 @@ test("both dashboards tell a corosync that is down on all nodes from nodes that 
     [of(node, "votequorum_up")]: "1x10 stale",
   });
   for (const [input, quorum, nodes] of [
-    [{ ...stopped("n1"), ...stopped("n2") }, "Corosync down", { n1: "Corosync down", n2: "Corosync down" }],
-    [{ ...stopped("n1"), ...off("n2") }, "Corosync down", { n1: "Corosync down", n2: "No data" }],
+    [{ ...stopped("n1"), ...stopped("n2") }, "No corosync answers", { n1: "Corosync down", n2: "Corosync down" }],
+    [{ ...stopped("n1"), ...off("n2") }, "No corosync answers", { n1: "Corosync down", n2: "No data" }],
     [{ ...off("n1"), ...off("n2") }, "Unresponsive", { n1: "No data", n2: "No data" }],
   ] as const) {
     for (const rules of ANY_RULES) {

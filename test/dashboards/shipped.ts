@@ -114,6 +114,7 @@ export type Panel = v.InferOutput<typeof panelSchema>;
 export interface ShippedDashboard extends v.InferOutput<typeof dashboardSchema> {
   /** Including those in collapsed rows. */
   readonly panels: Panel[];
+  /** The panels that are not collapsed, and so are queried at each refresh. */
   readonly firstScreen: readonly Panel[];
   readonly rows: readonly v.InferOutput<typeof rowSchema>[];
 }

@@ -24,6 +24,7 @@ type History = (node: string, minute: number) => Samples | "stale" | "_";
 const LOSSES = 'votequorum_quorum_changes_total to="inquorate"';
 const LAST_LOSS = "votequorum_last_quorum_loss_timestamp_seconds";
 const SPLIT_BRAIN = 'votequorum_finding code="split-brain"';
+const SPLIT_BRAIN_ALERT = 'ALERTS alertname="CorosyncSplitBrain",alertstate="firing"';
 const TO_N3 = 'peer_name="n3",link="0"';
 
 function isFault(minute: number): boolean {
@@ -44,9 +45,12 @@ test("a healthy cluster is green throughout", () => {
 
 test("no timeline is green while all scrapes fail, or corosync is stopped on all nodes, for most of a step", () => {
   const stopped = { ...Object.fromEntries(Object.keys(healthy("n1")).map((key) => [key, NaN])), votequorum_up: 0 };
-  for (const fault of ["stale", stopped] as const) {
+  for (const [fault, state] of [
+    ["stale", "No data"],
+    [stopped, "Corosync down"],
+  ] as const) {
     const history: History = (_, minute) => (isLongFault(minute) ? fault : {});
-    assertFaults(QUORUM, history, { "No data": NODES });
+    assertFaults(QUORUM, history, { [state]: NODES });
     for (const title of [DEVICE, LINKS]) {
       assertPoints(title, history, (query, points) => [[`max_over_time(absent(${query})${points})`, { "{}": 1 }]]);
     }
@@ -157,6 +161,12 @@ test("one scrape without quorum, with a block or with a split brain is drawn, wi
     n2: untilNextScrape("Blocked services"),
     n3: untilNextScrape("Split brain"),
   });
+});
+
+test("a split brain that only a rule has found has no green step between two evaluations of the rule", () => {
+  const history: History = (node, minute) => (node === "n1" && minute === 32 ? { [SPLIT_BRAIN_ALERT]: 1 } : {});
+  const drawn = { 31.5: "Split brain", 32: "Split brain", 32.5: "Split brain" };
+  assertDrawn(history, 0.5, { n1: drawn, n2: drawn, n3: drawn });
 });
 
 test("a link is down although a node that was off itself never reported that", () => {
@@ -305,6 +315,7 @@ function healthy(node: string): Samples {
     [LOSSES]: 0,
     [LAST_LOSS]: 0,
     [SPLIT_BRAIN]: NaN,
+    [SPLIT_BRAIN_ALERT]: NaN,
     corosync_totem_token_losses_total: 0,
     corosync_qdevice_configured: 1,
     votequorum_qdevice_registered: 1,

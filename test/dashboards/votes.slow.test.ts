@@ -117,7 +117,7 @@ function rows(title: string, states: Readonly<Record<string, string>>): Check {
   return [queryOf(cluster, title), Object.fromEntries(expected)];
 }
 
-/** The states of n1, n2 and so on. The timeline does not say why a node reports nothing. */
+/** The states of n1, n2 and so on. The timeline does not say why an exporter does not respond. */
 function nodes(...states: readonly string[]): readonly Check[] {
   const byName = (texts: readonly string[]) => Object.fromEntries(texts.map((text, index) => [`n${index + 1}`, text]));
   const drawn = states.map((state) => (state === "Down" ? "No data" : state));
@@ -233,9 +233,6 @@ test("forced quorum is a state of the headline and of the timeline, and has a ma
       ...totals({ Nodes: 3, "Clusters that need attention now": 1, "Clusters with a warning": 0 }),
     ],
   );
-  const ticket = `(${queryOf(cluster, "Firing alerts")}) and on (alertname) ALERTS{alertname="CorosyncQuorumForced"}`;
-  const isPending: Check = [`group by (severity) (${ticket})`, { '{severity="pending"}': 1 }];
-  assertShown(3, [forcedAlone], [isPending], [WITHOUT_PUSH_RULES, [MINIMAL_RULES]]);
 });
 
 test("a split brain that only a rule has found is drawn as one", withPrometheus, () => {
