@@ -186,5 +186,5 @@ or 0 * ${enclosed("", worstRetransmits)}`,
   ],
   sortBy: "Packet loss",
   isDescending: true,
-  noValue: "None reported",
+  noValue: "None reported by the nodes or the rules",
 });

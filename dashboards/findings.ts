@@ -20,7 +20,7 @@ export const findings = table({
   id: 26,
   title: "What each node warns of",
   description:
-    "The warnings of 'votequorum-exporter status' on each node now, whether or not they have raised an alert yet. That command has the details, such as which link is affected. The fault can be elsewhere: if the cable of one node is dead, all nodes report link-down.",
+    "The warnings of 'votequorum-exporter status' on each node now, whether or not they have raised an alert yet. That command has the details, such as which link is affected. The fault can be elsewhere: if the cable of one node is dead, all nodes report link-down. A node whose corosync is down reports nothing about the cluster.",
   columns: [
     { heading: "Node", label: "node_name", expr: WARNINGS, width: 240 },
     {
