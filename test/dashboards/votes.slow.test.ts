@@ -236,9 +236,13 @@ test("forced quorum is a state of the headline and of the timeline, and has a ma
 });
 
 test("a split brain that only a rule has found is drawn as one", withPrometheus, () => {
+  const ledBy = (leader: number) => ({ [`votequorum_partition_age_seconds leader_id="${leader}"`]: 180 });
   assertShown(
     3,
-    [forcedAlone, { members: [2, 3] }],
+    [
+      { ...forcedAlone, more: { ...forcedAlone.more, ...ledBy(1) } },
+      { members: [2, 3], more: ledBy(2) },
+    ],
     [...headline("Split brain", [2, 2, 3]), ...nodes("Split brain", "Split brain", "Split brain")],
     [WITHOUT_PUSH_RULES, [MINIMAL_RULES]],
   );
