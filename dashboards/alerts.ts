@@ -7,10 +7,7 @@ import { enclosed, indented } from "./parts.ts";
 import { THIS_CLUSTER } from "./queries.ts";
 import { type Column, table, textRow } from "./tables.ts";
 
-/**
- * The node that has one of these open is not the one that is at fault. It sends them only to webhooks, apart from
- * CorosyncPeerVanished with two_node, and its findings say the same.
- */
+/** The node that has one of these open is not the one that is at fault, and its findings say the same. */
 const ABOUT_OTHERS = "CorosyncNodeLost|CorosyncPeerVanished|CorosyncQdeviceNotVoting";
 
 const ROW_LABELS = "alertname, cluster_name, node_name, code, severity";
@@ -35,12 +32,12 @@ function firingAlerts(id: number, clusters: string, moreColumns: readonly Column
 )
 # There is no note while a rule fires, or a node has an alert open.
 unless on () ${enclosed("", fromRules(clusters))}
-unless on () ${fromNodes(clusters)}`;
+unless on () ${enclosed("", fromNodes(clusters))}`;
   return table({
     id,
     title: "Firing alerts",
     description:
-      "The alerts of Prometheus' rules, and those that the scraped nodes have open about themselves, including silenced ones. Only a rule says for how long. Finding: what CorosyncHealthWarning is about. Click an alert to open its runbook.",
+      "The alerts of Prometheus' rules, and those that the scraped nodes have open for Alertmanager, including silenced ones. Only a rule says for how long. Finding: what CorosyncHealthWarning is about. Click an alert to open its runbook.",
     columns: [
       { heading: "Alert", label: "alertname", link: runbookLink, width: 240 },
       // The note has no runbook, so it has its own column, which appears only in place of the one above.
@@ -81,7 +78,7 @@ function ages(clusters: string): string {
   return `
 # The alerts of the rules, with their age.
 time() - ${enclosed(`min by (${ROW_LABELS})`, withInstanceAsNode(fromRules(clusters)))}
-# The alerts that nodes have open about themselves. They export no start time.
+# The alerts that nodes have open. They export no start time.
 or ${UNKNOWN_AGE.value} * ${enclosed(`group by (${ROW_LABELS})`, fromNodes(clusters))}`;
 }
 
@@ -102,6 +99,12 @@ function fromRules(clusters: string): string {
 ) and ignoring (alertstate) ALERTS{alertstate="firing"}`;
 }
 
+/** Those that a node sends to Alertmanager. The others go only to webhooks. */
 function fromNodes(clusters: string): string {
-  return `votequorum_alerts_firing{${clusters}, alertname!~"${ABOUT_OTHERS}"}`;
+  return `votequorum_alerts_firing{${clusters}, alertname!~"${ABOUT_OTHERS}"}
+# With two_node, a node also reports that the other has vanished. Its own name would mislead.
+or group without (node_name) (
+  votequorum_alerts_firing{${clusters}, alertname="CorosyncPeerVanished"}
+  and on (job, instance) votequorum_flag{flag="two_node"} == 1
+)`;
 }

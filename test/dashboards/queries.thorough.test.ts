@@ -280,13 +280,28 @@ test("a loss that both the node and a rule report is one row, without a note tha
   assertQuery(seriesShownIn(cluster, "Firing alerts"), input, row, [MINIMAL_RULES]);
 });
 
-test("an alert that nodes have open about another one is not listed, but its cluster has a warning", () => {
+test("an alert about another node that Alertmanager never gets is not listed, but its cluster has a warning", () => {
   for (const name of ["CorosyncNodeLost", "CorosyncPeerVanished", "CorosyncQdeviceNotVoting"]) {
-    const input = { [of("n1", "votequorum_up")]: "1x20", [alertOf("n1", name, "warning")]: "1x20" };
+    const input = {
+      [of("n1", "votequorum_up")]: "1x20",
+      [twoNodeOf("n1")]: "0x20",
+      [alertOf("n1", name, "warning")]: "1x20",
+    };
     const shown = `group by (alertname, note) (${seriesShownIn(cluster, "Firing alerts")})`;
     assertQuery(shown, input, { '{note="None, or no rules are loaded"}': 1 }, []);
     assertQuery(queryOf(fleet, "Clusters with a warning"), input, { "{}": 1 }, []);
   }
+});
+
+function twoNodeOf(node: string): string {
+  return of(node, "votequorum_flag").replace("}", ',flag="two_node"}');
+}
+
+test("with two_node, the ticket about a vanished node is one row that names neither node", () => {
+  const series = ["n1", "n2"].flatMap((node) => [twoNodeOf(node), alertOf(node, "CorosyncPeerVanished", "warning")]);
+  const input = Object.fromEntries(series.map((each) => [each, "1x20"]));
+  const row = '{alertname="CorosyncPeerVanished",cluster_name="shop",code=" ",node_name=" ",severity="warning"}';
+  assertQuery(seriesShownIn(cluster, "Firing alerts"), input, { [row]: UNKNOWN_AGE }, []);
 });
 
 function findingOf(node: string, code: string, severity = "warning"): string {
