@@ -60,7 +60,7 @@ test("a healthy cluster exports every metric that needs no special setup or fail
   const names = metricSections.flatMap(({ metrics }) => Object.keys(metrics));
   // These need a receiver, a web configuration, a failure, corosync 2, or a setting in corosync.conf.
   const optional =
-    /_(alerts_\w+|receiver_\w+|web_config_\w+|certificate_\w+|finding|rrp_ring_faulty|connection_errors_total|config_version|qdevice_info|wait_for_all_status)$/;
+    /_(alerts_\w+|receiver_\w+|web_config_\w+|certificate_\w+|finding|rrp_ring_faulty|connection_errors_total|config_version|qdevice_info|partition_age_seconds|wait_for_all_status)$/;
   await until("no metric is absent", async () => {
     const scrape = await exporter.scrape();
     const absent = names.filter((name) => scrape.all(name).length === 0);
