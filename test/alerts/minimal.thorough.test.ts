@@ -228,6 +228,11 @@ test("a node that two jobs scrape breaks no rule, and its split brain pages", ()
   assertRuleTests([{ interval: "1m", input_series: [...sides, ...again], promql_expr_test }], "20s", [MINIMAL_RULES]);
 });
 
+test("a member whose instance is relabelled after the scrape is not taken for one without a target", () => {
+  const node = { cluster: "c", target: 'instance="10.0.0.1:10064"', metrics: { [sees("n1")]: "1x80" } };
+  play([node], [firedUntil("15m", [])], everyMinute);
+});
+
 test("a node that is off is one ticket, and a member whose exporter is dead stays one through its reboot", () => {
   const withDeadTarget = (cluster: string, membership: string): readonly Node[] => [
     { cluster, ...SCRAPED_DEATH },
