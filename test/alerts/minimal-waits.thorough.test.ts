@@ -154,8 +154,8 @@ test("a dead cluster of the name that Debian gives is remembered for a day too",
   }
 });
 
-test("a split brain that an exporter has found for 45 s is left to fencing", () => {
-  const found = { cluster: "c", metrics: { [finding("split-brain")]: "_x2 1x3 stale" } };
+test("a split brain that an exporter has found for 45 s is left to fencing, although its last sample stays", () => {
+  const found = { cluster: "c", metrics: { [finding("split-brain")]: "_x2 1x3" } };
   play([found], [firedUntil("5m", [])], { files: [MINIMAL_RULES] });
 });
 
