@@ -85,6 +85,11 @@ export async function untilConfigured({ shows }: Exporter): Promise<void> {
   await shows("the configuration", (scrape) => scrape.value("corosync_config_hash") !== undefined);
 }
 
+/** An exporter reads its journal and cmap in either order. Until it has the journal, it shows no counters or past events. */
+export function untilJournalIsRead({ shows }: Exporter): Promise<Scrape> {
+  return shows("its counters", ({ all }) => all("votequorum_quorum_changes_total").length > 0);
+}
+
 /** An exporter answers before its first write to the journal, without which the next one cannot know of a reset. */
 export async function untilBootIsRecorded(node: ClusterNode, journal = JOURNAL): Promise<void> {
   await until(`the journal of ${node.name} has its boot ID`, () => node.run(`grep -Ff ${BOOT_ID} ${journal}`));

@@ -6,7 +6,7 @@ import { readFile, writeFile } from "node:fs/promises";
 import { test } from "node:test";
 import { type ClusterNode, startCluster } from "../../../lab/cluster.ts";
 import { AS_IN_IMAGE } from "../../../lab/container.ts";
-import { type Exporter, startExporter, untilConfigured } from "../../../lab/exporter.ts";
+import { type Exporter, startExporter, untilConfigured, untilJournalIsRead } from "../../../lab/exporter.ts";
 import { until } from "../../../lab/until.ts";
 import type { StatusDocument } from "../../../src/api/status.ts";
 
@@ -71,7 +71,7 @@ for (const [place, wrapper] of Object.entries({ "on the host": [], "in a contain
       await until("the exporter has connected again", () => connections() > before);
     }
     async function crashes(): Promise<number | undefined> {
-      const scrape = await exporter.shows("its counters", ({ all }) => all("corosync_crashes_total").length > 0);
+      const scrape = await untilJournalIsRead(exporter);
       return scrape.value("corosync_crashes_total");
     }
 

@@ -3,7 +3,7 @@
 import assert from "node:assert/strict";
 import { test, type TestContext } from "node:test";
 import { type ClusterNode, startCluster } from "../../../lab/cluster.ts";
-import { startExporter } from "../../../lab/exporter.ts";
+import { startExporter, untilJournalIsRead } from "../../../lab/exporter.ts";
 import { installJournald } from "../../../lab/journald.ts";
 import { type LaunchOptions, runCommand } from "../../../lab/launcher.ts";
 import { asUser } from "../../../lab/machine.ts";
@@ -50,6 +50,7 @@ async function startRoles(context: TestContext): Promise<Roles> {
       await victim.node.boot();
       await victim.journald.start();
       await victim.exporter.service.start();
+      await untilJournalIsRead(victim.exporter);
       for (const { exporter } of hosts) {
         await exporter.shows("all votes", (scrape) => scrape.value("votequorum_total_votes") === 3);
       }

@@ -8,7 +8,7 @@ import type { AddressInfo } from "node:net";
 import { test, type TestContext } from "node:test";
 import { createAuthority } from "../../../lab/certificates.ts";
 import { startCluster } from "../../../lab/cluster.ts";
-import { startExporter, untilConfigured } from "../../../lab/exporter.ts";
+import { startExporter, untilConfigured, untilJournalIsRead } from "../../../lab/exporter.ts";
 import { runCommand } from "../../../lab/launcher.ts";
 import { startNameServer } from "../../../lab/name-server.ts";
 import { until } from "../../../lab/until.ts";
@@ -74,6 +74,7 @@ test('a node that boots without a name server reaches its receiver at the saved 
   await node.boot();
   await exporter.service.start();
   await untilConfigured(exporter);
+  await untilJournalIsRead(exporter);
   await testAlert();
   assert.ok(titles.includes("lab: test from node1"));
 

@@ -5,7 +5,7 @@ import assert from "node:assert/strict";
 import { readFile, writeFile } from "node:fs/promises";
 import { describe, test } from "node:test";
 import { type Cluster, type ClusterNode, type ClusterOptions, startCluster } from "../../../lab/cluster.ts";
-import { type Exporter, startExporters } from "../../../lab/exporter.ts";
+import { type Exporter, startExporters, untilJournalIsRead } from "../../../lab/exporter.ts";
 import { runCommand } from "../../../lab/launcher.ts";
 import { until } from "../../../lab/until.ts";
 import type { StatusDocument } from "../../../src/api/status.ts";
@@ -464,6 +464,7 @@ async function stop(lab: Lab, asked: readonly string[]): Promise<boolean> {
     const all = others.map(async (node) => {
       const exporter = exporters[cluster.nodes.indexOf(node)];
       if (exporter?.service.pid === undefined) return 0;
+      await untilJournalIsRead(exporter);
       return (await statusOf(exporter)).counters?.quorumLost;
     });
     return String(await Promise.all(all));

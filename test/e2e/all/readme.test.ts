@@ -22,8 +22,9 @@ test("the tour prints what both READMEs show, and the status page shows the cut 
 
   for (const url of urls) {
     await headline(url, "Quorate");
-    // Names are read after quorum is shown.
+    // Quorum can be shown before the names and the counters are known.
     await until(`${url} has read its configuration`, async () => /^corosync_config_hash/m.test(await metricsOf(url)));
+    await until(`${url} has read its journal`, async () => /^corosync_crashes_total/m.test(await metricsOf(url)));
   }
   const served = await metricsOf(first);
   for (const name of readFileSync("README.md", "utf8").match(/^votequorum_\w+/gm) ?? assert.fail()) {

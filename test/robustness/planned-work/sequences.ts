@@ -7,7 +7,7 @@ import fc from "fast-check";
 import { type Cluster, type ClusterNode, startCluster } from "../../../lab/cluster.ts";
 import { AS_IN_IMAGE, IN_PID_NAMESPACE } from "../../../lab/container.ts";
 import { corosyncConf, type QuorumStatus } from "../../../lab/corosync.ts";
-import { type Exporter, startExporter, untilConfigured } from "../../../lab/exporter.ts";
+import { type Exporter, startExporter, untilConfigured, untilJournalIsRead } from "../../../lab/exporter.ts";
 import type { LaunchOptions } from "../../../lab/launcher.ts";
 import { createService, type Service } from "../../../lab/service.ts";
 import { until } from "../../../lab/until.ts";
@@ -326,8 +326,8 @@ async function checkFinalCounts({ node, exporter, counts }: Host): Promise<void>
   assert.deepEqual({ [node.name]: await countsOf(exporter) }, { [node.name]: counts });
 }
 
-async function countsOf({ scrape }: Exporter): Promise<Counts> {
-  const { value } = await scrape();
+async function countsOf(exporter: Exporter): Promise<Counts> {
+  const { value } = await untilJournalIsRead(exporter);
   return {
     expectedVotesUp: Number(value("votequorum_expected_votes_changes_total", { direction: "up" })),
     expectedVotesDown: Number(value("votequorum_expected_votes_changes_total", { direction: "down" })),

@@ -4,7 +4,7 @@ import assert from "node:assert/strict";
 import { type Cluster, type ClusterNode, startCluster } from "../../../lab/cluster.ts";
 import { AS_IN_IMAGE, IN_PID_NAMESPACE } from "../../../lab/container.ts";
 import type { QuorumStatus } from "../../../lab/corosync.ts";
-import { type Exporter, startExporters, untilConfigured } from "../../../lab/exporter.ts";
+import { type Exporter, startExporters, untilConfigured, untilJournalIsRead } from "../../../lab/exporter.ts";
 import { until } from "../../../lab/until.ts";
 import { startRecorder } from "../../helpers/recorder.ts";
 import { type Mode, modes } from "../modes/modes.ts";
@@ -153,9 +153,9 @@ async function untilSettled({ mode, exporterOf }: Stage, members: readonly Clust
   return first ?? assert.fail("No members");
 }
 
-export async function countsOf({ shows }: Exporter): Promise<Counts> {
+export async function countsOf(exporter: Exporter): Promise<Counts> {
   const changes = "votequorum_expected_votes_changes_total";
-  const scrape = await shows("its counters", ({ all }) => all(changes).length > 0);
+  const scrape = await untilJournalIsRead(exporter);
   return {
     losses: Number(scrape.value("votequorum_quorum_changes_total", { to: "inquorate" })),
     expectedVotesChanges: scrape.all(changes).reduce((total, { value }) => total + value, 0),
