@@ -4,7 +4,7 @@ import assert from "node:assert/strict";
 import { readdir, readFile, writeFile } from "node:fs/promises";
 import { test } from "node:test";
 import { type Cluster, type ClusterNode, startCluster } from "../../../lab/cluster.ts";
-import { type Exporter, startExporter } from "../../../lab/exporter.ts";
+import { type Exporter, startExporter, untilJournalIsRead } from "../../../lab/exporter.ts";
 import { asUser } from "../../../lab/machine.ts";
 import { until } from "../../../lab/until.ts";
 import type { StatusDocument } from "../../../src/api/status.ts";
@@ -90,9 +90,7 @@ test("without root the exporter is refused until corosync accepts its user, and 
   assert.match(exporter.service.stderr, /uidgid/);
   await node.run(`corosync-cmapctl -s uidgid.uid.${uid} u8 1`);
   await isUp(exporter, 1);
-  const scrape = await exporter.shows("the journal", (scrape) => {
-    return scrape.all("votequorum_quorum_changes_total").length > 0;
-  });
+  const scrape = await untilJournalIsRead(exporter);
   assert.equal(scrape.value("votequorum_journal_errors_total"), 0);
 });
 

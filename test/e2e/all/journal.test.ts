@@ -4,7 +4,7 @@ import assert from "node:assert/strict";
 import { readFileSync } from "node:fs";
 import { after, before, test } from "node:test";
 import { type Cluster, startCluster } from "../../../lab/cluster.ts";
-import { startExporter } from "../../../lab/exporter.ts";
+import { startExporter, untilJournalIsRead } from "../../../lab/exporter.ts";
 import type { Scrape } from "../../../lab/samples.ts";
 import { until } from "../../../lab/until.ts";
 
@@ -83,9 +83,7 @@ test("with a full disk, metrics still count changes and write errors, and the jo
   await node.run("mount -t tmpfs -o size=64k tmpfs /var/log/corosync");
   const flags = ["--journal.path=/var/log/corosync/journal.jsonl"];
   const exporter = await startExporter(node, flags);
-  const first = await exporter.shows("its counters", (scrape) => {
-    return scrape.all("votequorum_expected_votes_changes_total").length > 0;
-  });
+  const first = await untilJournalIsRead(exporter);
   await node.run("cat /dev/zero >/var/log/corosync/filler || true");
   let made = 0;
   const errors = (scrape: Scrape) => scrape.value("votequorum_journal_errors_total") ?? 0;

@@ -464,8 +464,8 @@ async function stop(lab: Lab, asked: readonly string[]): Promise<boolean> {
     const all = others.map(async (node) => {
       const exporter = exporters[cluster.nodes.indexOf(node)];
       if (exporter?.service.pid === undefined) return 0;
-      await untilJournalIsRead(exporter);
-      return (await statusOf(exporter)).counters?.quorumLost;
+      const { value } = await untilJournalIsRead(exporter);
+      return value("votequorum_quorum_changes_total", { to: "inquorate" });
     });
     return String(await Promise.all(all));
   };
