@@ -43,6 +43,32 @@ esac
 node -e 'const [a, b] = process.versions.node.split(".").map(Number); process.exit(a > 20 || (a === 20 && b >= 19) ? 0 : 1)' ||
   fail "Node.js $(node -v) is too old: 20.19 or newer is needed"
 
+# Prints a pattern for the links that enable each unit or SysV service. A pattern leaves out which target wants the unit
+# and in which order it starts, because an upgrade may change those for one that is already enabled.
+enabled_links() {
+  for scope in /etc/systemd/system /etc/systemd/user; do
+    for link in "$scope"/* "$scope"/*.wants/* "$scope"/*.requires/*; do
+      # A removed package leaves its links behind. They enable nothing, unless the host has its own unit of that name.
+      if [ -L "$link" ] && { [ -f "$link" ] || [ -f "$scope/${link##*/}" ]; }; then printf '%s\n' "$link"; fi
+    done
+  done | sed -E 's,[^/]+\.(wants|requires)/,*/,'
+  find /etc/rc?.d -name 'S*' -executable 2>/dev/null | sed -E 's,/S[0-9]{2},/S??,'
+}
+
+# Disables what is not in the given output of enabled_links. "systemctl disable" and "update-rc.d disable" would also
+# disable units that were enabled before: those under Also=, and the host's own unit with the name of a SysV script.
+disable_all_but() {
+  for link in $(enabled_links | sort -u | grep -vxF "$1"); do
+    case $link in
+      # An upgrade would create missing SysV links again, but it keeps those that stop a service.
+      /etc/rc?.d/*) mv "$link" "${link%/*}/K${link##*/S}" ;;
+      # deb-systemd-helper has recorded this link, so an upgrade takes its absence for the administrator's choice.
+      *) rm -f "$link" ;;
+    esac
+  done
+  systemctl daemon-reload 2>/dev/null || true
+}
+
 install_packages() {
   # Their daemons must not start on this host: they are for private clusters. Packages start them with these two programs,
   # which do nothing in the PATH that dpkg gets. Unlike a policy-rc.d, that cannot outlast an interruption.
@@ -56,14 +82,13 @@ install_packages() {
   # If the terminal is closed, apt finishes its work. If apt is terminated, the units are still disabled below.
   trap '' HUP
   trap : TERM
+  enabled_before=$(enabled_links)
   status=0
   # shellcheck disable=SC2086 # a list of words
   apt-get install -y -qq --no-install-recommends -o "DPkg::Path=$stubs:/usr/sbin:/usr/bin:/sbin:/bin" $missing \
     >>build/apt.log 2>&1 || status=$?
-  # Nor may the daemons start at the next boot. What was there before is left alone, and most packages have no unit.
-  for package in $missing; do
-    systemctl disable --quiet "$package" 2>/dev/null || true
-  done
+  # Nor may the daemons start at the next boot.
+  disable_all_but "$enabled_before"
   [ $status -eq 0 ] ||
     $without "apt-get failed, see build/apt.log. To try again: apt-get install --no-install-recommends$missing"
 }
