@@ -90,9 +90,9 @@ export function startAlertmanager(config: AlertmanagerConfig, deps: Alertmanager
     // A previous exporter process may have sent the alert.
     if (await api.hasAlert(labels)) return true;
     if (!isAwaited) return false;
-    // Alertmanager has already accepted "resolved". Send it again only if Alertmanager may have restarted before it
-    // passed "resolved" on. A restarted Alertmanager remembers whom it has notified, but has lost the alert, without
-    // which it cannot tell them of the end.
+    // Alertmanager keeps alerts only in memory. If it restarts after it has accepted "resolved", but before it has
+    // notified its receivers, their page stays open until it gets "resolved" again. That cannot have happened if it
+    // has had enough time to notify them, or if it is still the same process.
     if (accepted.kind === "resolved") {
       if (answeredAtMs - endsAtMs >= RESOLVED_IS_PASSED_ON_MS) return false;
       const { processName } = accepted;
