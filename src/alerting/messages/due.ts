@@ -23,7 +23,7 @@ import {
 } from "./log.ts";
 import { allClearText, flappingText, problemText, type MessageText, warningText } from "./text.ts";
 import { type Absence, absences, isHealthy, isTwoNode, type ClusterView } from "./view.ts";
-import { WARN_AFTER_MS, type Warning } from "./warnings.ts";
+import { isWorthReporting, WARN_AFTER_MS, type Warning } from "./warnings.ts";
 
 interface MessageInput {
   readonly view: ClusterView;
@@ -250,12 +250,13 @@ function warningMessage(input: MessageInput): DueMessage | undefined {
   );
   const [first] = news;
   if (first === undefined) return undefined;
+  const reported = warnings.filter((warning) => isWorthReporting(warning, nowMs));
   return {
-    text: warningText(first, warnings, view),
+    text: warningText(first, reported, view),
     priority: "quiet",
     version: [...new Set(news.map(({ subject }) => subject))].sort().join(),
     notBeforeMs: earliestResendTimeMs("warning", news, log),
-    entries: sentLogEntries("warning", warnings, input),
+    entries: sentLogEntries("warning", reported, input),
   };
 }
 

@@ -64,6 +64,19 @@ export function updateWarnings(
 }
 
 /**
+ * Whether a quiet message that is due for another warning reports this one too, which then gets no message of its own
+ * for a day. A fault that has only just begun is left out: a flapping link is often down for a moment, and its reader
+ * still has to be told if it stays down later. The measurements of the ring are always included, because one bad link
+ * causes several of them, one after the other.
+ */
+export function isWorthReporting({ finding, sinceMs }: Warning, nowMs: number): boolean {
+  return (
+    nowMs - sinceMs >= WARN_AFTER_MS / 2 ||
+    hasCode(finding, "link-flapping", "link-loss", "link-slow", "retransmits", "token-late")
+  );
+}
+
+/**
  * A link that loses pings also flaps, and either finding can come first. They share a subject, so that the link is
  * reported once, also if an older exporter at its other end knows only the loss.
  */

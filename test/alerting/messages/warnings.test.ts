@@ -2,7 +2,8 @@ import assert from "node:assert/strict";
 import { test } from "node:test";
 import { dueMessage } from "../../../src/alerting/messages/due.ts";
 import { emptyMessageLog, recordDelivered } from "../../../src/alerting/messages/log.ts";
-import { noWarnings, updateWarnings } from "../../../src/alerting/messages/warnings.ts";
+import { noWarnings, updateWarnings, type Warning } from "../../../src/alerting/messages/warnings.ts";
+import type { FindingCode } from "../../../src/state/health/table.ts";
 import type { CorosyncEvent } from "../../../src/state/quorum/corosync-event.ts";
 import { currentQuorumState } from "../../../src/state/quorum/current.ts";
 import { flagBits } from "../../../src/state/quorum/flags.ts";
@@ -66,4 +67,51 @@ test("a link that both flaps and loses pings causes one quiet message, whichever
   const lossy = { seconds: 840, losesEvery: 10 };
   assert.deepEqual(quietMessagesDuring({ seconds: 840, flaps: 5 }, lossy), ["a link is flapping"]);
   assert.deepEqual(quietMessagesDuring(lossy, { ...lossy, flaps: 5 }), ["a link has been losing packets"]);
+});
+
+type FindingPeriod = readonly [code: FindingCode, fromMinute: number, untilMinute: number];
+
+/** The quiet messages of an hour with these findings, each as its minute and the codes that it reports. */
+function quietMessagesFor(...periods: readonly FindingPeriod[]): readonly string[] {
+  const messages: string[] = [];
+  let log = emptyMessageLog;
+  for (let minute = 0; minute < 60; minute += 1) {
+    const nowMs = minute * 60_000;
+    const warnings = periods
+      .filter(([, from, until]) => from <= minute && minute < until)
+      .map(([code, from]): Warning => {
+        const finding = { code, severity: "warning", message: `[${code}]`, nextSteps: [] } as const;
+        return { subject: `warning/${code}`, finding, sinceMs: from * 60_000 };
+      });
+    const message = dueMessage("warning", { view: working, log, warnings, peerProblems: [], sending: [], nowMs });
+    if (message === undefined) continue;
+    messages.push(
+      `${minute}: ${JSON.stringify(message.text)
+        .match(/(?<=\[)[a-z-]+(?=\])/g)
+        ?.join(" ")}`,
+    );
+    log = recordDelivered(log, message.entries, nowMs);
+  }
+  return messages;
+}
+
+test("a fault that has only just begun when another is reported gets its own quiet message once it lasts", () => {
+  for (const code of ["link-down", "receiver-failing"] as const) {
+    assert.deepEqual(quietMessagesFor(["link-flapping", 0, 15], [code, 9, 11], [code, 20, 60]), [
+      "10: link-flapping",
+      `30: ${code}`,
+    ]);
+  }
+});
+
+test("faults that begin at about the same time share one quiet message", () => {
+  assert.deepEqual(quietMessagesFor(["link-down", 0, 60], ["receiver-failing", 2, 60]), [
+    "10: link-down receiver-failing",
+  ]);
+});
+
+test("the measurements that a lossy link causes one after the other share one quiet message", () => {
+  assert.deepEqual(quietMessagesFor(["link-loss", 0, 60], ["retransmits", 7, 60], ["token-late", 10, 60]), [
+    "10: link-loss retransmits token-late",
+  ]);
 });
