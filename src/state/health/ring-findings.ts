@@ -76,7 +76,7 @@ function detectFlappingLinks(state: State, links: readonly LinkAssessment[]): Op
       flapping,
       () => `went down at least ${FLAPPING_DOWNS} times in the last ${FLAPPING_WINDOW_MS / 60_000} minutes`,
     ),
-    nextSteps: ["Check cables, network cards and switch ports."],
+    nextSteps: ["Check cables, network cards and switch ports, and look for overloaded or paused nodes."],
   };
 }
 
@@ -120,7 +120,7 @@ function detectLinkPacketLoss(state: State, links: readonly LinkAssessment[]): O
       worstFirst,
       ({ loss }) => `lost ${Math.round(100 * (lossRatio(loss) ?? 0))}% of its recent pings`,
     ),
-    nextSteps: ["Check cables, switch ports and the load on that network."],
+    nextSteps: ["Check cables, switch ports and the load on that network, and look for overloaded or paused nodes."],
   };
 }
 
@@ -134,7 +134,7 @@ function detectSlowLinks(state: State, links: readonly LinkAssessment[]): Option
       links,
       ({ recentLatencySeconds = 0 }) => `has slowed to a round trip of ${Math.round(recentLatencySeconds * 1e3)} ms`,
     ),
-    nextSteps: ["Look for other traffic on that network."],
+    nextSteps: ["Look for other traffic on that network, and for overloaded or paused nodes."],
   };
 }
 

@@ -72,6 +72,18 @@ test("a link is flapping while it has gone down 5 times in the last 15 minutes, 
   assert.deepEqual([after(4, 10), after(5, 10), after(1000, 890), after(1000, 910)], ["", flapping, flapping, ""]);
 });
 
+test("each finding that a paused node can cause on its links names such a node among the things to look for", () => {
+  const state = play(WARM, { seconds: 310, flaps: 5, losesEvery: 10, roundTripMs: 100 });
+  const quorum = currentQuorumState(state, state.countedUntil) ?? assert.fail();
+  const naming = ringFindings(state, quorum, state.countedUntil).filter(({ nextSteps }) =>
+    nextSteps.join().includes("overloaded or paused nodes"),
+  );
+  assert.deepEqual(
+    naming.map(({ code }) => code),
+    ["link-flapping", "link-loss", "link-slow"],
+  );
+});
+
 test("a link is not called flapping for outages before the exporter started, or for restarts of its peer", () => {
   assert.equal(said(run([cmap(60_000, { downCount: 9, upCount: 9 })], healthy).state), "");
   const restart = [
