@@ -15,7 +15,7 @@ const sentOnlyByNodes: readonly IndexedAlert[] = [
   {
     name: "CorosyncPeerVanished",
     severity: "warning",
-    summary: "A node dropped out of its cluster without stopping cleanly.",
+    summary: "A node dropped out of its cluster, and no notice of a clean stop arrived.",
   },
 ];
 

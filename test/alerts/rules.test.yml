@@ -250,17 +250,17 @@ tests:
         exp_alerts:
           - exp_labels: { severity: warning, cluster_name: c, node_name: n1 }
             exp_annotations:
-              summary: A node of cluster c lost quorum and could not send an alert in time.
+              summary: A node of cluster c lost quorum, and no Alertmanager accepted its alert in time.
               description: "Node n1 of cluster c lost quorum in the last hour, and regained it before any Alertmanager accepted its alert."
               runbook_url: CorosyncQuorumLostUnnoticed.md
           - exp_labels: { severity: warning, cluster_name: c, node_name: n2 }
             exp_annotations:
-              summary: A node of cluster c lost quorum and could not send an alert in time.
+              summary: A node of cluster c lost quorum, and no Alertmanager accepted its alert in time.
               description: "Node n2 of cluster c lost quorum in the last hour, and regained it before any Alertmanager accepted its alert."
               runbook_url: CorosyncQuorumLostUnnoticed.md
           - exp_labels: { severity: warning, cluster_name: c, node_name: n3 }
             exp_annotations:
-              summary: A node of cluster c lost quorum and could not send an alert in time.
+              summary: A node of cluster c lost quorum, and no Alertmanager accepted its alert in time.
               description: "Node n3 of cluster c lost quorum in the last hour, and regained it before any Alertmanager accepted its alert."
               runbook_url: CorosyncQuorumLostUnnoticed.md
       - { eval_time: 90m, alertname: CorosyncQuorumLostUnnoticed, exp_alerts: [] }

@@ -271,7 +271,7 @@ function problemDetailSentences(
       return [`Cluster services on ${self.name} are blocked even if corosync reports quorum, and nodes may be reset.`];
     case "vanished":
     case "reset":
-      return [...(wereWatched ? [`${isAlone ? "It" : "They"} left without a clean stop.`] : []), ...status];
+      return [...(wereWatched ? ["No notice of a clean stop arrived."] : []), ...status];
     case "absent":
     case "qdevice": {
       const duration = durationText(Math.min(...problems.map(problemAgeMs)));

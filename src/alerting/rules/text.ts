@@ -65,7 +65,7 @@ const alertTemplates: Readonly<Record<AlertName, AlertTemplate>> = {
     describe: ({ details = "was reset." }, { self }) => `${self} ${details}`,
   },
   CorosyncPeerVanished: {
-    summarize: (cluster) => `A node left cluster ${cluster} without a clean stop.`,
+    summarize: (cluster) => `A node dropped out of cluster ${cluster}.`,
     describe: describeVanishedPeers,
   },
   CorosyncNodeLost: {
@@ -219,7 +219,7 @@ function describeVanishedPeers(alert: Alert, names: DescriptionNames, { state, q
     .filter(({ nodeId }) => alert.stoppedIds?.includes(nodeId))
     .map(({ nodeName }) => nodeName);
   const sentences = [
-    `${names.self} lost contact with ${names.peers} at ${dateText(alert.beganAt.realtimeMs)} UTC, without a clean stop.`,
+    `${names.self} lost contact with ${names.peers} at ${dateText(alert.beganAt.realtimeMs)} UTC, and got no notice of a clean stop.`,
     ...(stopped.length > 0 ? [`Back since, and then stopped cleanly: ${nodeListText(stopped, state)}.`] : []),
     statusSentence(quorum),
   ];

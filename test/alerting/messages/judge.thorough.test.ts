@@ -80,14 +80,14 @@ const falsehoods: readonly [History, right: RegExp | string, wrong: string][] = 
   [flaps, "3 times", "4 times"],
   [deadForAnHour, "4 of 5 votes.", "4 of 5 votes. The next failure stops it."],
   [deadForAnHour, "Missing: node3", "Missing: node3, node4"],
-  [deadForAnHour, "It left without a clean stop", "node3 was stopped cleanly"],
+  [deadForAnHour, "No notice of a clean stop arrived", "node3 was stopped cleanly"],
   [deadForAnHour, "60 min", "58 min"],
   [stoppedForLong, "at least 10 min", "at least 12 min"],
-  [stoppedForLong, /This has lasted.*? min/, "It left without a clean stop"],
+  [stoppedForLong, /This has lasted.*? min/, "No notice of a clean stop arrived"],
   [besideDeadNode, "Still missing: node5.", "Still missing: node5. This is already over."],
   [deadDevice, "for 15 min", "for 5 min"],
   [twoSplits, "Do not stop any node yet", "Power its nodes off"],
-  [twoSplits, "It left without a clean stop", "Do not reconnect the partitions yet"],
+  [twoSplits, "No notice of a clean stop arrived", "Do not reconnect the partitions yet"],
 ];
 
 for (const [history, right, wrong] of falsehoods) {

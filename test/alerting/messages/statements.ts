@@ -177,7 +177,7 @@ const sentences: readonly Statement[] = [
     isTrue: (scene, id) => Number(id) === scene.message.sender && isStuck(scene),
   },
   {
-    form: "(?:It|They) left without a clean stop",
+    form: "No notice of a clean stop arrived",
     isTrue: (scene) => scene.titled.every((id) => hasVanished(scene, id)),
   },
   {

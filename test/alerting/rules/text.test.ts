@@ -125,7 +125,10 @@ test("the alert for a reset says when the node last ran, and mentions a quorum l
 test("CorosyncPeerVanished warns that the peer may keep quorum only with two_node, and not after its return or clean stop", () => {
   const plain = scriptedNode();
   plain.cutTo([1, 2]);
-  assert.match(plain.description(VANISHED), /lost contact with node3 .* clean stop\. Status: quorate[^.]*\.$/);
+  assert.match(
+    plain.description(VANISHED),
+    /lost contact with node3 .* UTC, and got no notice of a clean stop\. Status: quorate[^.]*\.$/,
+  );
   const node = scriptedNode({ flags: flagBits.two_node });
   node.cutTo([1, 2]);
   assert.match(node.description(VANISHED), /keeps quorum too.*Do not stop any node yet.*check of the fencing/);
