@@ -88,7 +88,8 @@ function requestFailure(target: ExporterTarget, error: RequestError): QueryFailu
       process.geteuid?.() === 0 ? "permission denied" : "only root and the service can open it",
     );
   }
-  // An exporter checks the client's certificate after the handshake, and then just closes the connection.
+  // An exporter checks the client's certificate after the handshake, and then just closes the connection. That is
+  // only one possible cause: an exporter that has no free file handles closes each connection too.
   if (code === "closed" && address?.scheme === "https") {
     return failureForTarget(target, "client-certificate");
   }

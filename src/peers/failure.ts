@@ -120,9 +120,9 @@ const descriptionsByCode: Readonly<Record<FailureCode, FailureDescription>> = {
   },
   "client-certificate": {
     stage: "login",
-    reason: "TLS connection closed",
+    reason: "connection closed",
     fix: (file) =>
-      `The exporter probably requires a client certificate that it trusts: set tls_config.cert_file and key_file in ${file}. Its log has the reason.`,
+      `${checkLogAdvice()} If the exporter requires a client certificate, set tls_config.cert_file and key_file in ${file} to one that it trusts.`,
   },
   "login-required": { stage: "login", reason: "a login is required", fix: (file) => `Set basic_auth in ${file}.` },
   "login-needs-tls": {

@@ -111,6 +111,15 @@ test("a damaged, foreign or oversized answer makes that peer unknown, with the r
   }
 });
 
+test("a port that closes each connection at once is not said to require a client certificate", async (t) => {
+  const { failure } = await askPeer(
+    t,
+    net.createServer((socket) => socket.destroy()),
+  );
+  assert.equal(failure?.reason, "connection closed");
+  assert.match(failure.fix, /^Check "journalctl .* If the exporter requires a client certificate, set /);
+});
+
 test("a peer with the same cluster name but other ring addresses is rejected as belonging to another cluster", async (t) => {
   const nodes = [1, 2].map((nodeId) => ({ nodeId, name: `#${nodeId}`, addresses: [`127.0.1.${nodeId}`] }));
   const { failure } = await askPeer(t, http.createServer(answers(second)), { config: { nodes } });
