@@ -56,7 +56,7 @@ test("the text of an uncertain fault says what is uncertain", () => {
     ["vanished", "not-noticed", /^n3 was dropped, but recorded nothing\. The journals contradict/],
     ["vanished", "not-missed", /^n3 recorded an outage, but was not dropped\. The journals contradict/],
     ["vanished", "stood-still", /stood still for a part of that time/],
-    ["vanished", "found-late", /^n3 was found missing/],
+    ["vanished", "found-late", /^n3 was found missing: corosync has not been started there, or /],
     ["alone", "found-late", /^n3 has not reached any other node\. Either its/],
     ["isolated", "found-late", /^corosync ran on n3, but did not reach .*network.*authkey/],
     ["apart", "found-late", /, but they did not reach each other: /],

@@ -226,7 +226,13 @@ export const uncertaintyWordings: Readonly<
 function unobservedStartWording(subject: FaultTextParams, cause: Cause): CauseWording {
   const { nodes, was } = subject;
   const doctor = `"votequorum-exporter doctor" on ${nodes}`;
-  if (cause === "vanished") return { ...wordingsByCause.vanished(subject), summary: `${nodes} ${was} found missing` };
+  if (cause === "vanished") {
+    return {
+      ...wordingsByCause.vanished(subject),
+      summary: `${nodes} ${was} found missing`,
+      detail: ": corosync has not been started there, or has exited, or the host or its network has failed",
+    };
+  }
   if (cause === "alone") {
     return {
       summary: `${nodes} has not reached any other node`,
