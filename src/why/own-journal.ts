@@ -11,7 +11,7 @@ import { clusterHasQdevice } from "../state/quorum/qdevice.ts";
 import type { State } from "../state/quorum/state.ts";
 import type { Fault } from "./causes/fault.ts";
 import { findFaults } from "./causes/faults.ts";
-import { findIncidents } from "./incidents/incidents.ts";
+import { concernsRemovedLink, findIncidents } from "./incidents/incidents.ts";
 import { isAnalyzedEvent } from "./events.ts";
 import { createNodeNameLookup } from "./names.ts";
 import { involvesNode, sortByStart } from "./periods.ts";
@@ -26,6 +26,7 @@ import {
 } from "./records.ts";
 import { type ExplainedIncident, explainFault, explainIncident } from "./text/text.ts";
 import { buildTimeline } from "./timeline/build.ts";
+import type { Timeline } from "./timeline/timeline.ts";
 import type { Instant } from "../instant.ts";
 import { currentQuorumState } from "../state/quorum/current.ts";
 import { lacksOwnQdeviceVote } from "../state/verdict/voters.ts";
@@ -61,8 +62,10 @@ export function faultsOfMissingNodes(
   const { cluster, nameOf } = localAnalysisInput(state, events, MAX_EVENTS_FOR_ALERTS);
   const isRelevant = ({ cause, nodes }: Fault) =>
     cause === "alone" || (causesVisibleToPeers.includes(cause) && nodes.some((node) => missing.includes(node)));
-  return faultsIn(cluster)
+  const timeline = buildTimeline(cluster);
+  return faultsIn(timeline)
     .filter((fault) => fault.endMs === Infinity && fault.uncertainty === undefined && isRelevant(fault))
+    .filter((fault) => !concernsRemovedLink(fault, timeline))
     .map((fault) => withoutReturnedNodes(fault, missing))
     .filter(({ nodes }) => nodes.length > 0)
     .map((fault) => ({ cause: fault.cause, nodeIds: fault.nodes, message: explainFault(fault, nameOf).message }));
@@ -90,7 +93,9 @@ function withoutReturnedNodes(fault: Fault, missing: readonly NodeId[]): Fault {
 export function explainReset(state: State, events: NodeJournal): readonly string[] {
   const { cluster, nameOf } = localAnalysisInput(state, events, MAX_EVENTS_FOR_ALERTS);
   // There is no need to check which node was reset, because the local journal records only resets of this host.
-  const fault = faultsIn(cluster).findLast(({ downtimes }) => downtimes.some(({ kind }) => kind === "reset"));
+  const fault = faultsIn(buildTimeline(cluster)).findLast(({ downtimes }) =>
+    downtimes.some(({ kind }) => kind === "reset"),
+  );
   return fault ? [explainFault(fault, nameOf).message] : [];
 }
 
@@ -117,8 +122,8 @@ function wereLinksReadSinceNodeLeft({ statsAt }: State, events: NodeJournal): bo
   );
 }
 
-function faultsIn(cluster: ClusterRecords): readonly Fault[] {
-  return sortByStart(findFaults(buildTimeline(cluster)));
+function faultsIn(timeline: Timeline): readonly Fault[] {
+  return sortByStart(findFaults(timeline));
 }
 
 interface LocalAnalysisInput {

@@ -4,7 +4,17 @@ import { test } from "node:test";
 import { findIncidents } from "../../src/why/incidents/incidents.ts";
 import { buildTimeline } from "../../src/why/timeline/build.ts";
 import { configuredNodesAt } from "../../src/why/timeline/lookups.ts";
-import { absence, before, clusterOf, ended, type Lines, merged, type Nodes, totemOf } from "../helpers/journals.ts";
+import {
+  absence,
+  before,
+  clusterOf,
+  ended,
+  type Lines,
+  merged,
+  type Nodes,
+  START_MS,
+  totemOf,
+} from "../helpers/journals.ts";
 
 const down: Lines = [
   [100, "corosync-lost", ended],
@@ -29,6 +39,16 @@ test("all nodes were down even if another was added afterwards, but not if it wa
 test("a node that was removed afterwards may have run while the others were down", () => {
   assert.equal(impactOf({ n1: down, n2: down }), "all-down");
   assert.equal(impactOf({ n1: [...down, ...removed], n2: [...down, ...removed] }), "unknown");
+});
+
+test("if two nodes fail together and one is removed, the incident ends when the other is back", () => {
+  const endOf = (lines: Lines, others: Nodes) =>
+    findIncidents(clusterOf({ n1: lines, n2: lines, n5: lines, ...others }, totemOf(3)))[0]?.endMs;
+  const n3Left = before(150, absence(100, "n3"));
+  const n4Back = merged(n3Left, absence(100, "n4"));
+  assert.equal(endOf(merged(n4Back, removed), { n4: null }), START_MS + 160_000);
+  assert.equal(endOf(n4Back, { n3: null, n4: null }), Infinity);
+  assert.equal(endOf(merged(before(150, n4Back), removed), { n4: null }), Infinity);
 });
 
 const observing = (seconds: number, ...members: readonly number[]): Lines => [

@@ -4,13 +4,17 @@ import { test } from "node:test";
 import { applyCorosyncEvent } from "../../src/state/quorum/apply.ts";
 import { explainMissingNodes, explainReset } from "../../src/why/own-journal.ts";
 import { cmap, config as configOf, healthy } from "../helpers/events.ts";
-import { absence, type Lines, recorded, timeOf } from "../helpers/journals.ts";
+import { absence, type Lines, recorded, timeOf, totemOf } from "../helpers/journals.ts";
 
 const { state: read } = applyCorosyncEvent(healthy, cmap(2000));
 const { config = assert.fail() } = read;
 const withAddress = (node: (typeof config.nodes)[number]) => ({ ...node, addresses: ["ring0"] });
 const nodes = config.nodes.map(withAddress);
 const state = { ...read, config: { ...config, nodes } };
+const withLinks = (...links: readonly number[]) => ({
+  ...state,
+  config: { ...state.config, ...totemOf(3, "knet", links) },
+});
 
 /** Without the return after 60 s. */
 const gone = (...nodes: readonly string[]): Lines => nodes.flatMap((node) => absence(100, node).slice(0, 2));
@@ -37,12 +41,17 @@ test("from the local journal, a peer that left is reported as lost contact if it
 test("a link that failed long before a departure is reported separately, not as its cause", () => {
   const first = { nodeName: "node3", link: 1 };
   const lines = recorded([[10, "link-down", first], ...gone("node3")]);
-  const found = explainMissingNodes([3], state, lines);
+  const found = explainMissingNodes([3], withLinks(0, 1), lines);
   assert.match(
     found.join(" "),
     /^node1 and node3 lost link 1; no node left because of that\. Contact with node3 was lost/,
   );
-  assert.deepEqual(explainMissingNodes([2], state, lines), []);
+  assert.deepEqual(explainMissingNodes([2], withLinks(0, 1), lines), []);
+});
+
+test("a link that failed and was then removed from corosync.conf is not mentioned", () => {
+  const lines = recorded([[10, "link-down", { nodeName: "node3", link: 1 }], ...gone("node3")]);
+  assert.match(explainMissingNodes([3], withLinks(0), lines).join(" "), /^Contact with node3 was lost[^.]*\.$/);
 });
 
 test("a single node does not conclude that another was removed from corosync.conf", () => {

@@ -2,6 +2,7 @@
 import type { Group } from "../../groups.ts";
 import { canBeNetworkFailure, type Fault } from "../causes/fault.ts";
 import { findFaults } from "../causes/faults.ts";
+import { extendUntilNodesReturn } from "../causes/returns.ts";
 import {
   earliestStartMs,
   groupByTime,
@@ -167,13 +168,20 @@ function possibleDurationRange(
 /**
  * Returns when a fault ended, or Infinity if it is ongoing. A fault without a recorded end may concern nodes, a link or
  * a quorum device that have since been removed from the configuration. Those will never come back, so such a fault is
- * taken to have ended at `lastNoticedMs`.
+ * taken to have ended at `lastNoticedMs`. If only some of the nodes that left were removed, it ends when the others are
+ * back.
  */
-function faultEndMs(fault: Fault, { nodeIds, timersAt, hasNoQdevice }: Timeline): number {
+function faultEndMs(fault: Fault, timeline: Timeline): number {
   if (fault.endMs < Infinity) return fault.endMs;
-  const isConfigured =
-    fault.nodes.some((node) => nodeIds.includes(node)) &&
-    fault.links.every((link) => timersAt(Infinity).links.includes(link)) &&
-    !(fault.cause === "qdevice" && hasNoQdevice);
-  return isConfigured ? Infinity : fault.lastNoticedMs;
+  const nodes = fault.nodes.filter((node) => timeline.nodeIds.includes(node));
+  const isRemoved =
+    nodes.length === 0 || concernsRemovedLink(fault, timeline) || (fault.cause === "qdevice" && timeline.hasNoQdevice);
+  if (isRemoved) return fault.lastNoticedMs;
+  const wereSomeRemoved = nodes.length < fault.nodes.length && fault.separations.length > 0;
+  return wereSomeRemoved ? extendUntilNodesReturn({ ...fault, nodes }, timeline).endMs : Infinity;
+}
+
+/** Whether the fault is about a link that is no longer in corosync.conf. */
+export function concernsRemovedLink({ links }: Fault, { timersAt }: Timeline): boolean {
+  return links.some((link) => !timersAt(Infinity).links.includes(link));
 }
