@@ -94,12 +94,13 @@ export function indexLinks(
 }
 
 /**
- * Estimates when a link really failed. knet reports a dead link as up until the ping timeout has passed, so the failure
- * lies up to one ping timeout before `lastUpMs`, the last reading of "up".
+ * Estimates when a link failed, which is earlier than knet reports it. `lastUpMs` is when the link was last read as up,
+ * and `runningSinceMs` is since when corosync has run on both nodes. Each is -Infinity if it is unknown, and if both
+ * are, the result is undefined.
  *
- * If the link may never have come up, pass `runningSinceMs`, the time since which corosync has run on both nodes. A
- * link that was not read as up after that time is taken to have failed while knet was bringing it up. Returns undefined
- * if `lastUpMs` and `runningSinceMs` are both -Infinity, which means unknown.
+ * If the link was read as up after `runningSinceMs`, it failed up to one ping timeout before `lastUpMs`, because knet
+ * goes on reporting a dead link as up for that long. Otherwise the link may never have come up. Its failure is then
+ * dated to the time just after `runningSinceMs` in which knet would have brought it up.
  */
 export function estimateLinkFailureTime(
   lastUpMs: number,
