@@ -2,6 +2,7 @@
 import { existsSync } from "node:fs";
 import { setTimeout as delay } from "node:timers/promises";
 import type { Config } from "../config/config.ts";
+import { exists } from "../config/files/read.ts";
 import { createSerialTask, repeatInStep } from "../runtime/background.ts";
 import { CMAP_INTERVAL_MS } from "../state/cmap/cmap-stats.ts";
 import type { CorosyncEvent, Installation } from "../state/quorum/corosync-event.ts";
@@ -9,7 +10,7 @@ import { errorText } from "../text.ts";
 import { loadAddon, type NativeThread, type VotequorumEvent } from "./addon.ts";
 import { type CorosyncDeps, createCmapReader } from "./cmap.ts";
 import { createFailureLog, addonLoadFailure } from "./errors.ts";
-import { hasContainerVariable, PID_FILE, readInstallation } from "./installation.ts";
+import { COROSYNC_CONF, hasContainerVariable, PID_FILE, readInstallation } from "./installation.ts";
 
 export interface CorosyncOptions extends Pick<Config, "pollIntervalMs" | "timeoutMs" | "collectCmap"> {
   /** Folder of the native addons. */
@@ -56,6 +57,10 @@ export function watchCorosync(options: CorosyncOptions, deps: CorosyncDeps): Cor
   let installation: Installation | undefined;
   const installationReading = createSerialTask(async () => {
     installation = await readInstallation();
+  });
+  const confCheck = createSerialTask(async () => {
+    const isPresent = await exists(COROSYNC_CONF);
+    applyAfterQueue([{ kind: "conf-checked", at: now(), isPresent }]);
   });
   start();
 
@@ -120,6 +125,7 @@ export function watchCorosync(options: CorosyncOptions, deps: CorosyncDeps): Cor
     cmap.follow(event);
     if (event.kind === "connected") {
       hadPidFile = event.hasPidFile === true;
+      confCheck.start();
       awaitPoll();
     } else if (event.kind === "poll") {
       // Log the connection only after the first answer, because a corosync that cannot be polled is connected to again

@@ -101,10 +101,26 @@ test("an exit says whether the PID file is left, which tells a crash from a clea
   const { corosync } = start(t);
   corosync.files.set(PID_FILE, "1");
   await corosync.votequorum().send(connected(0), exit, refusal);
-  assert.deepEqual(corosync.events, [{ ...connected(0), hasPidFile: true }, { ...exit, hasPidFile: true }, refusal]);
+  assert.deepEqual(
+    corosync.events.filter(({ kind }) => kind !== "conf-checked"),
+    [{ ...connected(0), hasPidFile: true }, { ...exit, hasPidFile: true }, refusal],
+  );
   corosync.files.clear();
   await corosync.votequorum().send(exit);
   assert.equal(corosync.eventsOf("disconnected").at(-1)?.hasPidFile, false);
+});
+
+test("each new connection is followed by whether corosync.conf is there, which polls do not check again", async (t) => {
+  const { corosync } = start(t);
+  corosync.files.set(CONF, "totem {}");
+  await corosync.votequorum().send(connected(0));
+  corosync.files.clear();
+  await corosync.votequorum().send(answer, exit);
+  await corosync.votequorum().send(connected(0));
+  assert.deepEqual(
+    corosync.eventsOf("conf-checked").map(({ isPresent }) => isPresent),
+    [true, false],
+  );
 });
 
 test("failed connections describe the installation from the second one on, until corosync has answered", async (t) => {

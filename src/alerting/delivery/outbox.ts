@@ -97,8 +97,8 @@ function isStillResolved(key: string, alerts: readonly Alert[]): boolean {
 }
 
 /**
- * Whether the cluster works on this node. The alerts show that, because the condition of CorosyncQuorumLost is `gone`
- * only then.
+ * Whether the cluster works on this node, or the node has left it. The alerts show that, because the condition of
+ * CorosyncQuorumLost is `gone` only then.
  */
 export function isQuorumLossGone(alerts: readonly Alert[]): boolean {
   return alerts.every(({ name, condition }) => name !== "CorosyncQuorumLost" || condition === "gone");

@@ -32,7 +32,7 @@ export function updateMessageLog(
   // subject has a firing problem. In the opposite order, a new failure would keep the entry of an earlier failure
   // alive. The new failure would then count as announced, although the receiver's last message may have been an
   // all-clear.
-  const log = view.isClone === true ? emptyMessageLog : pruneExpiredEntries(before, nowMs);
+  const log = view.isLogObsolete === true ? emptyMessageLog : pruneExpiredEntries(before, nowMs);
   return { ...log, problems: updateProblems(log.problems, view, onsets, nowMs) };
 }
 

@@ -84,10 +84,10 @@ export interface ClusterView {
   /** How often corosync has crashed or hung in a row. */
   readonly corosyncFailures?: number;
   /**
-   * Whether this update has revealed that the journal was written by another node, as on a cloned host. The message log
-   * that was restored from the journal is then the other node's, and has to be discarded.
+   * Whether the message log has to be discarded, because it is not about this node in this cluster. That is so if another
+   * node has written the journal, as on a cloned host, and if this node has left its cluster or moved to another.
    */
-  readonly isClone?: boolean;
+  readonly isLogObsolete?: boolean;
   /** Whether corosync has not been started since a reset of this host. */
   readonly isDownSinceReset?: boolean;
   /** The nodes that did not answer when this node asked, after its reset, whether the cluster works there. */
@@ -159,7 +159,7 @@ export function buildClusterView(sources: ClusterViewSources): ClusterView | und
     isWaitingSinceStart: isWaitingSinceStart(sources),
     isJoining: isJoining(sources),
     ring: currentRing(state),
-    isClone: sources.changes.some(revealsClonedHost),
+    isLogObsolete: availability.hasLeft || sources.changes.some((each) => revealsClonedHost(each) || isMove(each)),
     isDownSinceReset: isDownSinceReset(state),
     unanswered: sources.peersAfterReset.unansweredIds.map(nodeOf),
     forcedVotes: forced && isQuorumForced(sources) ? forcedVotesText(forced, state.config) : undefined,
@@ -206,6 +206,16 @@ export function isAbsent(subject: string, view: ClusterView): boolean {
   const isForgotten =
     subject.startsWith("node/") && (quorum?.unknownVotes ?? 0) > 0 && !nodes.some((node) => node.subject === subject);
   return isForgotten || absent.includes(subject);
+}
+
+/**
+ * Whether this node has moved to another cluster. A new name alone, or a new node ID alone, is the same cluster, whose
+ * readers still need their all-clear.
+ */
+function isMove(change: Change): boolean {
+  if (change.kind !== "identity-changed") return false;
+  const { previous, current } = change;
+  return previous.clusterName !== current.clusterName && previous.nodeId !== current.nodeId;
 }
 
 function stoppedIdsWithOwn(ownId: number, { departures, changes }: ClusterViewSources): readonly number[] {

@@ -32,6 +32,8 @@ export interface AlertFacts {
   readonly exporterUrl?: string;
   /** How often corosync has crashed or hung in a row. */
   readonly corosyncFailures?: number;
+  /** Whether this node has left its cluster. */
+  readonly hasLeft?: boolean;
 }
 
 interface AlertTemplate {
@@ -84,6 +86,8 @@ export const FENCING_CHECK_ADVICE =
   'Do not stop any node yet. Run "votequorum-exporter status --cluster", which leads to the check of the fencing.';
 /** The rest of a sentence that starts with the name of a node. */
 export const DOWN_SINCE_RESET_TEXT = "was reset, and corosync is not running there.";
+const HAS_LEFT_TEXT =
+  "no longer has a corosync.conf, and corosync is not running there. So its alerts end, which says nothing about the other nodes.";
 
 export function alertText(alert: Alert, facts: AlertFacts): Alert["text"] {
   const { name, phase } = alert;
@@ -99,7 +103,8 @@ export function alertText(alert: Alert, facts: AlertFacts): Alert["text"] {
   };
   const annotations = {
     summary: alertSummary(name, labels),
-    description: alertTemplates[name].describe(alert, names, facts),
+    description:
+      facts.hasLeft === true ? `${names.self} ${HAS_LEFT_TEXT}` : alertTemplates[name].describe(alert, names, facts),
     runbook_url: `${RUNBOOKS_URL}/${name}.md`,
     ...(facts.exporterUrl && { local_runbook_url: `${facts.exporterUrl}runbooks/${name}` }),
   };

@@ -41,11 +41,13 @@ export interface FailureEvidence extends ConnectionFailure {
   readonly exit?: LastExit | undefined;
   /** When the exporter last got an answer or a refusal from corosync. Absent if it never has. */
   readonly lastSeen?: "this-boot" | "earlier-boot" | undefined;
+  /** Whether the exporter saw corosync.conf when it last connected. */
+  readonly hadConf?: boolean;
 }
 
 /** The reason for a state without a current quorum. */
 export function downReasonOf(state: State): DownReason {
-  const { connection } = state;
+  const { connection, hadConf } = state;
   switch (connection.kind) {
     case "connecting":
     case "connected":
@@ -55,13 +57,22 @@ export function downReasonOf(state: State): DownReason {
     case "timeout":
       return { code: "frozen" };
     case "disconnected":
-      return reasonForFailure({ ...connection, exit: lastExit(state), lastSeen: lastSeenOf(state) });
+      return reasonForFailure({ ...connection, exit: lastExit(state), lastSeen: lastSeenOf(state), hadConf });
   }
 }
 
 /** Whether the host was reset while it was part of a cluster, and corosync has not been started since. */
 export function isDownSinceReset(state: State): boolean {
   return state.shouldCorosyncRun && downReasonOf(state).code === "not-started";
+}
+
+/**
+ * Whether corosync is not running, and the corosync.conf with which it last ran has been deleted. That is how a node is
+ * taken out of its cluster. An empty file does not count, because a power failure or a full disk can leave one.
+ */
+export function isConfDeleted(state: State): boolean {
+  const reason = downReasonOf(state);
+  return state.hadConf && reason.code === "no-cluster" && reason.conf === "missing";
 }
 
 export function reasonForFailure(evidence: FailureEvidence): DownReason {
@@ -74,11 +85,11 @@ export function reasonForFailure(evidence: FailureEvidence): DownReason {
   return { code: "error", failure: { call, code } };
 }
 
-function reasonForClosedSocket({ hasPidFile, installation, exit, lastSeen }: FailureEvidence): DownReason {
+function reasonForClosedSocket({ hasPidFile, installation, exit, lastSeen, hadConf }: FailureEvidence): DownReason {
   const isSeparate = isSeparateContainer(installation);
   if (installation !== undefined && installation.conf !== "present" && !isSeparate) {
-    // Whoever has seen a corosync without seeing its program does not see its configuration either.
-    const seesHost = installation.hasProgram || lastSeen === undefined;
+    // An exporter that has reached a corosync, but has seen neither its program nor its file, cannot see the host's files.
+    const seesHost = installation.hasProgram || hadConf === true || lastSeen === undefined;
     if (seesHost) return { code: "no-cluster", conf: installation.conf };
   }
   if (exit !== undefined) return { code: exitCodeOf(exit.hasCrashed), atMs: exit.at.realtimeMs };

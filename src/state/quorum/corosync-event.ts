@@ -78,6 +78,8 @@ export type CorosyncEvent = { readonly at: Instant } &
         /** Whether corosync has left the files of that connection in /dev/shm, as it does only in a crash. */
         readonly hasLeftSharedMemory: boolean;
       }
+    /** Follows each new connection, once the exporter has looked for /etc/corosync/corosync.conf. */
+    | { readonly kind: "conf-checked"; readonly isPresent: boolean }
     /** The token is late or has just come back, or totem's state has changed. */
     | { readonly kind: "token"; readonly sample: TokenSample }
     /** A read of cmap has timed out, as happens while it waits for a membership sync to end. */

@@ -69,7 +69,8 @@ export function simulateClient(layout: Layout, node: Corosync): Client {
       const life = String(node.starts);
       // A real exporter goes on sampling a token that is away. Without that, its absence would seem to have no length.
       const nextSample = node.tokenAwaySinceMs === undefined || node.isSyncing ? [] : [token(subtractMs(at, -1))];
-      return [{ kind: "connected", at, life }, ...membership(at, true), ...nextSample];
+      const checked = { kind: "conf-checked", at, isPresent: node.circumstances.hasConf } as const;
+      return [{ kind: "connected", at, life }, checked, ...membership(at, true), ...nextSample];
     }
     switch (news) {
       case "membership":
@@ -89,9 +90,9 @@ function answersOf({ nodeId, met, votes: { infos } }: Corosync): Answers {
   return [own, ...infos.filter((each) => each !== own && met.has(each.nodeId))];
 }
 
-function silence({ circumstances: { process } }: Corosync, at: Instant): CorosyncEvent {
+function silence({ circumstances: { process, hasConf } }: Corosync, at: Instant): CorosyncEvent {
   if (process === "frozen") return { kind: "timeout", at };
   const failure = { call: "votequorum_initialize", code: "CS_ERR_LIBRARY" };
-  const installation = { hasProgram: true, isContainer: false, conf: "present" } as const;
+  const installation = { hasProgram: true, isContainer: false, conf: hasConf ? "present" : "missing" } as const;
   return { kind: "disconnected", at, ...failure, installation, hasPidFile: process === "crashed" };
 }

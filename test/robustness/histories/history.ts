@@ -25,6 +25,8 @@ const failures = [
 ] as const;
 /** Failures that only written histories have. Quorum is forced in the way that the runbook gives for the mode. */
 const writtenFailures = ["stop qdevice", "force quorum"] as const;
+/** Only written histories have this either. corosync is stopped too, and the other nodes keep their node list. */
+type Retirement = "delete corosync.conf";
 const plannedWork = ["stop corosync", "shut down"] as const;
 /**
  * The cluster does not notice these. A `reload` happens at both ends of the fault. With a `broken file` the exporter is
@@ -56,9 +58,16 @@ export const outages = [
 ] as const;
 export type Outage = (typeof outages)[number];
 
-export type FaultKind = (
-  typeof failures | typeof writtenFailures | typeof plannedWork | typeof hostFaults | typeof pathFaults | typeof outages
-)[number];
+export type FaultKind =
+  | (
+      | typeof failures
+      | typeof writtenFailures
+      | typeof plannedWork
+      | typeof hostFaults
+      | typeof pathFaults
+      | typeof outages
+    )[number]
+  | Retirement;
 
 export interface Fault {
   readonly kind: FaultKind;

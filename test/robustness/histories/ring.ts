@@ -16,6 +16,7 @@ export interface Circumstances {
   readonly segment: string;
   readonly hangsInSync: boolean;
   readonly isQdeviceStopped: boolean;
+  readonly hasConf: boolean;
   readonly isForced: boolean;
 }
 

@@ -36,6 +36,7 @@ const processes: Effects<Circumstances["process"]> = [
   ["shut down", "stopped"],
   ["kill corosync", "crashed"],
   ["stop corosync", "stopped"],
+  ["delete corosync.conf", "stopped"],
   ["freeze corosync", "frozen"],
 ];
 const exporters: Effects<HostCircumstances["exporter"]> = [
@@ -68,6 +69,7 @@ export function onCorosync(kinds: readonly FaultKind[], nodeId: number): Circums
     segment: effectOf(kinds, segments) ?? "main",
     hangsInSync: kinds.includes("hang in sync"),
     isQdeviceStopped: kinds.includes("stop qdevice"),
+    hasConf: !kinds.includes("delete corosync.conf"),
     isForced: kinds.includes("force quorum"),
   };
 }

@@ -25,7 +25,10 @@ export interface ScriptedCluster extends Disposable {
   /** How the webhook answers until the step "receiver up". */
   readonly answerWith: (response: Partial<HttpResponse>) => void;
   readonly pager: (nodeId: number) => Pager;
-  /** Also knows `receiver hangs`, `fill NODE` for its disk, `break NODE` and `mend NODE` for its file, and `remove NODE` from the configuration. */
+  /**
+   * Also knows `receiver hangs`, `fill NODE` for its disk, `break NODE` and `mend NODE` for its file, `delete-conf NODE`
+   * and `restore-conf NODE` for its corosync.conf, and `remove NODE` from the configuration.
+   */
   readonly play: (...steps: readonly string[]) => Promise<void>;
 }
 

@@ -34,6 +34,8 @@ const nodeSteps: Readonly<Record<string, Step>> = {
   force: { begins: "force quorum" },
   "stop-qdevice": { begins: "stop qdevice" },
   "start-qdevice": { ends: ["stop qdevice"] },
+  "delete-conf": { begins: "delete corosync.conf" },
+  "restore-conf": { ends: ["delete corosync.conf"] },
   fill: { begins: "disk full" },
 };
 
