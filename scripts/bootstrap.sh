@@ -26,7 +26,7 @@ monitoring='prometheus prometheus-alertmanager systemd-journal-remote openssl'
 pacemaker='pacemaker pacemaker-cli-utils iputils-ping'
 packaging='git rpm binutils dpkg-dev apt-utils createrepo-c gnupg'
 # Tests install our .deb on a copy of this host. It depends on the package nodejs, even if another Node.js runs the tests.
-all="$packaging nodejs clang-format shellcheck lintian chromium fonts-dejavu-core systemd-sysv curl wget debootstrap podman docker-compose crun $pacemaker victoria-metrics python3-aiosmtpd apache2-utils"
+all="$packaging nodejs clang-format shellcheck lintian chromium fonts-dejavu-core systemd-sysv curl jq wget debootstrap podman docker-compose crun $pacemaker victoria-metrics python3-aiosmtpd apache2-utils"
 case "${1-}" in
   none) packages= ;;
   debian) packages=debootstrap ;;

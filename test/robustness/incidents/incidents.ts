@@ -82,6 +82,9 @@ const CONF = "/etc/corosync/corosync.conf";
 export const EXPORTER_CONF = "/etc/corosync/exporter.yml";
 const JOURNAL = "/var/lib/corosync/journal.jsonl";
 
+/** Each of the other three nodes keeps its earlier file as corosync.conf.before. */
+const removeNode4 = reload([1, 2, 3], `sed -z -i.before 's/node {[^}]*nodeid: 4[^}]*}//' ${CONF}`);
+
 const fiveNodes = [1, 2, 3, 4, 5];
 
 export const incidents: readonly Incident[] = [
@@ -605,7 +608,7 @@ export const incidents: readonly Incident[] = [
     cluster: { nodes: 4 },
     steps: [
       "stop 4",
-      ...reload([1, 2, 3], `sed -z -i.before 's/node {[^}]*nodeid: 4[^}]*}//' ${CONF}`),
+      ...removeNode4,
       untilLasting,
       ...reload([1, 2, 3], `mv ${CONF}.before ${CONF}`),
       "start 4",
@@ -615,6 +618,25 @@ export const incidents: readonly Incident[] = [
     tickets: 0,
     // The removed node is still a target, and its exporter cannot read corosync.
     minimal: { tickets: 1, firstTicket: ["VotequorumExporterDown node4"] },
+  },
+  {
+    name: "retired",
+    what: "a fenced node is removed while its page is open, and then another node is isolated for 60 s",
+    cluster: { nodes: 4 },
+    steps: [
+      ...["cut 4", "lost 4", "wait 2", "off 4", "wait 20", "boot-host 4", "wait 10"],
+      `on 4 rm ${CONF}`,
+      ...removeNode4,
+      // The node waits 3 minutes for its file to come back.
+      ...["wait 180", untilResolved],
+      ...["cut 3", "lost 3", "wait 60", "heal 3", untilResolved],
+    ],
+    pages: 2,
+    within: [10, 10],
+    resolved: 2,
+    // The alert about the reset ends within its group_wait, and the row is over before a ticket about the target is due.
+    tickets: 0,
+    names: ["node4"],
   },
   {
     name: "last-man-standing",
