@@ -78,3 +78,11 @@ test("a directory or a device in place of the journal is refused as what it is",
   await assert.rejects(read(folderOf(t, {})), /is a directory; name a file$/);
   await assert.rejects(read("/dev/null"), /is not a regular file; name a file$/);
 });
+
+test("a damaged journal in a linked folder is reported under the path that was given", async (t) => {
+  const linked = `${folderOf(t)}/linked`;
+  await fs.symlink(folderOf(t, { journal: "\0".repeat(99) }), linked);
+  const { file, keptAs } = await readJournalFile(`${linked}/journal`, () => true);
+  await file?.close();
+  assert.equal(keptAs, `${linked}/journal.damaged`);
+});

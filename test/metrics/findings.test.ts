@@ -72,3 +72,8 @@ test("a code that holds with two severities has that of the first finding, becau
   const exporterFindings = () => [finding, { ...finding, severity: "info" } as const];
   assert.deepEqual(await findingsAfter([cmap(1100)], { exporterFindings }), ["config-invalid warning 1"]);
 });
+
+test("expected_votes overrides nothing if there is no node list", async () => {
+  const read = { ...config([]), quorum: { "quorum.expected_votes": "3" } };
+  assert.deepEqual(await findingsAfter([{ ...cmap(1100), config: read }]), []);
+});

@@ -314,3 +314,8 @@ test("a metric that cannot be read is absent and reported, and the errors of eac
     [[bug]],
   );
 });
+
+test("before the first read of cmap, votequorum_sync_in_progress is absent unless a callback has announced a sync", async () => {
+  assertValues(await scrapeAfter([poll(1100, [1, 2, 3])]), { votequorum_sync_in_progress: undefined });
+  assertValues(await scrapeAfter([nodelist(1100, [1, 2, 3])]), { votequorum_sync_in_progress: 1 });
+});

@@ -7,7 +7,7 @@ import type { CorosyncEvent } from "../../../src/state/quorum/corosync-event.ts"
 import { currentQuorumState } from "../../../src/state/quorum/current.ts";
 import { flagBits } from "../../../src/state/quorum/flags.ts";
 import { disconnected, membership, poll, quorum } from "../../helpers/events.ts";
-import { ALL, scriptedNode } from "./scripted-node.ts";
+import { ALL, scriptedNode, VANISHED } from "./scripted-node.ts";
 import { noPeersAfterReset } from "../../../src/alerting/rules/availability.ts";
 
 const VOTING = flagBits.qdevice_registered | flagBits.qdevice_cast_vote;
@@ -99,4 +99,18 @@ test("a node that vanished, came back and was stopped cleanly no longer counts a
   assert.deepEqual(node.symptoms(), ["node2 absent"]);
   node.play([...membership(607_000, ALL), ...membership(608_000, [1, 3])], true);
   assert.ok(node.symptoms()?.includes("node2 vanished"));
+});
+
+test("the resolved alert about a vanished node is forgotten, unless an Alertmanager has accepted it", () => {
+  function isRemembered({ isAccepted }: { readonly isAccepted: boolean }): boolean {
+    const node = scriptedNode();
+    node.cutTo([1, 2]);
+    node.wait(10);
+    if (isAccepted) node.accept(VANISHED);
+    node.form(ALL);
+    node.wait(600);
+    assert.ok(node.resolvedKeys.includes(VANISHED));
+    return node.evaluation().alerts.some(({ name }) => name === "CorosyncPeerVanished");
+  }
+  assert.deepEqual([isRemembered({ isAccepted: false }), isRemembered({ isAccepted: true })], [false, true]);
 });

@@ -204,3 +204,9 @@ test("the system's authorities are those of the distribution or of SSL_CERT_FILE
     assert.deepEqual((await readSystemCaBundles())?.map(String), expected);
   }
 });
+
+test("errors still have their stack traces after a file has been parsed or refused", async () => {
+  await yaml("a: b");
+  await assert.rejects(yaml("a: [b"));
+  assert.match(new Error().stack ?? "", /^ +at /m);
+});

@@ -117,3 +117,8 @@ test("during a sync, auto_tie_breaker keeps quorum with half of the votes, round
     ).isQuorumPending;
   assert.deepEqual([isPending(2, 4), isPending(2, 5), isPending(1, 5), isPending(2, 5, 0)], [false, false, true, true]);
 });
+
+test("during a sync, quorum is pending if votequorum has cleared its flag, even with enough votes", () => {
+  const isPending = (flags: number) => currentAfter(nodelist(2_000, ALL), poll(2_000, ALL, { flags })).isQuorumPending;
+  assert.deepEqual([flagBits.quorate, 0].map(isPending), [false, true]);
+});

@@ -168,3 +168,17 @@ test("a token loss is recorded with signs of degradation after congestion or a w
   assert.deepEqual(signs({ seconds: 63, losesEvery: 4, roundTripMs: 80 }), ["loss", "latency"]);
   assert.deepEqual(signs({ seconds: 8, mtuBytes: 1146, retransmitsPerSecond: 500 }), ["mtu", "retransmits"]);
 });
+
+test("pings between two reads are not counted if a read in between was missed, because the peer may have been down", async () => {
+  const lostWithout = (missedMs: number) => {
+    const trace = traceOf([{ seconds: 20 }, { seconds: 10, losesEvery: 5 }, { seconds: 20 }]);
+    return lostPings(
+      run(
+        trace.filter(({ kind, at }) => kind !== "cmap" || at.monotonicMs !== missedMs),
+        healthy,
+      ).state,
+    );
+  };
+  assert.equal(await lostWithout(15_000), 2);
+  assert.equal(await lostWithout(30_000), 0);
+});
