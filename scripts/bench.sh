@@ -1,6 +1,6 @@
 #!/bin/sh
-# `npm run bench`: measures on real clusters and writes docs/reference/performance.md; takes some 90 minutes and 6 GB of memory.
-# With names of parts (see test/bench/main.ts) it measures and rewrites only those.
+# `npm run bench`: measures on real clusters and writes docs/reference/performance.md; takes about an hour and 6 GB of memory.
+# With names of parts (see test/bench/main.ts) it measures only those.
 set -eu
 cd "$(dirname "$0")/.."
 sh scripts/bootstrap.sh bench

@@ -1,4 +1,5 @@
-// `npm run bench`: writes all of docs/reference/performance.md. With names of parts, it renews only their sections.
+// `npm run bench`: measures the parts of docs/reference/performance.md, and writes that page. With names of parts, it
+// prints those, and renews their sections if the page is from the same version and machine.
 //   --compare=LAUNCHER  the parts `minute`, `minute-large`, `start`, `delays`, `page` and `timeline` also measure that version
 //   --minutes=FROM-TO   another window for `minute` and `minute-large`, to try a change
 //   --output=FILE       writes the page there, without the other version. Otherwise the two flags above only print.
@@ -34,10 +35,11 @@ const isTrial = flags.compare !== undefined || flags.minutes !== undefined;
 const output = flags.output ?? (isTrial ? undefined : PAGE);
 const minuteOptions = { window: parseWindow(flags.minutes ?? USUAL_MINUTES), otherLauncher: flags.compare };
 
-const parts: Readonly<Record<string, () => Promise<Section>>> = {
+type Parts = Readonly<Record<string, () => Promise<Section>>>;
+
+/** These help a user to choose the exporter, or to size a node or a Prometheus. */
+const partsOfPage: Parts = {
   minute: () => measureSmallClusters(minuteOptions),
-  "minute-large": () => measureLargeCluster(minuteOptions),
-  start: () => measureStart(flags.compare),
   async scrapes() {
     await using cluster = await startCluster({ nodes: 3, timers: "default" });
     return await measureScrapes(cluster);
@@ -46,35 +48,40 @@ const parts: Readonly<Record<string, () => Promise<Section>>> = {
     await using cluster = await startCluster({ nodes: 3 });
     return await measureDelays(cluster, flags.compare);
   },
-  page: () => measurePage(flags.compare),
-  sizes: measureSizes,
-  why: measureWhy,
   "fleet-full": () => measureFleet("full"),
   "fleet-minimal": () => measureFleet("minimal"),
   timeline: () => measureTimeline(flags.compare),
 };
 
+/** The further ones show a contributor what a change costs, and run only if they are named. */
+const parts: Parts = {
+  ...partsOfPage,
+  "minute-large": () => measureLargeCluster(minuteOptions),
+  start: () => measureStart(flags.compare),
+  page: () => measurePage(flags.compare),
+  sizes: measureSizes,
+  why: measureWhy,
+};
+
 const named = names.flatMap((name) => (name === "fleet" ? ["fleet-full", "fleet-minimal"] : name));
 // Checked first, so that a mistyped name does not show only after an hour.
-const chosen = (names.length > 0 ? named : Object.keys(parts)).map((name) => {
+const chosen = (names.length > 0 ? named : Object.keys(partsOfPage)).map((name) => {
   const part = parts[name];
   if (part === undefined) throw new Error(`There is no part ${name}: expected ${Object.keys(parts).join(", ")}`);
-  return part;
+  return { name, part };
 });
 const circumstances = describeCircumstances();
 process.stdout.write(`${circumstances} Load before the run: ${loadavg()[0]?.toFixed(1)}.\n`);
 // A whole run keeps nothing of the old page.
 const { head, sections } = splitPage(names.length > 0 ? readFileSync(PAGE, "utf8") : manualHead(circumstances));
-for (const part of chosen) {
+for (const { name, part } of chosen) {
   const section = await part();
   process.stdout.write(fullSection(section));
-  const text = manualSection(section);
-  // A table that is renewed with another version or machine than the rest of the page has to say so.
-  const isException = !head.includes(circumstances);
-  sections.set(section.title, isException ? `${text}\n${circumstances}\n` : text);
+  // The page names its version and machine only once, so it takes no figures from another.
+  if (output === undefined || !(name in partsOfPage) || !head.includes(circumstances)) continue;
+  sections.set(section.title, manualSection(section));
   // After each part, so that a failure of a later one does not lose it.
-  if (output !== undefined)
-    writeFileSync(output, await format([head, ...sections.values()].join(""), { parser: "markdown" }));
+  writeFileSync(output, await format([head, ...sections.values()].join(""), { parser: "markdown" }));
 }
 process.exit();
 

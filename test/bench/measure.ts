@@ -10,7 +10,7 @@ export const serviceFlags: readonly string[] =
     .replace(/^ *#.*/gm, "")
     .match(/--[a-z][^\s']+/g) ?? [];
 
-/** A part of docs/reference/performance.md. */
+/** The result of one part of the benchmark. */
 export interface Section {
   readonly title: string;
   readonly text: string;

@@ -8,13 +8,9 @@ const DETAILS: readonly (string | number | undefined)[] = [
   "wake-ups",
   "requests/s",
   "scrape, ms",
-  "files",
-  "lines",
   "express with a constant body",
   "private memory, MiB",
   "resident memory, MiB",
-  "Relative",
-  "private memory before, MiB",
   "all evaluations of a minute, s",
   "failed evaluations",
   "firing alerts",
@@ -23,7 +19,7 @@ const DETAILS: readonly (string | number | undefined)[] = [
 export function manualHead(circumstances: string): string {
   return `# Performance
 
-\`npm run bench\` writes this page, and prints further figures. The exporter has the settings of the packages, and the nodes are network namespaces of one host.
+\`npm run bench\` writes this page, and prints further figures. All figures are from one run on an idle host. The exporter has the settings of the packages, and the nodes are network namespaces of one host.
 
 ${circumstances}
 `;
