@@ -2,31 +2,28 @@
 import type { Panel } from "@grafana/schema";
 import { OUR_ALERTS } from "./conditions.ts";
 import { clusterColumn, runbookLink } from "./dashboard.ts";
-import { colours } from "./fields.ts";
 import { enclosed, indented } from "./parts.ts";
 import { THIS_CLUSTER } from "./queries.ts";
-import { type Column, table, textRow } from "./tables.ts";
+import { blankIfMissing, type Column, table, textRow } from "./tables.ts";
 
 /** The node that has one of these open is not the one that is at fault, and its findings say the same. */
 const ABOUT_OTHERS = "CorosyncNodeLost|CorosyncPeerVanished|CorosyncQdeviceNotVoting";
-
-const ROW_LABELS = "alertname, cluster_name, node_name, code, severity";
-
-const UNKNOWN_AGE = { value: -1, text: "Unknown", colour: colours.transparent };
 
 export const alertsOfCluster = firingAlerts(8, THIS_CLUSTER, []);
 
 /** It includes the alerts that belong to no cluster. */
 export const alertsOfFleet = firingAlerts(7, 'cluster_name=~".*"', [clusterColumn]);
 
+/** The tickets that count for a cluster of the fleet. The table lists each of them, so that the count has a visible reason. */
+export const LISTED_TICKETS = `ALERTS{${OUR_ALERTS}, severity="warning", alertstate="firing"}
+or votequorum_alerts_firing{severity="warning", alertname!~"${ABOUT_OTHERS}"}`;
+
 /** @param clusters a label matcher, such as cluster_name="shop" */
 function firingAlerts(id: number, clusters: string, moreColumns: readonly Column[]): Panel {
   // An empty table cannot say "None", because it is also empty while Prometheus is down.
   const note = `(
-  # The note for an empty table, if the full rules are loaded.
-  ${textRow("note", "None", `group(instance:votequorum_cluster:last{${clusters}})`)}
-  # Other rules leave no trace until one of them fires.
-  or on () ${textRow("note", "None, or no rules are loaded", `group(votequorum_up{${clusters}})`)}
+  # The note for an empty table.
+  ${textRow("note", "None reported", `group(votequorum_up{${clusters}})`)}
   # Without any node, nothing is known.
   or on () ${textRow("note", "Unknown: no node is scraped", "vector(1)")}
 )
@@ -37,49 +34,37 @@ unless on () ${enclosed("", fromNodes(clusters))}`;
     id,
     title: "Firing alerts",
     description:
-      "The alerts of Prometheus' rules, and those that the scraped nodes have open for Alertmanager, including silenced ones. Only a rule says for how long. Finding: what CorosyncHealthWarning is about. Click an alert to open its runbook.",
+      "The alerts of Prometheus' rules, if any are loaded, and those that the scraped nodes have open for Alertmanager, including silenced ones. The severity of CorosyncHealthWarning is followed by the finding that it is about. Click an alert to open its runbook.",
     columns: [
-      { heading: "Alert", label: "alertname", link: runbookLink, width: 240 },
+      { heading: "Alert", label: "alertname", expr: rows(clusters), link: runbookLink, width: 240 },
       // The note has no runbook, so it has its own column, which appears only in place of the one above.
       { heading: "Alerts", label: "note", width: 240 },
       ...moreColumns,
       { heading: "Node", label: "node_name", isShortened: true },
-      { heading: "Finding", label: "code" },
-      { heading: "Severity", label: "severity", width: 85 },
-      {
-        heading: "For",
-        expr: blankIfMissing(ages(clusters), ["node_name", "code"]),
-        unit: "s",
-        decimals: 0,
-        states: [UNKNOWN_AGE],
-        width: 80,
-      },
+      { heading: "Severity", label: "severity" },
     ],
-    moreRows: [
-      blankIfMissing(note, [...moreColumns.flatMap(({ label }) => label ?? []), "node_name", "code", "severity"]),
-    ],
+    moreRows: [blankIfMissing(note, [...moreColumns.flatMap(({ label }) => label ?? []), "node_name", "severity"])],
     sortBy: "Severity",
   });
 }
 
-/**
- * If a refresh adds columns to a table, Grafana ignores their widths and fits them to their first content for good, which
- * cuts off longer texts later. A space in each missing label keeps the number of columns the same.
- */
-function blankIfMissing(expr: string, labels: readonly string[]): string {
-  return labels.reduce(
-    (filled, label) => `label_replace(${filled}, "${label}", " ", "${label}", "")`,
-    `${expr}\n# A space in each missing label keeps its column in the table.\n`,
-  );
+/** One series for each row, however many rules and jobs report it. */
+function rows(clusters: string): string {
+  const alerts = `# The alerts of the rules.
+${withInstanceAsNode(fromRules(clusters))}
+# The alerts that nodes have open.
+or ${fromNodes(clusters)}`;
+  const grouped = enclosed("group by (alertname, cluster_name, node_name, severity)", withFinding(alerts));
+  return blankIfMissing(grouped, ["node_name"]);
 }
 
-/** In seconds, with one series for each row, however many rules and jobs report it. */
-function ages(clusters: string): string {
-  return `
-# The alerts of the rules, with their age.
-time() - ${enclosed(`min by (${ROW_LABELS})`, withInstanceAsNode(fromRules(clusters)))}
-# The alerts that nodes have open. They export no start time.
-or ${UNKNOWN_AGE.value} * ${enclosed(`group by (${ROW_LABELS})`, fromNodes(clusters))}`;
+/** Only one alert has a finding, so a column of its own would mostly be empty, and take the room of the node's name. */
+function withFinding(alerts: string): string {
+  return `label_replace(label_join(
+${indented(alerts)},
+  # An alert about a finding shows its code after the severity.
+  "both", ": ", "severity", "code"), "severity", "$1", "both", "(.+: .+)"
+)`;
 }
 
 /** An alert about a target whose node is unknown, or about the host of a quorum device, names only an instance. */
@@ -92,11 +77,10 @@ ${indented(alerts)},
 }
 
 function fromRules(clusters: string): string {
-  return `(
-  ALERTS_FOR_STATE{${OUR_ALERTS}, ${clusters}}
-  # This alert has no cluster_name, because it covers all clusters of a quorum device.
-  or ALERTS_FOR_STATE{alertname="CorosyncQnetdDown"} and on (job, instance) instance:corosync_qnetd_cluster:last{${clusters}}
-) and ignoring (alertstate) ALERTS{alertstate="firing"}`;
+  return `ALERTS{${OUR_ALERTS}, alertstate="firing", ${clusters}}
+# This alert has no cluster_name, because it covers all clusters of a quorum device.
+or ALERTS{alertname="CorosyncQnetdDown", alertstate="firing"}
+  and on (job, instance) instance:corosync_qnetd_cluster:last{${clusters}}`;
 }
 
 /** Those that a node sends to Alertmanager. The others go only to webhooks. */

@@ -1,6 +1,6 @@
 // The state of a cluster, of which a higher one is worse. It follows from what the nodes export, so it is the same with any
 // rule file or none. The rules add only what no node can report.
-import { finding, openAlerts, splitBrainAlert } from "./conditions.ts";
+import { finding, openPages, splitBrainAlert, warnings } from "./conditions.ts";
 import { colours, type State } from "./fields.ts";
 import { aggregated, type Case, selector } from "./parts.ts";
 import { silentClusters } from "./queries.ts";
@@ -19,13 +19,14 @@ export const CLUSTER = {
   paging: { value: 3.5, text: "Yes, critical alert", colour: colours.urgent },
   misconfigured: { value: 3, text: "Yes, misconfigured", colour: colours.warning },
   voterMissing: { value: 2, text: "Yes, voter missing", colour: colours.warning },
+  warning: { value: 1.5, text: "Yes, with warnings", colour: colours.warning },
   healthy: { value: 1, text: "Yes", colour: colours.good },
 } as const satisfies Record<string, State>;
 
 export const clusterStates: readonly State[] = Object.values(CLUSTER);
 
 export const clusterStatesExplained =
-  "Red and orange need attention now. Yellow has quorum, and can wait. Unresponsive: no exporter responds. No corosync answers: on each node whose exporter responds, corosync is stopped, hangs or refuses it. No quorum: on any node that responds. Blocked: cluster membership is stuck, even if corosync reports quorum. Forced: votes were changed by hand, so the missing nodes could form a second partition with quorum. At risk: two or more voters (nodes or the quorum device) are missing, and one more failure stops the cluster. Critical alert: a rule or a node has one open, for example because corosync has crashed. Misconfigured: expected votes are too high, or corosync.conf allows a split brain.";
+  "Red and orange need attention now. Yellow has quorum, and can wait. Unresponsive: no exporter responds. No corosync answers: on each node whose exporter responds, corosync is stopped, hangs or refuses it. No quorum: on any node that responds. Blocked: cluster membership is stuck, even if corosync reports quorum. Forced: votes were changed by hand, so the missing nodes could form a second partition with quorum. At risk: two or more voters (nodes or the quorum device) are missing, and one more failure stops the cluster. Critical alert: a rule or a node has one open, for example because corosync has crashed. Misconfigured: expected votes are too high, or corosync.conf allows a split brain. With warnings: a node warns of something else, which the table 'What each node warns of' names.";
 
 /**
  * The states of a cluster in which a node reports. Every red one comes before all others, so that none hides a page.
@@ -35,7 +36,7 @@ export const clusterStatesExplained =
 export function reportedCases(clusters: string, by: string): readonly Case[] {
   const quorate = selector("votequorum_quorate", clusters);
   const forced = finding("expected-votes-lowered", clusters);
-  const pages = openAlerts("critical", clusters);
+  const pages = openPages(clusters);
   return [
     {
       state: CLUSTER.splitBrain,
@@ -87,6 +88,12 @@ export function reportedCases(clusters: string, by: string): readonly Case[] {
       state: CLUSTER.voterMissing,
       when: "a node is not a member, or the quorum device does not vote.",
       condition: `${selector("votequorum_missing_voters", clusters)} > 0`,
+    },
+    {
+      state: CLUSTER.warning,
+      when: "a node warns of something else, such as a lossy link.",
+      // An exporter also warns about itself while it cannot read corosync, which is no evidence of quorum.
+      condition: `${warnings(clusters)}\nand on (${by}) ${quorate}`,
     },
     {
       state: CLUSTER.healthy,

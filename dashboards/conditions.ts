@@ -9,13 +9,18 @@ export function finding(code: FindingCode, clusters: string): string {
   return selector("votequorum_finding", clusters, `code="${code}"`);
 }
 
+/** What `status` warns of, except no-margin: it also holds on a healthy pair of nodes, and "Failures tolerated" shows it. */
+export function warnings(clusters: string): string {
+  return selector("votequorum_finding", clusters, 'severity!="info"', 'code!="no-margin"');
+}
+
 /** The rules also find a split brain in which the exporters cannot reach each other. */
 export function splitBrainAlert(clusters: string): string {
   return selector("ALERTS", clusters, 'alertname="CorosyncSplitBrain"', 'alertstate="firing"');
 }
 
-/** The alerts that a rule or a node has open. Those of nodes have no label `alertstate`. */
-export function openAlerts(severity: "critical" | "warning", clusters: string): string {
+/** The pages that a rule or a node has open. Those of nodes have no label `alertstate`. */
+export function openPages(clusters: string): string {
   const names = '__name__=~"ALERTS|votequorum_alerts_firing"';
-  return selector("", names, clusters, OUR_ALERTS, `severity="${severity}"`, 'alertstate!="pending"');
+  return selector("", names, clusters, OUR_ALERTS, 'severity="critical"', 'alertstate!="pending"');
 }

@@ -58,7 +58,7 @@ export const withoutDomainOrPort: StandardOptions = {
 /** What is shown in place of the values of a label. */
 export interface Texts {
   readonly byLabel: Readonly<Record<string, string>>;
-  /** For any other value, which is shown as it is by default. */
+  /** For any other value that is not blank. By default, it is shown as it is. */
   readonly otherwise?: string;
 }
 
@@ -67,7 +67,7 @@ export function shownAs({ byLabel, otherwise }: Texts): StandardOptions {
   const mappings: ValueMapping[] = [{ type: MappingType.ValueToText, options }];
   // The first mapping that matches decides.
   if (otherwise !== undefined) {
-    mappings.push({ type: MappingType.RegexToText, options: { pattern: ".+", result: { text: otherwise } } });
+    mappings.push({ type: MappingType.RegexToText, options: { pattern: "\\S+", result: { text: otherwise } } });
   }
   return { mappings };
 }

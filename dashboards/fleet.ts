@@ -1,7 +1,6 @@
 // The dashboard of all clusters.
-import { alertsOfFleet } from "./alerts.ts";
+import { alertsOfFleet, LISTED_TICKETS } from "./alerts.ts";
 import { CLUSTER, clusterCases, clusterStates, clusterStatesExplained, reportedCases } from "./cluster-states.ts";
-import { openAlerts } from "./conditions.ts";
 import { clusterColumn, type Dashboard, row } from "./dashboard.ts";
 import { clustersByHeadroom, clustersByLinkQuality } from "./early-signs.ts";
 import { colours, type State, withoutGreen, zeroIsBad, zeroIsGood } from "./fields.ts";
@@ -80,12 +79,12 @@ unless vector(1)`;
 
 const STATES = `(\n${firstState("cluster_name", clusterCases("", "cluster_name"))}\n)\n${ONLY_NAMED}`;
 
-/** 1 per cluster to which any of the chosen states applies. */
+/** Has series for each cluster to which any of the chosen states applies. */
 function clustersIn(isChosen: (value: number) => boolean): string {
   const parts = reportedCases("", "cluster_name")
     .filter(({ state }) => isChosen(state.value))
     .map(({ state, condition }) => ({ meaning: `${state.text}.`, expr: condition }));
-  return enclosed("group by (cluster_name)", anyOf(...parts));
+  return enclosed("", anyOf(...parts));
 }
 
 const urgent = stat({
@@ -98,18 +97,19 @@ const urgent = stat({
   thresholds: { base: colours.text, steps: [{ from: 0.5, colour: colours.urgent }] },
 });
 
+const WARNED = `${clustersIn((value) => value > CLUSTER.healthy.value && value < CLUSTER.paging.value)}
+# Leave out the clusters that need attention now.
+unless on (cluster_name) ${clustersIn((value) => value >= CLUSTER.paging.value)}
+# Add the clusters with a ticket.
+or ${LISTED_TICKETS}`;
+
 const withWarning = stat({
   id: 2,
   title: "Clusters with a warning",
   description:
-    "Clusters for which a rule or a node has a warning open, and those that have a missing voter or misconfigured votes.",
+    "Clusters that are yellow in the table below, because a voter is missing, votes are misconfigured or a node warns, and those for which 'Firing alerts' lists a warning of a rule, or the reset of a node.",
   expr: `count(
-${indented(`${clustersIn((value) => value > CLUSTER.healthy.value && value < CLUSTER.paging.value)}
-# Leave out the clusters that need attention now.
-unless ${clustersIn((value) => value >= CLUSTER.paging.value)}
-${ONLY_NAMED}
-# Add the clusters with a ticket.
-or group by (cluster_name) (${openAlerts("warning", ALL_CLUSTERS)})`)}
+${indented(`${enclosed("group by (cluster_name)", WARNED)}\n${ONLY_NAMED}`)}
 )
 # Show 0 only if any cluster is known.
 or 0 * count(${knownClusters(ALL_CLUSTERS)})`,

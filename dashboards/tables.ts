@@ -115,9 +115,20 @@ export function table(options: TableOptions): Panel {
   };
 }
 
-/** A query for `moreRows`, which has this text in a label while the condition has a result. */
+/** A query for a row of a table, which has this text in a label while the condition has a result. */
 export function textRow(label: string, text: string, condition: string): string {
   return `label_replace(${condition}, "${label}", "${text}", "", "")`;
+}
+
+/**
+ * If a refresh adds columns to a table, Grafana ignores their widths and fits them to their first content for good, which
+ * cuts off longer texts later. A space in each missing label keeps the number of columns the same.
+ */
+export function blankIfMissing(expr: string, labels: readonly string[]): string {
+  return labels.reduce(
+    (filled, label) => `label_replace(${filled}, "${label}", " ", "${label}", "")`,
+    `${expr}\n# A space in each missing label keeps its column in the table.\n`,
+  );
 }
 
 /** One cell for each combination of two labels. Rows and columns with the lowest sum come first. */

@@ -28,7 +28,7 @@ export const votesNow = stat({
   id: 2,
   title: "Votes now",
   description:
-    "The votes of the partition with quorum, or else of the largest one that responds. The configured votes are added if they differ from the expected ones.",
+    "The votes of the partition with quorum, or else of the largest one that responds. If the nodes with quorum differ, as in a split brain or when one lacks the vote of the quorum device, these are the numbers of the node that sees the fewest. The configured votes are added if they differ from the expected ones.",
   expr: [
     { legend: "Present", expr: PRESENT },
     { legend: "Needed", expr: enclosed("", NEEDED_NOW) },

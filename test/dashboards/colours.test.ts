@@ -65,7 +65,7 @@ test("the headline is red for whatever pages, and green only for a healthy clust
       .map(({ text }) => text);
   assert.deepEqual(
     textsIn((colour) => colour !== colours.urgent),
-    ["Yes", "Yes, voter missing", "Yes, misconfigured", "Forced quorum"],
+    ["Yes", "Yes, with warnings", "Yes, voter missing", "Yes, misconfigured", "Forced quorum"],
   );
   assert.deepEqual(
     textsIn((colour) => colour === colours.good),
@@ -77,6 +77,11 @@ test("forced quorum has the same colour in the headline, the timeline and the ta
   for (const title of ["Quorum", "Quorum on each node", "Nodes"]) {
     assert.equal(statesOf(title).find(({ text }) => text === "Forced quorum")?.color, colours.forced, title);
   }
+});
+
+test("a critical finding is red, and a warning is yellow", () => {
+  const colourOf = (wanted: string) => statesOf("What each node warns of").find(({ text }) => text === wanted)?.color;
+  assert.deepEqual(["critical", "warning"].map(colourOf), [colours.urgent, colours.warning]);
 });
 
 function lab(hex: string, vision: Matrix): Vector {

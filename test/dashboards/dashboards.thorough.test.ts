@@ -22,7 +22,7 @@ test("queries use existing metrics and recorded series", () => {
     (name) => readFileSync(`alerts/${name}.rules.yml`, "utf8").match(/(?<=record: )\S+/g) ?? [],
   );
   const exported = metricSections.flatMap(({ metrics }) => Object.keys(metrics));
-  const existing = [...exported, ...recorded, "ALERTS", "ALERTS_FOR_STATE"];
+  const existing = [...exported, ...recorded, "ALERTS"];
   const queries = [cluster, fleet].flatMap(queriesOf);
   const asked = seriesIn(queries);
   assert.ok(asked.length > queries.length);

@@ -4,7 +4,7 @@ import { test } from "node:test";
 import * as v from "valibot";
 import { colours } from "../../dashboards/fields.ts";
 import { healthTable } from "../../src/state/health/table.ts";
-import { cluster, fleet, marksOf, type Panel, panelOf } from "./shipped.ts";
+import { cluster, fleet, marksOf, type Panel, panelOf, stateOf } from "./shipped.ts";
 
 const panels = [...cluster.panels, ...fleet.panels];
 
@@ -177,6 +177,30 @@ test("the table of nodes has the worst state first, and then the most losses", (
   ]);
 });
 
+// The panel sorts by the values of a column, and not by the texts that they are shown as.
+test("the table of findings has the critical ones first, and then the order of the nodes", () => {
+  const title = "What each node warns of";
+  assert.ok(stateOf(title, "critical") < stateOf(title, "warning"));
+  assert.deepEqual(panelOf(cluster, title).options["sortBy"], [
+    { displayName: "Severity", desc: false },
+    { displayName: "Node", desc: false },
+  ]);
+});
+
+// computeColWidths shares what the fixed columns leave equally among the others.
+test("the table of alerts has room for a node name of 15 characters on a screen of 1366 pixels", () => {
+  const [marginPixels, paddingPixels, namePixels] = [24, 26, 140];
+  const { gridPos, fieldConfig } = panelOf(cluster, "Firing alerts");
+  // "Alerts" appears only in place of "Alert".
+  const columns = fieldConfig.overrides.filter(({ matcher }) => matcher.options !== "Alerts");
+  const widthOf = ({ properties }: (typeof columns)[number]) => properties.find(({ id }) => id === "custom.width");
+  const fixed = columns.flatMap((column) => widthOf(column) ?? []).map(({ value }) => Number(value));
+  const room = ((1366 - marginPixels) * gridPos.w) / 24 - paddingPixels;
+  const share = (room - fixed.reduce((sum, width) => sum + width, 0)) / (columns.length - fixed.length);
+  const node = columns.find(({ matcher }) => matcher.options === "Node") ?? assert.fail();
+  assert.ok(Number(widthOf(node)?.value ?? share) >= namePixels);
+});
+
 // The state timeline cuts a label at the end of its bar.
 test("the bars of a timeline carry no text", () => {
   for (const { title, options } of panelsOf("state-timeline")) assert.equal(options["showValue"], "never", title);
@@ -222,7 +246,7 @@ test("each finding links to its runbook, and one of a newer exporter to the gene
   const [known, others] = v.parse(
     v.strictTuple([
       v.object({ options: v.record(v.string(), text) }),
-      v.object({ options: v.object({ pattern: v.literal(".+"), result: text }) }),
+      v.object({ options: v.object({ pattern: v.literal("\\S+"), result: text }) }),
     ]),
     valueOf("mappings"),
   );
@@ -230,6 +254,13 @@ test("each finding links to its runbook, and one of a newer exporter to the gene
   assert.equal(known.options["link-loss"]?.text, "CorosyncLinkDegraded");
   assert.equal(others.options.result.text, "CorosyncHealthWarning");
   assert.match(JSON.stringify(valueOf("links")), /runbooks\/\$\{__value\.text\}\.md/);
+});
+
+test("a finding is shown as its code and what that means, unless both are the same words", () => {
+  const { overrides } = panelOf(cluster, "What each node warns of").fieldConfig;
+  const column = JSON.stringify(overrides.find(({ matcher }) => matcher.options === "Finding"));
+  assert.match(column, /"link-down":\{"text":"link-down: a link is down"\}/);
+  assert.match(column, /"no-quorum":\{"text":"no-quorum"\}/);
 });
 
 test("the host of a quorum device is only text, and no link", () => {

@@ -4,7 +4,7 @@ import { test } from "node:test";
 import { cluster, fleet, queriesOf, queryOf, statesOf } from "./shipped.ts";
 
 const LONGEST_QUERY = 1_500;
-const LONGEST_LIST_OF_STATES = 1_700;
+const LONGEST_LIST_OF_STATES = 1_850;
 
 const shipped = [cluster, fleet].flatMap(queriesOf);
 const queries = shipped.map(withoutComments);
@@ -13,7 +13,7 @@ function withoutComments(expr: string): string {
   return expr.replace(/^ *(#.*\n?)?/gm, "").trim();
 }
 
-test("no query has more than 1,500 characters without comments and indentation, or 1,700 if it lists states", () => {
+test("no query has more than 1,500 characters without comments and indentation, or 1,850 if it lists states", () => {
   const limitOf = (expr: string) => (expr.includes("# The first block") ? LONGEST_LIST_OF_STATES : LONGEST_QUERY);
   assert.deepEqual(
     shipped.filter((expr) => withoutComments(expr).length > limitOf(expr)),

@@ -1,10 +1,11 @@
 // The queries that depend on rules or on history, in promtool.
 // @needs prometheus
+import assert from "node:assert/strict";
 import { test } from "node:test";
 import { assertRuleTests, WITH_PUSH_RULES, WITHOUT_PUSH_RULES } from "../alerts/promtool.ts";
 import { RULES } from "../alerts/shipped.ts";
 import { ANY_RULES, MINIMAL_RULES } from "./rules.ts";
-import { cluster, columnOf, fleet, interpolate, queryOf, stateOf, seriesShownIn } from "./shipped.ts";
+import { cluster, columnOf, fleet, interpolate, panelOf, queryOf, stateOf, seriesShownIn } from "./shipped.ts";
 
 /** Series with one value per minute, and what a query returns for them after 20 minutes. */
 function assertQuery(
@@ -40,7 +41,7 @@ test("the fleet dashboard lists every quorum device that is down, and the cluste
     'corosync_qnetd_up{instance="other"}': "1 0x19",
   };
   const down = (instance: string) => ({
-    [`{alertname="CorosyncQnetdDown",code=" ",node_name="${instance}",severity="warning"}`]: 19 * 60,
+    [`{alertname="CorosyncQnetdDown",node_name="${instance}",severity="warning"}`]: 1,
   });
   assertQuery(queryOf(fleet, "Firing alerts"), input, { ...down("used"), ...down("other") });
   assertQuery(queryOf(cluster, "Firing alerts"), input, down("used"));
@@ -50,7 +51,7 @@ test("the table of alerts keeps its columns while there is no alert, or Grafana 
   assertQuery(
     `group without (note) (${seriesShownIn(cluster, "Firing alerts")})`,
     { 'votequorum_up{cluster_name="shop"}': "1x20", 'votequorum_quorate{cluster_name="shop"}': "1x20" },
-    { '{code=" ",node_name=" ",severity=" "}': 1 },
+    { '{node_name=" ",severity=" "}': 1 },
   );
 });
 
@@ -228,9 +229,6 @@ function assertHeadline(input: Readonly<Record<string, string>>, text: string, r
   assertQuery(queryOf(cluster, "Quorum"), input, { "{}": stateOf("Quorum", text) }, rules);
 }
 
-/** The age of an alert that only a node has open. */
-const UNKNOWN_AGE = stateOf("Firing alerts", "Unknown");
-
 test("the page of a node whose corosync has crashed is red, listed and counted, also if two jobs scrape it", () => {
   const page = alertOf("n1", "CorosyncQuorumLost", "critical");
   const input = {
@@ -240,13 +238,13 @@ test("the page of a node whose corosync has crashed is red, listed and counted, 
     [of("n2", "votequorum_quorate")]: "1x20",
     [of("n2", "votequorum_missing_voters")]: "0x16 1x3",
   };
-  const row = '{alertname="CorosyncQuorumLost",code=" ",cluster_name="shop",node_name="n1",severity="critical"}';
+  const row = '{alertname="CorosyncQuorumLost",cluster_name="shop",node_name="n1",severity="critical"}';
   for (const rules of ANY_RULES) {
     assertHeadline(input, "Yes, critical alert", rules);
     assertQuery(queryOf(fleet, "Clusters that need attention now"), input, { "{}": 1 }, rules);
   }
   for (const dashboard of [cluster, fleet]) {
-    assertQuery(seriesShownIn(dashboard, "Firing alerts"), input, { [row]: UNKNOWN_AGE }, []);
+    assertQuery(seriesShownIn(dashboard, "Firing alerts"), input, { [row]: 1 }, []);
   }
 });
 
@@ -275,12 +273,12 @@ test("a loss that both the node and a rule report is one row, without a note tha
     [of("n2", "votequorum_quorate")]: "1x20",
   };
   const row = {
-    '{alertname="CorosyncQuorumLost",code=" ",cluster_name="shop",node_name="n1",severity="critical"}': 5 * 60,
+    '{alertname="CorosyncQuorumLost",cluster_name="shop",node_name="n1",severity="critical"}': 1,
   };
   assertQuery(seriesShownIn(cluster, "Firing alerts"), input, row, [MINIMAL_RULES]);
 });
 
-test("an alert about another node that Alertmanager never gets is not listed, but its cluster has a warning", () => {
+test("an alert about another node that Alertmanager never gets is neither listed nor counted", () => {
   for (const name of ["CorosyncNodeLost", "CorosyncPeerVanished", "CorosyncQdeviceNotVoting"]) {
     const input = {
       [of("n1", "votequorum_up")]: "1x20",
@@ -288,9 +286,16 @@ test("an alert about another node that Alertmanager never gets is not listed, bu
       [alertOf("n1", name, "warning")]: "1x20",
     };
     const shown = `group by (alertname, note) (${seriesShownIn(cluster, "Firing alerts")})`;
-    assertQuery(shown, input, { '{note="None, or no rules are loaded"}': 1 }, []);
-    assertQuery(queryOf(fleet, "Clusters with a warning"), input, { "{}": 1 }, []);
+    assertQuery(shown, input, { '{note="None reported"}': 1 }, []);
+    assertQuery(queryOf(fleet, "Clusters with a warning"), input, { "{}": 0 }, []);
   }
+});
+
+test("the ticket of a node that was reset is listed, and its cluster has a warning", () => {
+  const input = { [alertOf("n1", "CorosyncNodeReset", "warning")]: "1x20" };
+  const row = '{alertname="CorosyncNodeReset",cluster_name="shop",node_name="n1",severity="warning"}';
+  assertQuery(seriesShownIn(fleet, "Firing alerts"), input, { [row]: 1 }, []);
+  assertQuery(queryOf(fleet, "Clusters with a warning"), input, { "{}": 1 }, []);
 });
 
 function twoNodeOf(node: string): string {
@@ -300,8 +305,8 @@ function twoNodeOf(node: string): string {
 test("with two_node, the ticket about a vanished node is one row that names neither node", () => {
   const series = ["n1", "n2"].flatMap((node) => [twoNodeOf(node), alertOf(node, "CorosyncPeerVanished", "warning")]);
   const input = Object.fromEntries(series.map((each) => [each, "1x20"]));
-  const row = '{alertname="CorosyncPeerVanished",cluster_name="shop",code=" ",node_name=" ",severity="warning"}';
-  assertQuery(seriesShownIn(cluster, "Firing alerts"), input, { [row]: UNKNOWN_AGE }, []);
+  const row = '{alertname="CorosyncPeerVanished",cluster_name="shop",node_name=" ",severity="warning"}';
+  assertQuery(seriesShownIn(cluster, "Firing alerts"), input, { [row]: 1 }, []);
 });
 
 function findingOf(node: string, code: string, severity = "warning"): string {
@@ -310,12 +315,18 @@ function findingOf(node: string, code: string, severity = "warning"): string {
 
 test("each CorosyncHealthWarning has a row that names its finding", () => {
   const input = { [findingOf("n1", "link-down")]: "1x20", [findingOf("n1", "token-late")]: "1x20" };
-  const rowOf = (code: string) => ({ [`{alertname="CorosyncHealthWarning",code="${code}"}`]: 1 });
+  const rowOf = (code: string) => ({ [`{alertname="CorosyncHealthWarning",severity="warning: ${code}"}`]: 1 });
   for (const dashboard of [cluster, fleet]) {
-    const shown = `count by (alertname, code) (${queryOf(dashboard, "Firing alerts")})`;
+    const shown = `count by (alertname, severity) (${queryOf(dashboard, "Firing alerts")})`;
     assertQuery(shown, input, { ...rowOf("link-down"), ...rowOf("token-late") }, [MINIMAL_RULES]);
   }
 });
+
+const FINDINGS = "What each node warns of";
+
+function findingRow(node: string, code: string, severity: string): Readonly<Record<string, number>> {
+  return { [`{node_name="${node}",code="${code}",runbook="${code}"}`]: stateOf(FINDINGS, severity) };
+}
 
 test("each warning of a node is listed once, unlike a remark and the missing margin of a healthy pair", () => {
   const input = {
@@ -326,11 +337,33 @@ test("each warning of a node is listed once, unlike a remark and the missing mar
     [findingOf("n2", "no-margin")]: "1x20",
     [findingOf("n2", "mtu-differs", "info")]: "1x20",
   };
-  const rows = {
-    '{node_name="n1",code="no-quorum",runbook="no-quorum"}': 1,
-    '{node_name="n2",code="link-loss",runbook="link-loss"}': 1,
-  };
-  assertQuery(queryOf(cluster, "What each node warns of"), input, rows, []);
+  assertQuery(
+    queryOf(cluster, FINDINGS),
+    input,
+    { ...findingRow("n1", "no-quorum", "critical"), ...findingRow("n2", "link-loss", "warning") },
+    [],
+  );
+});
+
+test("a split brain is a critical finding, although the exporter labels it as a warning", () => {
+  const input = { [findingOf("n1", "split-brain")]: "1x20", [of("n1", "votequorum_quorate")]: "1x20" };
+  assertQuery(queryOf(cluster, FINDINGS), input, findingRow("n1", "split-brain", "critical"), []);
+});
+
+test("the table of findings says that there are none for a healthy cluster, but not for a dead one", () => {
+  const healthy = { [of("n1", "votequorum_quorate")]: "1x20", [findingOf("n1", "no-margin")]: "1x20" };
+  const note = { '{node_name=" ",code="None reported",runbook=" "}': stateOf(FINDINGS, " ") };
+  assertQuery(queryOf(cluster, FINDINGS), healthy, note, []);
+  const dead = { [of("n1", "votequorum_up")]: "1x10 0x9", [of("n1", "votequorum_quorate")]: "1x10 stale" };
+  assertQuery(queryOf(cluster, FINDINGS), dead, {}, []);
+  assert.match(panelOf(cluster, FINDINGS).fieldConfig.defaults.noValue ?? "", /^Unknown/);
+});
+
+test("a warning of an exporter that cannot read corosync does not make the headline say yes", () => {
+  const input = { [of("n1", "votequorum_up")]: "0x20", [findingOf("n1", "certificate-expiring")]: "1x20" };
+  assertHeadline(input, "No corosync answers");
+  assertQuery(queryOf(fleet, "Clusters that need attention now"), input, { "{}": 1 }, []);
+  assertQuery(queryOf(fleet, "Clusters with a warning"), input, { "{}": 0 }, []);
 });
 
 test("without the full rules, the fleet lists the clusters whose nodes have warned of their links", () => {

@@ -168,11 +168,14 @@ test("a healthy cluster says yes, and has a row for each of 1, 2 or 32 nodes", w
   );
 });
 
-test("the table of alerts says that none fires only where it knows that rules are loaded", withPrometheus, () => {
-  assertShown(3, [{ members: upTo(3) }], [note("None")], [WITHOUT_PUSH_RULES]);
-  assertShown(3, [{ members: upTo(3) }], [note("None, or no rules are loaded")], [[MINIMAL_RULES], []]);
-  assertAnswers([], [note("Unknown: no node is scraped")]);
-});
+test(
+  "the table of alerts says that none is reported with any rules, but only of a scraped cluster",
+  withPrometheus,
+  () => {
+    assertShown(3, [{ members: upTo(3) }], [note("None reported")]);
+    assertAnswers([], [note("Unknown: no node is scraped")]);
+  },
+);
 
 test(
   "a node that is cut off is the only one without quorum, and the only one whose link is down",
@@ -243,7 +246,7 @@ test("a split brain that only a rule has found is drawn as one", withPrometheus,
       { ...forcedAlone, more: { ...forcedAlone.more, ...ledBy(1) } },
       { members: [2, 3], more: ledBy(2) },
     ],
-    [...headline("Split brain", [2, 2, 3]), ...nodes("Split brain", "Split brain", "Split brain")],
+    [...headline("Split brain", [1, 1, 1, 3]), ...nodes("Split brain", "Split brain", "Split brain")],
     [WITHOUT_PUSH_RULES, [MINIMAL_RULES]],
   );
 });
@@ -273,6 +276,34 @@ test("votes that do not fit the configuration are no plain yes, unless they are 
     ],
   );
   assertShown(3, [{ members, more: finding("expected-votes-overridden", "info") }], headline("Yes", [3, 2, 3]));
+});
+
+test("a cluster is green only while no node warns, and otherwise counts as one with a warning", withPrometheus, () => {
+  const members = upTo(2);
+  assertShown(
+    2,
+    [{ members, more: finding("token-late") }],
+    [
+      ...headline("Yes, with warnings", [2, 2, 2]),
+      ...totals({ "Clusters that need attention now": 0, "Clusters with a warning": 1 }),
+    ],
+  );
+  const harmless = { ...finding("no-margin"), ...finding("mtu-differs", "info") };
+  assertShown(2, [{ members, more: harmless }], [...headline("Yes", [2, 2, 2]), ...NOTHING_TO_DO]);
+});
+
+test("the votes now are those of the chart while the quorum device votes for only one node", withPrometheus, () => {
+  const input_series = [3, 2].flatMap((votes, index) =>
+    seriesOf(2, [{ members: upTo(2), expected: 3, more: { votequorum_total_votes: votes } }]).filter(({ series }) =>
+      series.includes(`instance="n${index + 1}"`),
+    ),
+  );
+  const checks = ["Votes now", "Votes"].map((title): Check => [queryOf(cluster, title, "Present"), { "{}": 2 }]);
+  assertAnswers(input_series, checks, []);
+});
+
+test("without quorum, the votes now are those of the largest partition", withPrometheus, () => {
+  assertShown(5, [{ members: [1] }, { members: [2, 3] }], headline("No quorum", [2, 3, 5]), [[]]);
 });
 
 test("half of the votes are all that is needed while the tie breaker gives them quorum", withPrometheus, () => {
