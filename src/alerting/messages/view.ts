@@ -85,7 +85,7 @@ export interface ClusterView {
   readonly corosyncFailures?: number;
   /**
    * Whether the message log has to be discarded, because it is not about this node in this cluster. That is so if another
-   * node has written the journal, as on a cloned host, and if this node has left its cluster or moved to another.
+   * node has written the journal, as on a cloned host, and if this node has moved to another cluster.
    */
   readonly isLogObsolete?: boolean;
   /** Whether corosync has not been started since a reset of this host. */
@@ -159,7 +159,7 @@ export function buildClusterView(sources: ClusterViewSources): ClusterView | und
     isWaitingSinceStart: isWaitingSinceStart(sources),
     isJoining: isJoining(sources),
     ring: currentRing(state),
-    isLogObsolete: availability.hasLeft || sources.changes.some((each) => revealsClonedHost(each) || isMove(each)),
+    isLogObsolete: sources.changes.some((each) => revealsClonedHost(each) || isMove(each)),
     isDownSinceReset: isDownSinceReset(state),
     unanswered: sources.peersAfterReset.unansweredIds.map(nodeOf),
     forcedVotes: forced && isQuorumForced(sources) ? forcedVotesText(forced, state.config) : undefined,

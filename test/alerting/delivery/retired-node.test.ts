@@ -86,5 +86,13 @@ test("a removed node tells no phone that it is back, and raises no ticket that s
     ["node3 has lost quorum", "node3 is down or cut off"],
   );
   assert.equal(cluster.pager(3).unnoticedLosses(), undefined);
-  assert.deepEqual(cluster.pager(3).reports()[0]?.problems, [], "its next cluster must not get an all-clear for this");
+});
+
+test("a phone gets its all-clear when nodes that had lost their files work again", async () => {
+  using cluster = startPhoneCluster(3);
+  await cluster.pass(1);
+  await cluster.pass(1, { cut: [1, 2, 3] });
+  await cluster.pass(10, { "delete corosync.conf": [1, 2, 3] });
+  await cluster.pass(5);
+  assert.match(cluster.titles().at(-1) ?? "", /all 3 nodes are back$/);
 });

@@ -49,7 +49,14 @@ export function simulateRing(layout: Layout, { nowMs }: Clock, tell: (node: Coro
   const all = Array.from({ length: layout.nodes }, (_, index) => index + 1);
   const nodes = all.map((nodeId): Corosync => ({
     nodeId,
-    circumstances: { process: "running", segment: "", hangsInSync: false, isQdeviceStopped: false, isForced: false },
+    circumstances: {
+      process: "running",
+      segment: "",
+      hangsInSync: false,
+      isQdeviceStopped: false,
+      hasConf: true,
+      isForced: false,
+    },
     starts: 0,
     ringSequence: 0,
     ...fresh(nodeId, all, true),
