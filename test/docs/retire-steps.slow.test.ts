@@ -27,6 +27,10 @@ test("the manual's command resolves the page of a dead node, and leaves that of 
   await Promise.all([cluster.node(2).cut(), cluster.node(3).cut()]);
   await until("both pages", () => hasTold("firing", "node2") && hasTold("firing", "node3"));
   await Promise.all(cluster.nodes.map((node) => node.powerOff()));
+  // The command rounds the end down to the second, and Alertmanager refuses an end before the start. A reader has
+  // waited for minutes by then.
+  const pagedMs = Date.now();
+  await until("the next second", () => Math.floor(Date.now() / 1_000) * 1_000 > pagedMs);
 
   await cluster.hub.run(command);
   await until("the page of node3 has resolved", () => hasTold("resolved", "node3"));
