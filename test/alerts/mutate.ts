@@ -24,14 +24,22 @@ const RULE_SETS: readonly RuleSet[] = [
   {
     name: "minimal",
     paths: [MINIMAL_RULES],
-    tests: ["minimal-waits.thorough", "minimal", "minimal.thorough", "minimal-histories.thorough"],
+    tests: [
+      "minimal-waits.thorough",
+      "minimal",
+      "minimal.thorough",
+      "renamed-node.thorough",
+      "minimal-histories.thorough",
+    ],
     choose: (rules) => rules,
     changesOf: (rule) => [...clauseRemovalsOf(rule), ...durationChangesOf(rule)],
   },
   {
     name: "full",
     paths: WITH_PUSH_RULES,
-    tests: ["states", "restarts", "split-brain", "pages", "setups", "failed-scrapes"].map((name) => `${name}.thorough`),
+    tests: ["states", "restarts", "split-brain", "pages", "setups", "failed-scrapes", "renamed-node"].map(
+      (name) => `${name}.thorough`,
+    ),
     choose: pagingRules,
     changesOf: clauseRemovalsOf,
   },
