@@ -43,22 +43,28 @@ esac
 node -e 'const [a, b] = process.versions.node.split(".").map(Number); process.exit(a > 20 || (a === 20 && b >= 19) ? 0 : 1)' ||
   fail "Node.js $(node -v) is too old: 20.19 or newer is needed"
 
-# Prints a pattern for the links that enable each unit or SysV service. A pattern leaves out which target wants the unit
-# and in which order it starts, because an upgrade may change those for one that is already enabled.
+# Prints the links that enable a unit or a SysV service.
 enabled_links() {
   for scope in /etc/systemd/system /etc/systemd/user; do
     for link in "$scope"/* "$scope"/*.wants/* "$scope"/*.requires/*; do
       # A removed package leaves its links behind. They enable nothing, unless the host has its own unit of that name.
       if [ -L "$link" ] && { [ -f "$link" ] || [ -f "$scope/${link##*/}" ]; }; then printf '%s\n' "$link"; fi
     done
-  done | sed -E 's,[^/]+\.(wants|requires)/,*/,'
-  find /etc/rc?.d -name 'S*' -executable 2>/dev/null | sed -E 's,/S[0-9]{2},/S??,'
+  done
+  find /etc/rc?.d -type l -name 'S*' -executable 2>/dev/null || true
 }
 
-# Disables what is not in the given output of enabled_links. "systemctl disable" and "update-rc.d disable" would also
+# Turns links into what they enable. That leaves out which target wants a unit and in which order a service starts,
+# because an upgrade may change those for one that is already enabled.
+units_of_links() {
+  sed -E 's,[^/]+\.(wants|requires)/,*/,; s,(/rc.\.d/S)[0-9]{2},\1,'
+}
+
+# Disables what is not in the given output of units_of_links. "systemctl disable" and "update-rc.d disable" would also
 # disable units that were enabled before: those under Also=, and the host's own unit with the name of a SysV script.
 disable_all_but() {
-  for link in $(enabled_links | sort -u | grep -vxF "$1"); do
+  enabled_links | while read -r link; do
+    printf '%s\n' "$link" | units_of_links | grep -qvxF "$1" || continue
     case $link in
       # An upgrade would create missing SysV links again, but it keeps those that stop a service.
       /etc/rc?.d/*) mv "$link" "${link%/*}/K${link##*/S}" ;;
@@ -82,7 +88,7 @@ install_packages() {
   # If the terminal is closed, apt finishes its work. If apt is terminated, the units are still disabled below.
   trap '' HUP
   trap : TERM
-  enabled_before=$(enabled_links)
+  enabled_before=$(enabled_links | units_of_links)
   status=0
   # shellcheck disable=SC2086 # a list of words
   apt-get install -y -qq --no-install-recommends -o "DPkg::Path=$stubs:/usr/sbin:/usr/bin:/sbin:/bin" $missing \

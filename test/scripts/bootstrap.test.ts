@@ -38,6 +38,8 @@ interface Installation {
   readonly before?: string;
   /** Shell commands that the installed package runs. */
   readonly postinst?: string;
+  /** Shell commands that must succeed after the installation. */
+  readonly after?: string;
   /** The script's process group gets it during the installation. */
   readonly signal?: NodeJS.Signals;
 }
@@ -45,7 +47,7 @@ interface Installation {
 /** Returns what was done to the host, and the links that are then in its /etc. */
 async function install(
   t: TestContext,
-  { before = "", postinst = `enable ${AT_BOOT}/daemon.service lib/daemon.service`, signal }: Installation,
+  { before = "", postinst = `enable ${AT_BOOT}/daemon.service lib/daemon.service`, after = "", signal }: Installation,
 ): Promise<{ calls: string; links: string[] }> {
   const folder = folderOf(t, { calls: "", postinst: `${ENABLE}\n${postinst}`, ...(!signal && { go: "" }) });
   const shell = (commands: string) => execFileSync("sh", ["-ec", commands], { cwd: folder, encoding: "utf8" });
@@ -65,6 +67,7 @@ async function install(
     writeFileSync(`${folder}/go`, "");
   }
   await closed;
+  shell(after);
   const links = shell("find etc -type l").split("\n").filter(Boolean).sort();
   return { calls: readFileSync(`${folder}/calls`, "utf8"), links };
 }
@@ -86,6 +89,15 @@ test("no service, alias, socket, timer or user unit stays enabled, and SysV link
     enable etc/systemd/user/default.target.wants/a.service lib/user/a.service
     enable etc/rc2.d/S01a etc/init.d/a`;
   assert.deepEqual(await install(t, { postinst }), { calls: "installed\n", links: ["etc/rc2.d/K01a"] });
+});
+
+test("a file or link with the name of a new unit stays if it does not enable that unit", async (t) => {
+  const before = `
+    enable ${SYSTEM}/old/daemon.service lib/old.service
+    mkdir ${SYSTEM}/own.target.wants
+    touch ${SYSTEM}/own.target.wants/daemon.service`;
+  const after = `test -f ${SYSTEM}/own.target.wants/daemon.service`;
+  assert.deepEqual((await install(t, { before, after })).links, [`${SYSTEM}/old/daemon.service`]);
 });
 
 test("if apt fails, the units that it has enabled are disabled, and the host's own stay enabled", async (t) => {
