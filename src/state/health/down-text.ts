@@ -43,7 +43,7 @@ export function downReasonText(reason: DownReason, uid: number): string {
         : 'the shared memory of corosync is not visible from this container: run the container with "--ipc host", or share /dev/shm with the container of corosync';
     case "no-cluster":
       // Administrators of Proxmox VE remove the file to separate a node from its cluster.
-      return `this host is not part of a cluster, because /etc/corosync/corosync.conf ${reason.conf === "missing" ? "does not exist" : "is empty"}: join one, or run "systemctl disable --now votequorum-exporter" once it has no open alerts`;
+      return `this host is not part of a cluster, because /etc/corosync/corosync.conf ${reason.conf === "missing" ? "does not exist" : "is empty"}: if it has left one, follow "votequorum-exporter runbook cluster-setup#retire-a-node-or-a-cluster"; otherwise join one, or run "systemctl disable --now votequorum-exporter"`;
     case "unreachable":
       return 'corosync is not reachable: see "systemctl status corosync"';
     case "frozen":
