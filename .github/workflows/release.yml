@@ -60,29 +60,19 @@ jobs:
           name: image-${{ matrix.arch }}
           path: image.tar
 
-  release:
+  # Nothing is published unless the repository can be signed.
+  repository:
     needs: build
-    permissions:
-      contents: write
-      packages: write
-      pages: write
-      id-token: write
     runs-on: ubuntu-24.04
-    # It rejects tags by default: see "Releases" in CONTRIBUTING.md.
-    environment: github-pages
-    env:
-      GH_TOKEN: ${{ github.token }}
     steps:
       - uses: actions/checkout@v7
+        with:
+          persist-credentials: false
       - uses: actions/download-artifact@v8
         with:
           pattern: packages-*
           merge-multiple: true
           path: build/packages
-      - uses: actions/download-artifact@v8
-        with:
-          pattern: image-*
-          path: build
 
       - name: Verify the checksums
         working-directory: build/packages
@@ -96,6 +86,32 @@ jobs:
             sh scripts/bootstrap.sh package
             echo "$SIGNING_KEY" | gpg --batch --import
             npm run package:repository'
+      - uses: actions/upload-pages-artifact@v5
+        with:
+          path: build/repository
+          # The default is one day, but a failed job can be run again for 30.
+          retention-days: 30
+
+  # A failed job is run again from its first step, so each step has to accept what an earlier attempt has published.
+  release:
+    needs: repository
+    permissions:
+      contents: write
+      packages: write
+    runs-on: ubuntu-24.04
+    env:
+      GH_TOKEN: ${{ github.token }}
+      GH_REPO: ${{ github.repository }}
+    steps:
+      - uses: actions/download-artifact@v8
+        with:
+          pattern: packages-*
+          merge-multiple: true
+          path: build/packages
+      - uses: actions/download-artifact@v8
+        with:
+          pattern: image-*
+          path: build
 
       - name: Publish the image
         run: |
@@ -111,9 +127,18 @@ jobs:
             "$IMAGE:$GITHUB_REF_NAME-amd64" "$IMAGE:$GITHUB_REF_NAME-arm64"
 
       - name: Publish the packages, SBOMs and checksums
-        run: gh release create "$GITHUB_REF_NAME" --generate-notes build/packages/*
+        run: |
+          gh release view "$GITHUB_REF_NAME" || gh release create "$GITHUB_REF_NAME" --draft --generate-notes
+          gh release upload "$GITHUB_REF_NAME" --clobber build/packages/*
+          gh release edit "$GITHUB_REF_NAME" --draft=false
 
-      - uses: actions/upload-pages-artifact@v5
-        with:
-          path: build/repository
+  pages:
+    needs: release
+    permissions:
+      pages: write
+      id-token: write
+    runs-on: ubuntu-24.04
+    # It rejects tags by default: see "The first release" in docs/contribute/releasing.md.
+    environment: github-pages
+    steps:
       - uses: actions/deploy-pages@v5
