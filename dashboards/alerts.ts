@@ -1,6 +1,6 @@
 // The table of firing alerts on both dashboards.
 import type { Panel } from "@grafana/schema";
-import { OUR_ALERTS } from "./conditions.ts";
+import { OUR_ALERTS, warnings } from "./conditions.ts";
 import { clusterColumn, runbookLink } from "./dashboard.ts";
 import { enclosed, indented } from "./parts.ts";
 import { THIS_CLUSTER } from "./queries.ts";
@@ -9,21 +9,34 @@ import { blankIfMissing, type Column, table, textRow } from "./tables.ts";
 /** The node that has one of these open is not the one that is at fault, and its findings say the same. */
 const ABOUT_OTHERS = "CorosyncNodeLost|CorosyncPeerVanished|CorosyncQdeviceNotVoting";
 
-export const alertsOfCluster = firingAlerts(8, THIS_CLUSTER, []);
+const NONE_IN_CLUSTER = `# Most warnings raise an alert only after 10 minutes, and their table is below the first screen.
+${textRow("note", "None: see the warnings below", `group(${warnings(THIS_CLUSTER)})`)}
+or on () ${noneReported(THIS_CLUSTER)}`;
+
+export const alertsOfCluster = firingAlerts(8, THIS_CLUSTER, NONE_IN_CLUSTER, []);
 
 /** It includes the alerts that belong to no cluster. */
-export const alertsOfFleet = firingAlerts(7, 'cluster_name=~".*"', [clusterColumn]);
+const ANY_CLUSTER = 'cluster_name=~".*"';
+
+export const alertsOfFleet = firingAlerts(7, ANY_CLUSTER, noneReported(ANY_CLUSTER), [clusterColumn]);
 
 /** The tickets that count for a cluster of the fleet. The table lists each of them, so that the count has a visible reason. */
 export const LISTED_TICKETS = `ALERTS{${OUR_ALERTS}, severity="warning", alertstate="firing"}
 or votequorum_alerts_firing{severity="warning", alertname!~"${ABOUT_OTHERS}"}`;
 
-/** @param clusters a label matcher, such as cluster_name="shop" */
-function firingAlerts(id: number, clusters: string, moreColumns: readonly Column[]): Panel {
+function noneReported(clusters: string): string {
+  return textRow("note", "None reported", `group(votequorum_up{${clusters}})`);
+}
+
+/**
+ * @param clusters a label matcher, such as cluster_name="shop"
+ * @param none the query for the note while a node is scraped and no alert fires
+ */
+function firingAlerts(id: number, clusters: string, none: string, moreColumns: readonly Column[]): Panel {
   // An empty table cannot say "None", because it is also empty while Prometheus is down.
   const note = `(
   # The note for an empty table.
-  ${textRow("note", "None reported", `group(votequorum_up{${clusters}})`)}
+${indented(none)}
   # Without any node, nothing is known.
   or on () ${textRow("note", "Unknown: no node is scraped", "vector(1)")}
 )

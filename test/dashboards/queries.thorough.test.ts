@@ -291,6 +291,17 @@ test("an alert about another node that Alertmanager never gets is neither listed
   }
 });
 
+test("without an alert, the table of alerts points to the warnings below it, but not for no-margin", () => {
+  const shown = `group by (note) (${seriesShownIn(cluster, "Firing alerts")})`;
+  for (const [code, note] of Object.entries({
+    "link-down": "None: see the warnings below",
+    "no-margin": "None reported",
+  })) {
+    const finding = of("n1", "votequorum_finding").replace("}", `,code="${code}",severity="warning"}`);
+    assertQuery(shown, { [of("n1", "votequorum_up")]: "1x20", [finding]: "1x20" }, { [`{note="${note}"}`]: 1 }, []);
+  }
+});
+
 test("the ticket of a node that was reset is listed, and its cluster has a warning", () => {
   const input = { [alertOf("n1", "CorosyncNodeReset", "warning")]: "1x20" };
   const row = '{alertname="CorosyncNodeReset",cluster_name="shop",node_name="n1",severity="warning"}';
