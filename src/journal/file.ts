@@ -108,7 +108,8 @@ export async function keepAside(
     if (!isOwn && (await isLocked(path, lock))) throw new Error(IN_USE_ERROR);
     if (found.size === 0) return undefined;
   }
-  // When all names are taken, the last is used again, because the first files are likely to have the longest history.
+  // If all numbers are in use, the file with the highest is overwritten. The files that were kept first stay, because they
+  // are likely to hold the most events.
   let number = 1;
   while (number < MAX_FILES_KEPT_ASIDE && (await lstatIfExists(`${path}.replaced-${number}`))) number += 1;
   const keptAs = `${path}.replaced-${number}`;

@@ -9,7 +9,7 @@ export interface HostNames {
   readonly lookup: HostLookup;
   /** What the name servers answer now, however long they take. */
   readonly resolve: HostLookup;
-  /** The addresses that last delivered, as far as the name no longer has them. */
+  /** The addresses at which a message to this name was last delivered, except those that the name still resolves to. */
   readonly formerAddresses: (hostname: string) => readonly string[];
   readonly recordDelivery: (hostname: string, address: string) => void;
 }

@@ -45,8 +45,8 @@ export async function readConfigCopy(copyPath: string, path: string, env: Enviro
   let isLoaded = false;
   const file = await readReceiversFile(path, env, {
     read(name) {
-      // Once the copy is loaded, receivers look for renewed secrets on the disk, and keep those of the copy if they find
-      // none.
+      // Receivers call this again later, because a secret may have been renewed, so those calls read the real file. If that
+      // fails, a receiver keeps the secret that it got from the copy.
       if (isLoaded) return readBytes(name);
       const content = files[name];
       return content === undefined

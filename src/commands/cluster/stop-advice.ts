@@ -46,7 +46,10 @@ export function listAbsentNodes({ quorum }: Partition, nodes: readonly Voter[]):
   return listText([...nodes.map(({ name }) => name), ...unknown]);
 }
 
-/** The partition as it would be with the votes of its voters, if a node reports that more are expected. */
+/**
+ * Returns the partition as it would be if it expected only the votes that its nodes and its quorum device have. Returns
+ * undefined unless a node reports that expected votes or quorum are too high.
+ */
 function withoutRaisedVotes(partition: Partition): Partition | undefined {
   const { nodes, quorum, views } = partition;
   const findings = views.flatMap(({ status }) => status.findings);

@@ -25,7 +25,10 @@ export interface EvidenceQuery extends TimeRange {
 }
 
 export interface NodeFailureEvidence {
-  /** A network card that hangs counts as a lost carrier. `self-stop`: Pacemaker learned that its node was fenced. */
+  /**
+   * `self-stop` means that Pacemaker stopped itself and corosync, because it learned that its own node had been fenced.
+   * `carrier-lost` also covers a network card that hangs.
+   */
   readonly kind: "fenced" | "self-stop" | "watchdog" | "oom-kill" | "carrier-lost";
   /** The ID of the affected node. */
   readonly nodeId: number;
