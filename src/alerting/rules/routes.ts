@@ -45,7 +45,7 @@ function addReceiversToRoute(before: AlertRoute, alert: Alert, input: RuleInput)
   const hasBegun = isOpen(alert) && (!wasOpen || alert.beganAt.monotonicMs !== previous.beganAt.monotonicMs);
   const kept = hasBegun && !wasOpen ? noRoute : before;
   const isInIncident = wasOpen || isOpen(alert);
-  const toAlertmanagers = kept.toAlertmanagers || isForAlertmanagers(alert, isInIncident, input);
+  const toAlertmanagers = kept.toAlertmanagers || isForAlertmanagers(alert, isInIncident, hasBegun, input);
   const toWebhooks = kept.toWebhooks || reportsToWebhooks(alert, hasBegun, input);
   const earlierCover = hasBegun ? undefined : kept.coveredBy;
   const coveredBy = isInIncident ? (alsoReportedBy(alert, input) ?? earlierCover) : undefined;
@@ -54,7 +54,7 @@ function addReceiversToRoute(before: AlertRoute, alert: Alert, input: RuleInput)
   return isSame ? before : { toAlertmanagers, toWebhooks, coveredBy };
 }
 
-function isForAlertmanagers(alert: Alert, isInIncident: boolean, input: RuleInput): boolean {
+function isForAlertmanagers(alert: Alert, isInIncident: boolean, hasBegun: boolean, input: RuleInput): boolean {
   const { changes, quorum } = input;
   switch (alert.name) {
     case "CorosyncQuorumLost":
@@ -74,8 +74,9 @@ function isForAlertmanagers(alert: Alert, isInIncident: boolean, input: RuleInpu
       return true;
     case "CorosyncPeerVanished":
       // With two_node, both sides of a split keep quorum, so neither sends CorosyncQuorumLost. Without this alert,
-      // Alertmanager would hear nothing until Prometheus' rule fires a minute later.
-      return quorum !== undefined && hasFlag(quorum.flags, "two_node");
+      // Alertmanager would hear nothing until Prometheus' rule fires a minute later. An alert that was already open
+      // is about no such split: pcs sets two_node when it removes the dead node of three.
+      return (hasBegun || !isInIncident) && quorum !== undefined && hasFlag(quorum.flags, "two_node");
     case "CorosyncNodeLost":
     case "CorosyncQdeviceNotVoting":
       return false;
