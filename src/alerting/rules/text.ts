@@ -166,9 +166,10 @@ function describeQuorumLoss(
 ): string {
   if (isDownSinceReset(state)) return `${self} ${DOWN_SINCE_RESET_TEXT}`;
   if (hasCorosyncFailed(state)) {
-    // A PID file without a socket normally means a crash, but a corosync that is starting briefly looks the same.
-    const mayBeStarting = lastExit(state) === undefined && corosyncFailures === 0;
-    const failure = state.connection.kind === "timeout" || mayBeStarting ? "does not answer" : "has crashed";
+    // A PID file without a socket normally means a crash, but a corosync that starts or stops briefly looks the same.
+    const exit = lastExit(state);
+    const hasCrashed = exit === undefined ? corosyncFailures !== 0 : exit.hasCrashed === true;
+    const failure = hasCrashed && state.connection.kind !== "timeout" ? "has crashed" : "does not answer";
     return [
       `${self}: corosync ${failure}. Its services are blocked, and it may be fenced.`,
       ...corosyncFlappingSentences(corosyncFailures),

@@ -93,6 +93,7 @@ test("the text of a page says whether corosync has crashed, hangs, was stopped a
     const node = scriptedNode();
     node.cutTo([1]);
     node.setCorosync(condition);
+    node.play([{ kind: "exited", at: node.now(), hasLeftSharedMemory: condition === "crashed" }]);
     assert.match(node.description(LOSS), expected);
   }
   assert.match(corosyncFlappingSentences(3).join(), /3 times in a row/);
