@@ -635,6 +635,9 @@ components:
                       type: boolean
                     wasAnnounced:
                       type: boolean
+                    wasRemoved:
+                      type: boolean
+                      description: Whether the node was removed from its cluster meanwhile. Nothing from before that is counted.
                     earlier:
                       type: object
                       properties:
@@ -762,6 +765,9 @@ components:
                       type: boolean
                     wasAnnounced:
                       type: boolean
+                    wasRemoved:
+                      type: boolean
+                      description: Whether the node was removed from its cluster meanwhile. Nothing from before that is counted.
                     earlier:
                       type: object
                       properties:
@@ -1079,6 +1085,9 @@ components:
                       type: boolean
                     wasAnnounced:
                       type: boolean
+                    wasRemoved:
+                      type: boolean
+                      description: Whether the node was removed from its cluster meanwhile. Nothing from before that is counted.
                     earlier:
                       type: object
                       properties:
@@ -1206,6 +1215,9 @@ components:
                       type: boolean
                     wasAnnounced:
                       type: boolean
+                    wasRemoved:
+                      type: boolean
+                      description: Whether the node was removed from its cluster meanwhile. Nothing from before that is counted.
                     earlier:
                       type: object
                       properties:

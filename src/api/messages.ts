@@ -60,6 +60,12 @@ const problemSchema = v.object({
   ),
   wasReset: v.boolean(),
   wasAnnounced: v.boolean(),
+  wasRemoved: v.optional(
+    described(
+      "Whether the node was removed from its cluster meanwhile. Nothing from before that is counted.",
+      v.boolean(),
+    ),
+  ),
   earlier: v.optional(
     described(
       "The part of the problem that was once over. Another node may have sent the all-clear for that part.",

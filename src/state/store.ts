@@ -104,6 +104,7 @@ export function createStore(initial: State, applyQueued: () => void = () => unde
           : {
               ...state,
               config: state.config ?? replayed.state.config,
+              formerConfig: state.formerConfig ?? replayed.state.formerConfig,
               counters: rebaseCounters(state.counters, first.state.counters, replayed.state.counters),
             };
       const hasNotified = !isWaiting;

@@ -20,7 +20,7 @@ const CHECK_URL_ADVICE =
 export const DROPPED_BY_RELABEL_ERROR =
   "not sent, because alert_relabel_configs drops it: check the rules that keep or drop alerts, and note that a node's alerts have neither job nor instance";
 
-export interface AlertmanagerApi extends Pick<Relabelling, "saved" | "restore"> {
+export interface AlertmanagerApi extends Pick<Relabelling, "saved" | "restore" | "unpinAll"> {
   /** Whether `alert_relabel_configs` drops an alert with these labels. `post` rejects such an alert. */
   readonly drops: (labels: Labels) => boolean;
   readonly post: (notification: Notification) => Promise<void>;
@@ -126,6 +126,7 @@ export function createAlertmanagerApi(
     },
     clockSkewSeconds: () => clockSkewSeconds,
     answerAgeSeconds: () => (answeredAtMs === undefined ? null : Math.round((now().monotonicMs - answeredAtMs) / 1e3)),
+    unpinAll: relabelling.unpinAll,
     saved: relabelling.saved,
     restore: relabelling.restore,
   };

@@ -40,6 +40,8 @@ export interface Alertmanager extends ConfiguredReceiver<AlertmanagerConfig>, Re
   readonly kind: "alertmanager";
   /** Takes the current alerts. For those that have changed, requests start in the same tick of the event loop. */
   readonly update: (alerts: readonly Alert[], routes: AlertRoutes) => void;
+  /** Forgets all alerts, and the labels with which they were sent, without resolving them. */
+  readonly forget: () => void;
   readonly details: () => AlertmanagerStatus;
 }
 
@@ -147,6 +149,10 @@ export function startAlertmanager(config: AlertmanagerConfig, deps: Alertmanager
     update(alerts, routes) {
       recorded = updateAlertmanagerRecord(recorded, alerts, routes);
       dispatcher.wake();
+    },
+    forget() {
+      recorded = new Map();
+      api.unpinAll();
     },
     async test(notification) {
       // An Alertmanager that is meant for other alerts only has not failed, so its status stays as it is.

@@ -18,6 +18,7 @@ export interface Relabelling {
   readonly pin: (own: Labels, sent: Labels) => void;
   /** Call when the alert is no longer open in Alertmanager. */
   readonly unpin: (own: Labels) => void;
+  readonly unpinAll: () => void;
   readonly saved: () => OpenAlertLabels;
   readonly restore: (saved: OpenAlertLabels) => void;
 }
@@ -45,6 +46,7 @@ export function createRelabelling(rules: () => readonly RelabelRule[]): Relabell
     labelsExcept,
     pin: (own, sent) => void pinned.set(alertKeyFromLabels(own), sent),
     unpin: (own) => void pinned.delete(alertKeyFromLabels(own)),
+    unpinAll: () => pinned.clear(),
     saved: () => Object.fromEntries(pinned),
     restore(saved) {
       pinned = new Map([...Object.entries(saved), ...pinned]);

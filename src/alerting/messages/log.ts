@@ -11,10 +11,11 @@ import {
   unsafeQuorumKinds,
 } from "../../api/messages.ts";
 import { FLAP_WINDOW_MS } from "../rules/flapping.ts";
+import type { Leaving } from "../rules/leaving.ts";
 import { addUnconfirmedAttempt } from "../rules/repeats.ts";
 import type { FailureStartTimes } from "./onsets.ts";
-import { afterObservationGap, updateProblems } from "./problems.ts";
-import type { ClusterView } from "./view.ts";
+import { afterObservationGap, afterRemoval, updateProblems } from "./problems.ts";
+import { type ClusterView, isJustAdded, subjectOfNode } from "./view.ts";
 
 const WARNING_REPEAT_INTERVAL_MS = 86_400_000;
 
@@ -32,8 +33,29 @@ export function updateMessageLog(
   // subject has a firing problem. In the opposite order, a new failure would keep the entry of an earlier failure
   // alive. The new failure would then count as announced, although the receiver's last message may have been an
   // all-clear.
-  const log = view.isLogObsolete === true ? emptyMessageLog : pruneExpiredEntries(before, nowMs);
+  const log = withoutAnnouncements(pruneExpiredEntries(before, nowMs), (subject) => isJustAdded(subject, view));
   return { ...log, problems: updateProblems(log.problems, view, onsets, nowMs) };
+}
+
+/** Takes the place of `updateMessageLog` on a node that is leaving its cluster. */
+export function messageLogAfterLeaving(
+  log: MessageLog,
+  { reason, isFinal, config }: Leaving,
+  nowMs: number,
+): MessageLog {
+  const problems = log.problems.map((problem) => afterObservationGap(problem, nowMs));
+  if (!isFinal) return { ...log, problems };
+  if (reason === "clone" || reason === "other-cluster") return emptyMessageLog;
+  // The node may be added again. Its own urgent message then needs an all-clear, unless the others have sent one.
+  const self = config?.ownNodeId === undefined ? undefined : subjectOfNode(config.ownNodeId);
+  const owed = problems.filter(({ subject, wasAnnounced }) => subject === self && wasAnnounced);
+  return { ...withoutAnnouncements(log, () => true), problems: owed.map(afterRemoval) };
+}
+
+/** Forgets what was announced about some subjects, so that it holds back no message about their next failure. */
+function withoutAnnouncements(log: MessageLog, isForgotten: (subject: string) => boolean): MessageLog {
+  const isKept = ({ subject, topic }: LogEntry) => !isOutageOrFaultTopic(topic) || !isForgotten(subject);
+  return { ...log, sent: log.sent.filter(isKept), unconfirmed: log.unconfirmed.filter(isKept) };
 }
 
 /**

@@ -1,7 +1,7 @@
 // Tracks when each subject (a node or the quorum device) failed, so that messages can say how long a failure lasted.
 // The start of the alert is of no use for that: an alert can begin minutes after the failure, and can stay open through
 // several failures.
-import { isAbsent, type ClusterView } from "./view.ts";
+import { isAbsent, isJustAdded, type ClusterView } from "./view.ts";
 
 /**
  * Maps each subject (a node or the quorum device) to the start of its present failure, on the monotonic clock. A
@@ -24,7 +24,7 @@ export function updateFailureStartTimes(
   // be too long: the problem counts as over only when the members have settled, which can be much later than the end of
   // the blockage.
   for (const subject of [...nodes, "qdevice"]) {
-    const onset = before.get(subject);
+    const onset = isJustAdded(subject, view) ? undefined : before.get(subject);
     const sight = observedHealthOf(subject, view);
     // Add a subject to the map only while corosync's member list can be trusted. Just after a hang, corosync still
     // shows the members from before the hang.

@@ -6,7 +6,15 @@
 import { type TrackedProblem, problemKinds } from "../../api/messages.ts";
 import { FLAP_WINDOW_MS } from "../rules/flapping.ts";
 import { type FailureStartTimes, observedHealthOf } from "./onsets.ts";
-import { type Absence, isAbsent, isHealthy, isInvolvedNodeAbsent, type Symptom, type ClusterView } from "./view.ts";
+import {
+  type Absence,
+  isAbsent,
+  isHealthy,
+  isInvolvedNodeAbsent,
+  isJustAdded,
+  type Symptom,
+  type ClusterView,
+} from "./view.ts";
 
 export function updateProblems(
   before: readonly TrackedProblem[],
@@ -14,7 +22,9 @@ export function updateProblems(
   onsets: FailureStartTimes,
   nowMs: number,
 ): readonly TrackedProblem[] {
-  const bySubject = new Map(before.map((each) => [each.subject, each]));
+  const bySubject = new Map(
+    before.map((each) => [each.subject, isJustAdded(each.subject, view) ? afterRemoval(each) : each]),
+  );
   for (const symptom of view.symptoms) {
     const known = bySubject.get(symptom.subject) ?? newProblem(symptom, nowMs);
     bySubject.set(symptom.subject, applySymptom(known, symptom, onsets, nowMs));
@@ -55,6 +65,19 @@ export function afterObservationGap(problem: TrackedProblem, nowMs: number): Tra
   if (problem.phase === "over") return problem;
   const lastedMs = problem.beganMs === null ? problem.lastedMs : null;
   return { ...withPhase(problem, "unclear", nowMs), lastedMs };
+}
+
+/** Keeps of the problem of a node that was removed only that it needs an all-clear, which has no count or time then. */
+export function afterRemoval(problem: TrackedProblem): TrackedProblem {
+  const forgotten = {
+    beganMs: null,
+    count: 0,
+    lastedMs: null,
+    wasReset: false,
+    earlier: undefined,
+    stopped: undefined,
+  };
+  return { ...problem, ...forgotten, wasRemoved: true };
 }
 
 function newProblem({ subject, name, kind }: Symptom, nowMs: number): TrackedProblem {

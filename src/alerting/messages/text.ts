@@ -396,6 +396,8 @@ function mergeProblemsBy(key: "subject" | "name", problems: readonly TrackedProb
 
 function byMostObserved(a: TrackedProblem, b: TrackedProblem): number {
   return (
+    // A node that was off when it was removed does not know of that, and still counts its earlier failures.
+    Number(b.wasRemoved ?? false) - Number(a.wasRemoved ?? false) ||
     b.count - a.count ||
     problemKinds.indexOf(a.kind) - problemKinds.indexOf(b.kind) ||
     (b.lastedMs ?? -1) - (a.lastedMs ?? -1)
@@ -430,7 +432,10 @@ function isNodeProblem({ subject }: TrackedProblem): boolean {
 
 function isRemovedFromConfig(problem: TrackedProblem, { nodes, quorum }: ClusterView): boolean {
   if (problem.kind === "qdevice") return quorum?.hasQdevice === false;
-  return isNodeProblem(problem) && !nodes.some(({ subject }) => subject === problem.subject);
+  const listed = nodes.find(({ subject }) => subject === problem.subject);
+  // Another machine may have taken the ID of a removed node.
+  const isReplaced = problem.wasRemoved === true && listed?.name !== problem.name;
+  return isNodeProblem(problem) && (listed === undefined || isReplaced);
 }
 
 function missingNodeNames({ nodes }: ClusterView): readonly string[] {

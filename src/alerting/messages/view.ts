@@ -6,7 +6,7 @@ import type { ClusterAvailability, PeersAfterReset } from "../rules/availability
 import { isCorosyncFlapping } from "../rules/corosync-failures.ts";
 import type { NodeDepartures } from "../rules/departures.ts";
 import { FLAP_WINDOW_MS } from "../rules/flapping.ts";
-import { isHostReset, revealsClonedHost } from "../rules/rules.ts";
+import { isHostReset } from "../rules/rules.ts";
 import { nodeLabels } from "../rules/labels.ts";
 import type { TrackedProblem, ProblemKind, Ring } from "../../api/messages.ts";
 import type { Instant } from "../../instant.ts";
@@ -75,6 +75,8 @@ export interface ClusterView {
    * which the exporter learns that the local corosync or host was stopped cleanly.
    */
   readonly stopped: readonly string[];
+  /** The nodes that have been added to the node list since the previous view, as "node/ID". */
+  readonly added?: readonly string[];
   /** Whether corosync has had no quorum since it started, and none of the missing nodes has joined in that time. */
   readonly isWaitingSinceStart?: boolean;
   /** Whether corosync has started so recently that it may not have had time to find the missing nodes. */
@@ -83,11 +85,6 @@ export interface ClusterView {
   readonly ring?: Ring | undefined;
   /** How often corosync has crashed or hung in a row. */
   readonly corosyncFailures?: number;
-  /**
-   * Whether the message log has to be discarded, because it is not about this node in this cluster. That is so if another
-   * node has written the journal, as on a cloned host, and if this node has moved to another cluster.
-   */
-  readonly isLogObsolete?: boolean;
   /** Whether corosync has not been started since a reset of this host. */
   readonly isDownSinceReset?: boolean;
   /** The nodes that did not answer when this node asked, after its reset, whether the cluster works there. */
@@ -156,10 +153,10 @@ export function buildClusterView(sources: ClusterViewSources): ClusterView | und
       ({ subject }) => subject,
     ),
     stopped: stoppedIdsWithOwn(ownId, sources).map((id) => nodeOf(id).subject),
+    added: sources.changes.flatMap((change) => (change.kind === "node-added" ? subjectOfNode(change.nodeId) : [])),
     isWaitingSinceStart: isWaitingSinceStart(sources),
     isJoining: isJoining(sources),
     ring: currentRing(state),
-    isLogObsolete: sources.changes.some((each) => revealsClonedHost(each) || isMove(each)),
     isDownSinceReset: isDownSinceReset(state),
     unanswered: sources.peersAfterReset.unansweredIds.map(nodeOf),
     forcedVotes: forced && isQuorumForced(sources) ? forcedVotesText(forced, state.config) : undefined,
@@ -195,6 +192,11 @@ export function absences({ nodes, absent }: ClusterView): readonly Absence[] {
   return all.filter(({ subject }) => absent.includes(subject));
 }
 
+/** Whether the subject is a new entry of the node list, so that all that is known about its ID is from before a removal. */
+export function isJustAdded(subject: string, { added = [] }: ClusterView): boolean {
+  return added.includes(subject);
+}
+
 export function isTwoNode({ quorum }: ClusterView): boolean {
   return quorum !== undefined && hasFlag(quorum.flags, "two_node");
 }
@@ -206,16 +208,6 @@ export function isAbsent(subject: string, view: ClusterView): boolean {
   const isForgotten =
     subject.startsWith("node/") && (quorum?.unknownVotes ?? 0) > 0 && !nodes.some((node) => node.subject === subject);
   return isForgotten || absent.includes(subject);
-}
-
-/**
- * Whether this node has moved to another cluster. A new name alone, or a new node ID alone, is the same cluster, whose
- * readers still need their all-clear.
- */
-function isMove(change: Change): boolean {
-  if (change.kind !== "identity-changed") return false;
-  const { previous, current } = change;
-  return previous.clusterName !== current.clusterName && previous.nodeId !== current.nodeId;
 }
 
 function stoppedIdsWithOwn(ownId: number, { departures, changes }: ClusterViewSources): readonly number[] {

@@ -101,7 +101,7 @@ export interface Alert extends AlertSubject {
   readonly life?: string | undefined;
   /** The part of the description that is written when the incident begins, and is not updated afterwards. */
   readonly details?: string | undefined;
-  /** Those of `peers` that have come back while others are still away. */
+  /** Those of `peers` that have come back while others are still away, or were removed from the node list. */
   readonly returnedIds?: readonly number[] | undefined;
   /** Those of `peers` that have come back, and were then stopped cleanly. */
   readonly stoppedIds?: readonly number[] | undefined;
@@ -131,9 +131,9 @@ export function peersStillAway({ peers, returnedIds = [] }: Alert): readonly Pee
 }
 
 export function idleAlert({ name, peers }: AlertSubject, now: Instant): Alert {
-  // If an idle alert resolves without having fired, `nextPhase` uses `openedAtMs` as the end time. Alertmanager treats
-  // an alert as firing until the end time has passed. So date the alert 30 s back, which is in the past even for an
-  // Alertmanager whose clock is a bit behind.
+  // An earlier exporter process may have left this alert firing in Alertmanager, so an idle alert is resolved there too,
+  // with `openedAtMs` as its end. Alertmanager resolves an alert only once that end has passed on its own clock, which
+  // may be a bit behind. So the alert is dated 30 s back.
   const beganAt = { realtimeMs: now.realtimeMs - RESOLVE_AFTER_MS, monotonicMs: now.monotonicMs - RESOLVE_AFTER_MS };
   return { name, peers, phase: { kind: "idle" }, openedAtMs: beganAt.realtimeMs, beganAt };
 }

@@ -1,7 +1,7 @@
 // Tracks whether the cluster works on this node and, during an outage of any cause, how long the outage has lasted.
-// This node sends all-clears only while the cluster works here. It resolves alerts then, or once it has left the cluster.
+// The rules resolve alerts, and this node sends all-clears, only while the cluster works here.
 import { totemTimeoutsOrDefaults } from "../../state/cmap/cluster-config.ts";
-import { isConfDeleted, isDownSinceReset } from "../../state/health/down-reason.ts";
+import { isDownSinceReset } from "../../state/health/down-reason.ts";
 import { hasEarlyFailureSigns } from "../../state/health/outages.ts";
 import type { Instant } from "../../instant.ts";
 import type { CurrentQuorum } from "../../state/quorum/current.ts";
@@ -21,12 +21,6 @@ import { conditionOf, isWorking } from "../../state/verdict/condition.ts";
  * every node starts without quorum, and after a power failure it has to wait for nodes that boot more slowly.
  */
 const LASTING_OUTAGE_MS = 120_000;
-/**
- * A node counts as having left its cluster once its corosync.conf has been gone for this long, so that a file that is
- * only being replaced ends nothing. Prometheus' CorosyncQuorumLost outlasts the node's last sample by the same time, and
- * would page if the node's own alert stopped inhibiting it earlier.
- */
-const LEFT_AFTER_MS = 180_000;
 
 export interface ClusterAvailability {
   readonly isWorking: boolean;
@@ -48,14 +42,10 @@ export interface ClusterAvailability {
   readonly isLossDeclared: boolean;
   /**
    * When a rule reports the condition of its alert as `gone`, the alert gets this value instead. This value is `gone`
-   * only while the cluster works and shows no sign of another failure, so no alert of a member resolves before then.
+   * only while the cluster works and shows no sign of another failure, so no alert resolves before then.
    */
   readonly condition: Exclude<AlertCondition, "present">;
   readonly failures: CorosyncFailures;
-  /** Since when this process has seen `isConfDeleted` without interruption. */
-  readonly confDeletedSince: Instant | undefined;
-  /** Whether this node has left its cluster. It will not work again, so all its alerts end without that. */
-  readonly hasLeft: boolean;
 }
 
 /**
@@ -79,8 +69,6 @@ export const unknownAvailability: ClusterAvailability = {
   isLossDeclared: false,
   condition: "unknown",
   failures: noCorosyncFailures,
-  confDeletedSince: undefined,
-  hasLeft: false,
 };
 
 export function updateAvailability(
@@ -91,30 +79,26 @@ export function updateAvailability(
   hasWorkingPeer = false,
 ): ClusterAvailability {
   const failures = updateCorosyncFailures(before.failures, state, now);
-  const confDeletedSince = isConfDeleted(state) ? (before.confDeletedSince ?? now) : undefined;
-  const hasLeft = confDeletedSince !== undefined && hasLasted({ since: confDeletedSince }, LEFT_AFTER_MS, now);
-  const tracked = { failures, confDeletedSince, hasLeft };
-  if (hasLeft) return { ...unknownAvailability, ...tracked };
   const isStillDown = isDownSinceReset(state);
   // This host was reset, and corosync has not been started since. If the cluster works on other nodes, they report this
   // node as missing, so it need not page.
-  if (isStillDown && hasWorkingPeer) return { ...unknownAvailability, condition: "unclear", ...tracked };
+  if (isStillDown && hasWorkingPeer) return { ...unknownAvailability, condition: "unclear", failures };
   if (quorum ? !isWorking(conditionOf(quorum)) : hasCorosyncFailed(state) || isStillDown) {
     const { downSince = now } = before;
     const isLasting = hasLasted({ since: downSince }, LASTING_OUTAGE_MS, now) || isCorosyncFlapping(failures);
     const isLossDeclared = before.isLossDeclared || (quorum?.quorate === false && state.sync !== "running");
-    return { isWorking: false, downSince, isLasting, isLossDeclared, condition: "unclear", ...tracked };
+    return { isWorking: false, downSince, isLasting, isLossDeclared, condition: "unclear", failures };
   }
   if (quorum !== undefined) {
     const condition = hasEarlyFailureSigns(quorum) || hasJustConnected(quorum, state) ? "unclear" : "gone";
-    return { ...unknownAvailability, isWorking: true, condition, ...tracked };
+    return { ...unknownAvailability, isWorking: true, condition, failures };
   }
   // corosync does not answer, but is not known to have failed. If the exporter is disconnected, corosync was stopped
   // cleanly, which is planned work and ends the outage. Otherwise the exporter is still connecting, perhaps to a
   // corosync that keeps crashing, so an outage that had begun continues.
   return state.connection.kind === "disconnected"
-    ? { ...unknownAvailability, ...tracked }
-    : { ...before, isWorking: false, condition: "unknown", ...tracked };
+    ? { ...unknownAvailability, failures }
+    : { ...before, isWorking: false, condition: "unknown", failures };
 }
 
 /**

@@ -56,7 +56,7 @@ function addVanishedPeer(peers: readonly PeerNode[], change: Change): readonly P
 }
 
 function updateStoppedIds(nodeIds: readonly number[], change: Change): readonly number[] {
-  if (change.kind !== "node-left" && change.kind !== "node-joined") return nodeIds;
+  if (change.kind !== "node-left" && change.kind !== "node-joined" && change.kind !== "node-added") return nodeIds;
   const others = nodeIds.filter((nodeId) => nodeId !== change.nodeId);
   const isStopped = change.kind === "node-left" && change.isTokenLost === false;
   return isStopped ? [...others, change.nodeId] : others;

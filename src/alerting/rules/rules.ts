@@ -145,7 +145,7 @@ function observeMembershipStuck(input: RuleInput): RuleObservation {
 function observeNodeReset(input: RuleInput): RuleObservation {
   const { changes, state, now } = input;
   const subject = { name: "CorosyncNodeReset", peers: [] } as const;
-  const boot = changes.some(revealsClonedHost) ? undefined : changes.find(isHostReset);
+  const boot = changes.find(isHostReset);
   const alert = findPreviousAlert(subject, input);
   const resetAt = boot?.at ?? alert?.beganAt ?? now;
   const ageMs = now.monotonicMs - resetAt.monotonicMs;
@@ -172,14 +172,6 @@ export function isHostReset(change: Change): boolean {
 }
 
 /**
- * Whether the change shows that the journal was written by a node with another ID, as on a cloned host. The alerts in
- * the journal then belong to the original node, and the clone must neither send nor resolve them.
- */
-export function revealsClonedHost(change: Change): boolean {
-  return change.kind === "identity-changed" && change.isFromJournal && change.previous.nodeId !== change.current.nodeId;
-}
-
-/**
  * Observes one CorosyncPeerVanished for each group of nodes that vanished together. The alert begins only if this node
  * still has quorum. Otherwise the text of CorosyncQuorumLost names the missing nodes.
  */
@@ -202,8 +194,8 @@ function observePeerVanished(input: RuleInput): readonly RuleObservation[] {
   );
   const hasBegun = vanished.length > 0 && quorum?.quorate === true;
   return lastPerAlertKey([
-    ...known.map((alert) => ({ ...observation(alert.peers), ...observeReturnedPeers(alert, quorum) })),
     ...partners.map((node) => observation([peerOf(node)])),
+    ...known.map((alert) => ({ ...observation(alert.peers), ...observeReturnedPeers(alert, input) })),
     ...(hasBegun ? [observation(vanished, now)] : []),
   ]).map((each) => ({ ...each, stoppedIds: cleanlyStoppedPeerIds(each, input) }));
 }
@@ -222,18 +214,27 @@ function cleanlyStoppedPeerIds(subject: AlertSubject, input: RuleInput): Alert["
 }
 
 /**
- * For a CorosyncPeerVanished about several nodes, records in `returnedIds` those that are back while others are still
- * away. The alert no longer waits for a node in that list. If the node leaves again, that is a new incident.
+ * Records in `returnedIds` the nodes that an alert no longer waits for: those that are back while others are still away,
+ * and those that were removed. If such a node is missing again, as when it is added again, that is a new incident.
  */
 function observeReturnedPeers(
-  alert: Alert,
-  quorum: CurrentQuorum | undefined,
+  { peers, returnedIds = [] }: Pick<Alert, "peers" | "returnedIds">,
+  { changes, quorum }: RuleInput,
 ): Pick<RuleObservation, "condition" | "returnedIds"> {
-  const awaited = peersStillAway(alert);
+  const awaited = peers.filter(({ nodeId }) => !returnedIds.includes(nodeId) && !isRemovedIn(changes, nodeId));
   const condition = peerAbsenceCondition(awaited, quorum);
-  const back = awaited.filter((peer) => peerAbsenceCondition([peer], quorum) === "gone").map(({ nodeId }) => nodeId);
-  if (condition !== "present" || back.length === 0) return { condition, returnedIds: alert.returnedIds };
-  return { condition, returnedIds: [...(alert.returnedIds ?? []), ...back] };
+  const away = awaited.filter((peer) => condition !== "present" || peerAbsenceCondition([peer], quorum) !== "gone");
+  const ids = peers.filter((peer) => !away.includes(peer)).map(({ nodeId }) => nodeId);
+  return { condition, returnedIds: ids.length > 0 ? ids : undefined };
+}
+
+/** A new entry with the ID also shows a removal that the exporter has not seen. */
+function isRemovedIn(changes: readonly Change[], nodeId: number): boolean {
+  return changes.some((change) =>
+    change.kind === "config-changed"
+      ? change.action === "removed" && change.nodeId === nodeId
+      : change.kind === "node-added" && change.nodeId === nodeId,
+  );
 }
 
 /** Observes the nodes that are not members, except those that an open CorosyncPeerVanished already reports. */
@@ -255,9 +256,11 @@ function observeNodeLost(input: RuleInput): readonly RuleObservation[] {
   const absent = (quorum?.quorate ? quorum.nodes : [])
     .filter((node) => !node.isMember && isUnreported(node))
     .map((node): AlertSubject => ({ name, peers: [peerOf(node)] }));
-  return lastPerAlertKey([...known, ...absent]).map(({ peers }) =>
-    observeLastingCondition({ name, peers }, peerAbsenceCondition(peers, quorum), input),
-  );
+  return lastPerAlertKey([...known, ...absent]).map(({ peers }) => {
+    const alert = known.find((each) => alertKey(each) === alertKey({ name, peers }));
+    const { condition, returnedIds } = observeReturnedPeers(alert ?? { peers }, input);
+    return { ...observeLastingCondition({ name, peers }, condition, input), returnedIds };
+  });
 }
 
 /**

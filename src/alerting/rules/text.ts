@@ -10,11 +10,12 @@ import { hasFlag } from "../../state/quorum/flags.ts";
 import { nodeName } from "../../state/quorum/names.ts";
 import type { State } from "../../state/quorum/state.ts";
 import { dateText } from "../../text.ts";
-import { type Alert, type AlertName, peersStillAway, type Labels } from "./alert.ts";
+import { type Alert, type AlertName, peersStillAway, type Labels, type PeerNode } from "./alert.ts";
 import type { CauseExplainer } from "./explainer.ts";
 import { hasCorosyncFailed } from "./corosync-failures.ts";
 import { isFlapping } from "./flapping.ts";
 import { alertLabels } from "./labels.ts";
+import type { LeavingReason } from "./leaving.ts";
 import { clusterHasQdevice } from "../../state/quorum/qdevice.ts";
 import { memberIdsWithoutQdeviceVote, missingNodeIds } from "../../state/verdict/voters.ts";
 import { RUNBOOKS_URL } from "./runbooks-url.ts";
@@ -32,8 +33,6 @@ export interface AlertFacts {
   readonly exporterUrl?: string;
   /** How often corosync has crashed or hung in a row. */
   readonly corosyncFailures?: number;
-  /** Whether this node has left its cluster. */
-  readonly hasLeft?: boolean;
 }
 
 interface AlertTemplate {
@@ -86,10 +85,18 @@ export const FENCING_CHECK_ADVICE =
   'Do not stop any node yet. Run "votequorum-exporter status --cluster", which leads to the check of the fencing.';
 /** The rest of a sentence that starts with the name of a node. */
 export const DOWN_SINCE_RESET_TEXT = "was reset, and corosync is not running there.";
-const HAS_LEFT_TEXT =
-  "no longer has a corosync.conf, and corosync is not running there. So its alerts end, which says nothing about the other nodes.";
+/** Each text is the rest of a sentence that starts with the name of a node. */
+const leavingTexts: Readonly<Record<Exclude<LeavingReason, "clone">, string>> = {
+  "conf-deleted": "no longer has a corosync.conf, and corosync is not running there.",
+  "stock-cluster": "was started with Debian's default corosync.conf, as a cluster of its own.",
+  "other-cluster": "now belongs to another cluster.",
+};
 
-export function alertText(alert: Alert, facts: AlertFacts): Alert["text"] {
+export function alertText(
+  alert: Alert,
+  facts: AlertFacts,
+  describe = alertTemplates[alert.name].describe,
+): Alert["text"] {
   const { name, phase } = alert;
   if (phase.kind === "idle" || phase.kind === "pending") return undefined;
   const labels = alert.acceptedLabels ?? alertLabels(alert, facts.state, facts.externalLabels);
@@ -97,18 +104,27 @@ export function alertText(alert: Alert, facts: AlertFacts): Alert["text"] {
   const names = {
     self: ownNodePhrase(labels),
     peers: nodeListText(
-      peersStillAway(alert).map(({ nodeName }) => nodeName),
+      namedPeers(alert).map(({ nodeName }) => nodeName),
       facts.state,
     ),
   };
   const annotations = {
     summary: alertSummary(name, labels),
-    description:
-      facts.hasLeft === true ? `${names.self} ${HAS_LEFT_TEXT}` : alertTemplates[name].describe(alert, names, facts),
+    description: describe(alert, names, facts),
     runbook_url: `${RUNBOOKS_URL}/${name}.md`,
     ...(facts.exporterUrl && { local_runbook_url: `${facts.exporterUrl}runbooks/${name}` }),
   };
   return { labels, annotations };
+}
+
+/** `facts` must have the configuration of the cluster that the node is leaving, from which the labels are taken. */
+export function leavingAlertText(alert: Alert, reason: keyof typeof leavingTexts, facts: AlertFacts): Alert["text"] {
+  return alertText(alert, facts, ({ phase, details }, { self }) => {
+    const what = leavingTexts[reason];
+    if (phase.kind === "resolved")
+      return `${self} ${what} So its alerts end, which says nothing about the other nodes.`;
+    return `${self} ${details ?? what}`;
+  });
 }
 
 /**
@@ -136,6 +152,12 @@ export function testAlertText(labels: Labels, severity: Severity): NonNullable<A
 /** One sentence if corosync is flapping, and otherwise none. */
 export function corosyncFlappingSentences(inARow = 0): readonly string[] {
   return isFlapping(inARow) ? [`corosync keeps failing: it has crashed or hung ${inARow} times in a row.`] : [];
+}
+
+/** The nodes that the alert still waits for, or all of its nodes if the last of them was removed. */
+function namedPeers(alert: Alert): readonly PeerNode[] {
+  const away = peersStillAway(alert);
+  return away.length > 0 ? away : alert.peers;
 }
 
 function alertSummary(name: AlertName, labels: Labels): string {
@@ -240,8 +262,11 @@ function describeAbsentPeers(alert: Alert, names: DescriptionNames, { quorum }: 
   return `${names.self} has not seen ${names.peers} since ${dateText(alert.beganAt.realtimeMs)} UTC or earlier. ${statusSentence(quorum)}`;
 }
 
-function describeReturnedPeers({ peers }: Alert, names: DescriptionNames, quorum: CurrentQuorum | undefined): string {
-  const isRemoved = peers.some((peer) => quorum?.nodes.every(({ nodeId }) => nodeId !== peer.nodeId));
+function describeReturnedPeers(alert: Alert, names: DescriptionNames, quorum: CurrentQuorum | undefined): string {
+  // The ID of a removed node may be listed again, for a node that has not started yet or for another machine.
+  const isRemoved = namedPeers(alert).some((peer) =>
+    quorum?.nodes.every(({ nodeId, name, isMember }) => !isMember || nodeId !== peer.nodeId || name !== peer.nodeName),
+  );
   const news = isRemoved
     ? `is no longer waiting for ${names.peers}: the node list has changed`
     : `sees ${names.peers} again`;

@@ -1,6 +1,6 @@
 // Follows corosync's node list while nodes are added, replaced and removed, and while a reload is refused.
 import type { Instant } from "../../instant.ts";
-import type { ClusterConfig } from "../cmap/cluster-config.ts";
+import { type ClusterConfig, isStockConfig } from "../cmap/cluster-config.ts";
 import { configEdits, isSameNode } from "../cmap/config-edits.ts";
 import type { Change, ClusterIdentity } from "./change.ts";
 import type { State } from "./state.ts";
@@ -16,9 +16,18 @@ export function applyConfig(state: State, read: ClusterConfig, at: Instant): Sta
     ...state,
     ...(!isUnlisted && { config, configAt: at, expectedVotesAtConfig: state.known.expectedVotes }),
     ...(!isSame && { known: { ...state.known, settledExpectedVotes: undefined } }),
+    formerConfig: formerConfigOf(state, config),
     names,
     isUnlisted,
   };
+}
+
+function formerConfigOf({ config, formerConfig }: State, next: ClusterConfig): ClusterConfig | undefined {
+  const wasStock = isStockConfig(config);
+  if (wasStock && formerConfig !== undefined) return formerConfig;
+  // The first node of a real cluster "debian" has the same identity as the stock cluster.
+  const isReplaced = changedIdentity(config, next) !== undefined || wasStock !== isStockConfig(next);
+  return isReplaced ? config : formerConfig;
 }
 
 /** The first configuration that is read is not reported as a change. */

@@ -5,7 +5,7 @@ import { type ScriptedCluster, startScriptedCluster } from "../../robustness/his
 import { startPhoneCluster } from "./phone-cluster.ts";
 
 const PAGED = ["cut 3", "wait 10"];
-const FENCED = [...PAGED, "off 3", "wait 10", "boot-host 3", "wait 10"];
+const FENCED = [...PAGED, "off 3", "wait 10", "boot-host 3", "wait 70"];
 const PAGE = "node3: firing CorosyncQuorumLost";
 const ITS_END = "node3: resolved CorosyncQuorumLost";
 

@@ -155,20 +155,6 @@ test("the alert for a reset waits a minute if corosync does not start, because t
   assert.equal(node.phase(RESET), "firing");
 });
 
-test("a clone with another node ID drops the alerts of the original, but a renamed cluster keeps them", () => {
-  for (const [changed, expected] of [
-    [{ ownId: 2 }, []],
-    [{ settings: { clusterName: "new" } }, [LOSS, RESET]],
-  ] as const) {
-    const node = scriptedNode();
-    node.cutTo([1]);
-    node.bootAfter("reset");
-    node.configure(changed);
-    node.startCorosync(ALL);
-    assert.deepEqual(node.open(), expected);
-  }
-});
-
 test("a node that vanishes raises one alert at once, and a cleanly stopped node raises one after 10 minutes", () => {
   const node = scriptedNode();
   node.cutTo([1, 2]);
