@@ -2,7 +2,7 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import type { History } from "../../robustness/histories/history.ts";
-import { historyOf } from "../../robustness/histories/rows.ts";
+import { historyOf, type Row } from "../../robustness/histories/rows.ts";
 import { judgeMessages } from "./judge.ts";
 import { HIGH, isAllClear, QUIET, URGENT } from "./reading.ts";
 import { type Played, playMessages, type Received } from "./simulation.ts";
@@ -32,6 +32,23 @@ const hangThenOutage = historyOf(
   ["hangs", [1], 100, 135],
   ["cut", [1, 2, 3], 100, 130],
   ["kill corosync", [1, 2, 3], 400, 700],
+);
+const removed = historyOf(3, ["power off", [3], 100, Infinity], ["remove", [3], 160, Infinity]);
+const ADDED_AGAIN: readonly Row[] = [
+  ["power off", [3], 100, 190],
+  ["remove", [3], 160, 190],
+  ["stop corosync", [3], 190, 205],
+];
+const addedAgain = historyOf(3, ...ADDED_AGAIN);
+const replaced = historyOf(3, ...ADDED_AGAIN, ["replace", [3], 190, Infinity], ["cut", [3], 900, 960]);
+/** node3 runs without its corosync.conf for long enough to know that it has left. */
+const cutTwice = historyOf(
+  3,
+  ["cut", [3], 100, 130],
+  ["power off", [3], 110, 130],
+  ["cut", [3], 160, 200],
+  ["remove", [3], 190, 600],
+  ["cut", [3], 700, 730],
 );
 
 const played = new Map<History, Played>();
@@ -88,6 +105,21 @@ const falsehoods: readonly [History, right: RegExp | string, wrong: string][] = 
   [deadDevice, "for 15 min", "for 5 min"],
   [twoSplits, "Do not stop any node yet", "Power its nodes off"],
   [twoSplits, "No notice of a clean stop arrived", "Do not reconnect the partitions yet"],
+  [cut, "all 3 nodes are back", "node3 was removed"],
+  [cut, / s\.$/, " s and left the configuration."],
+  [removed, "node3 was removed", "node3 is back"],
+  [removed, "node3 was removed", "all 3 nodes are back"],
+  [removed, " and left the configuration", ""],
+  [removed, /away.* and left/, "away for 3 min and left"],
+  [removed, "1 of 2 votes", "1 of 3 votes"],
+  [addedAgain, "was away", "was away 2 times"],
+  [addedAgain, "was away", "was away for 16 s"],
+  [addedAgain, "was away", "was away for 100 s"],
+  [replaced, "node3b has lost", "node3 has lost"],
+  [replaced, "node3 is down", "node3b is down"],
+  [replaced, /(?<=node3b was away for \d+ s)/, " and was reset"],
+  [cutTwice, /^node3 had no quorum.*/, "node3 had no quorum 3 times."],
+  [cutTwice, /^node3 had no quorum.*/, "node3 had no quorum and was reset."],
 ];
 
 for (const [history, right, wrong] of falsehoods) {
@@ -123,6 +155,20 @@ for (const [row, [history, forge]] of Object.entries(omissions)) {
     assert.ok((await objections(history, forge)).includes(`is owed: "${row}"`));
   });
 }
+
+test("the judge objects if the phone does not hear that a dead node was removed", async () => {
+  assert.match(await objections(removed, drop(isAllClear)), /everything ends/);
+});
+
+test("the judge objects if the next loss of a node that was added again does not page", async () => {
+  const withoutPage = drop(({ ms, priority }) => priority === URGENT && ms > 700_000 && ms < 730_000);
+  assert.match(await objections(cutTwice, withoutPage), /urgent means now/);
+});
+
+test("the judge objects if a node is reported as down after its removal", async () => {
+  const found = await objections(removed, (each) => [each.ms < 160_000 ? { ...each, ms: 170_000 } : each]);
+  assert.match(found, /a removed node starts afresh/);
+});
 
 test("the judge objects if a phone that was unreachable throughout an incident gets no report afterwards", async () => {
   const history = historyOf(3, ["refuses", [1], 50, 500], ["cut", [3], 100, 200]);

@@ -5,8 +5,19 @@ import {
   isWaitingForReceiver,
 } from "../../robustness/histories/exceptions.ts";
 import { floods, judge, TOLD_WITHIN_MS } from "../../robustness/histories/judge.ts";
-import { canTell, during, factsOf, lossesOf, nodeIdsOf, periods } from "../../robustness/histories/periods.ts";
+import {
+  canTell,
+  during,
+  factsOf,
+  listedIds,
+  listedNodes,
+  lossesOf,
+  momentAt,
+  nodeIdsOf,
+  periods,
+} from "../../robustness/histories/periods.ts";
 import type { Moment, Recording, Told, Word } from "../../robustness/histories/recording.ts";
+import { withoutNewNames, wrongNames } from "./machines.ts";
 import { absenceOf, lossOf, missingMessages, QDEVICE, SPLIT_BRAIN } from "./owed.ts";
 import { isAllClear, nodesIn, QUIET, SPLIT_BRAIN_TITLE, URGENT } from "./reading.ts";
 import { PHONE, type Played, type Received } from "./simulation.ts";
@@ -21,6 +32,14 @@ const NO_HISTORY = /^(Still missing|Not over)|stopped cleanly/;
 const TURN_MS = 15_000;
 
 export function judgeMessages(played: Played): readonly string[] {
+  const { recording, messages, lost } = played;
+  return [
+    ...messages.flatMap((message) => wrongNames(recording, message)),
+    ...judgeByIds({ ...played, messages: messages.map(withoutNewNames), lost: lost.map(withoutNewNames) }),
+  ];
+}
+
+function judgeByIds(played: Played): readonly string[] {
   const { recording, messages } = played;
   const nodeIds = nodeIdsOf(recording);
   // Whether it names the right nodes is a matter of statements.ts.
@@ -38,9 +57,9 @@ export function judgeMessages(played: Played): readonly string[] {
   };
   const isExcused = (word: Word) => isFalseReset(word.text, word.ms) || (!word.isOpen && followsFalseReset(word));
   const words = messages
-    .flatMap((message) => wordsOf(message, nodeIds))
+    .flatMap((message) => wordsOf(message, recording))
     .filter((word, index, all) => !isExcused(word) || all.slice(0, index).some(({ isOpen }) => isOpen));
-  const lost = played.lost.flatMap((message) => wordsOf(message, nodeIds));
+  const lost = played.lost.flatMap((message) => wordsOf(message, recording));
   const phone: Told = { name: PHONE, kind: "phone", words, lost };
   return [
     ...judge({ ...recording, receivers: [phone] })
@@ -115,14 +134,18 @@ function repeatedNews({ route, recording, messages }: Played): readonly string[]
     if (isAllClear(second)) {
       return (
         !isSupplement(recording, first, second) &&
-        moments.every(({ nodes, hasFailure }) => !hasFailure && nodes.every(({ corosync }) => corosync === "works"))
+        moments.every(
+          (moment) => !moment.hasFailure && listedNodes(moment).every(({ corosync }) => corosync === "works"),
+        )
       );
     }
     const named = second.title.match(/(?<=node)\d+/g)?.map(Number) ?? [];
     return (
       second.sender === first.sender &&
       named.length > 0 &&
-      moments.every((moment) => named.every((id) => factsOf(moment, id).corosync === "stopped"))
+      moments.every((moment) =>
+        named.every((id) => factsOf(moment, id).corosync === "stopped" && !factsOf(moment, id).isRemoved),
+      )
     );
   }
 
@@ -148,7 +171,7 @@ function isSupplement(recording: Recording, first: Received, second: Received): 
   return wasDown && failedIn(second).some((name) => !failedIn(first).includes(name));
 }
 
-function wordsOf(message: Received, nodeIds: readonly number[]): readonly Word[] {
+function wordsOf(message: Received, recording: Recording): readonly Word[] {
   const { ms, sender, title, body, priority } = message;
   if (priority === QUIET) return [];
   // A split brain is urgent although each node works, and says of each that the others miss it.
@@ -166,8 +189,9 @@ function wordsOf(message: Received, nodeIds: readonly number[]): readonly Word[]
     "\n",
   );
   const isAllOver = !isOpen && !/^(Still missing|Not over)/m.test(body);
-  const ofNodes = nodeIds
-    .filter((nodeId) => isAboutAll || isAllOver || text.includes(`node${nodeId}`))
+  const listed = listedIds(momentAt(recording, ms));
+  const ofNodes = nodeIdsOf(recording)
+    .filter((nodeId) => (isAboutAll && listed.includes(nodeId)) || isAllOver || text.includes(`node${nodeId}`))
     .flatMap((nodeId) =>
       [...(isCritical || !isOpen ? [lossOf(nodeId)] : []), ...(isCritical ? [] : [absenceOf(nodeId)])].map((id) => ({
         ...word,
@@ -191,7 +215,7 @@ function untold(recording: Recording, phone: Told, nodeId: number): readonly str
     during(recording, ms, ms).some(({ nodes }) => nodes.some(({ corosync }) => corosync === "works"));
   const owed = periods(recording, (moment) => {
     const node = factsOf(moment, nodeId);
-    return !["works", "stopped"].includes(node.corosync) && canTell(moment, node, phone);
+    return !["works", "stopped"].includes(node.corosync) && !node.isRemoved && canTell(moment, node, phone);
   });
   return owed
     .flatMap(({ fromMs, untilMs }) =>

@@ -7,6 +7,7 @@ import {
   factsOf,
   incidentStartMs,
   isHealthy,
+  lastRemoval,
   lossesOf,
   modelOf,
   OVER_MS,
@@ -76,7 +77,12 @@ function sightings(
 
 function absences(played: Played, phone: Told, nodeId: number): readonly Sighting[] {
   return nodeIdsOf(played.recording).flatMap((witness) =>
-    sightings(played, phone, witness, (moment) => !factsOf(moment, witness).members.includes(nodeId)),
+    sightings(
+      played,
+      phone,
+      witness,
+      (moment) => !factsOf(moment, witness).members.includes(nodeId) && !factsOf(moment, nodeId).isRemoved,
+    ),
   );
 }
 
@@ -145,6 +151,11 @@ function incidents({ recording }: Played): readonly Period[] {
     .filter(({ untilMs }) => untilMs <= recording.endMs);
 }
 
+/** The part of an incident after the node was added again. No all-clear has to tell what came before. */
+function sinceRemoval({ recording }: Played, nodeId: number, { fromMs, untilMs }: Period): Period {
+  return { fromMs: Math.max(fromMs, lastRemoval(recording, nodeId, untilMs)?.untilMs ?? 0), untilMs };
+}
+
 /** What the all-clears in this time say about a node, including those that the phone has left unanswered. */
 function storyOf({ messages, lost }: Played, nodeId: number, { fromMs, untilMs }: Period): readonly string[] {
   return [...messages, ...lost]
@@ -166,8 +177,9 @@ function isReliable({ recording }: Played, nodeId: number, { fromMs, untilMs }: 
 function uncountedLosses(played: Played, _: Told, nodeId: number): readonly number[] {
   return incidents(played)
     .filter((incident) => {
+      const { fromMs } = sinceRemoval(played, nodeId, incident);
       const losses = lossesOf(played.recording, nodeId).filter(
-        ({ lostMs }) => lostMs >= incident.fromMs && lostMs < incident.untilMs,
+        ({ lostMs }) => lostMs >= fromMs && lostMs < incident.untilMs,
       );
       const told = storyOf(played, nodeId, incident)
         .map(countIn)
@@ -180,9 +192,10 @@ function uncountedLosses(played: Played, _: Told, nodeId: number): readonly numb
 function untoldResets(played: Played, _: Told, nodeId: number): readonly number[] {
   return incidents(played)
     .filter((incident) => {
-      const hosts = during(played.recording, incident.fromMs - 1, incident.untilMs).map(
-        (moment) => modelOf(moment, nodeId).host,
-      );
+      const { fromMs, untilMs } = sinceRemoval(played, nodeId, incident);
+      const hosts = during(played.recording, fromMs - 1, untilMs)
+        .filter((moment) => !factsOf(moment, nodeId).isRemoved)
+        .map((moment) => modelOf(moment, nodeId).host);
       const wasReset = hosts.some((host, index) => host === "reset" && hosts[index - 1] === "on");
       return (
         wasReset &&
@@ -201,9 +214,10 @@ function untoldStops({ recording, messages }: Played, _: Told, nodeId: number): 
         priority === URGENT && nodesIn(/cannot reach .*?, has/.exec(body)?.[0] ?? "").includes(nodeId),
     )
     .filter(({ ms, sender }) =>
-      during(recording, incidentStartMs(recording, ms), ms).every((moment) => {
+      during(recording, incidentStartMs(recording, ms) - 1, ms).every((moment) => {
         const { exporter, corosync, hasReceivers } = factsOf(moment, sender);
-        return !moment.hasFailure && exporter !== undefined && hasReceivers && corosync !== "stopped";
+        const isPlanned = !moment.hasFailure && !factsOf(moment, nodeId).isRemoved;
+        return isPlanned && exporter !== undefined && hasReceivers && corosync !== "stopped";
       }),
     )
     .map(({ ms }) => ms);
@@ -213,6 +227,7 @@ function untoldStops({ recording, messages }: Played, _: Told, nodeId: number): 
 function deadExporter({ recording, route, messages, lost }: Played, _: Told, nodeId: number): readonly number[] {
   const isOnlyFault = (moment: Moment) =>
     factsOf(moment, nodeId).exporter === undefined &&
+    !factsOf(moment, nodeId).isRemoved &&
     isHealthy({ ...moment, nodes: moment.nodes.with(nodeId - 1, { ...factsOf(moment, nodeId), exporter: 0 }) });
   const isToldBy = (dueMs: number) =>
     [...messages, ...lost].some(

@@ -22,7 +22,7 @@ const UNIT_MS: Readonly<Record<string, number>> = { ms: 1, s: 1_000, min: 60_000
 export const SPLIT_BRAIN_TITLE = "the cluster has a split brain";
 
 export function isAllClear({ title }: Received): boolean {
-  return / back$| again$/.test(title) && !title.includes("not come back");
+  return / back$| again$| removed$/.test(title) && !title.includes("not come back");
 }
 
 /** Without their full stops. */

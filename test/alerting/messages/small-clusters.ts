@@ -21,10 +21,10 @@ const clusters: readonly SmallCluster[] = [
 
 const urgent = (title: string) => `(5 \\w+: ${title}\n)`;
 const high = (title: string) => `(4 \\w+: ${title}\n)`;
-const normal = (title: string) => `(3 \\w+: ${title}\n)`;
+export const normal = (title: string) => `(3 \\w+: ${title}\n)`;
 const lost = (node: string) => urgent(`${node} has lost quorum`);
-const down = (node: string) => high(`${node} is down or cut off`);
-const ALL_BACK = normal("(both|all 3) nodes are back");
+export const down = (node: string) => high(`${node} is down or cut off`);
+export const ALL_BACK = normal("(both|all 3) nodes are back");
 
 const nightRow: Row = {
   name: "night",

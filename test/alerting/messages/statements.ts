@@ -12,9 +12,13 @@ import {
   during,
   factsOf,
   isHealthy,
+  knewOfRemovalMs,
+  lastRemoval,
+  listedIds,
+  listedNodes,
   modelOf,
   momentAt,
-  nodeIdsOf,
+  type Period,
   periods,
 } from "../../robustness/histories/periods.ts";
 import type { ModelFacts, Moment, Recording } from "../../robustness/histories/recording.ts";
@@ -76,6 +80,7 @@ const WHO = `${SUBJECT}(?:(?:, | and )${SUBJECT})*`;
 const FAILED = "(?:was|were|had|did) (away|no quorum|no working corosync|stuck|not vote|reset)";
 const DURATION = String.raw`\d+ \w+(?: to \d+ \w+)?`;
 const EXTENT = String.raw`(?: for ${DURATION}| \d+ times(?: \(${DURATION} in all\))?)?`;
+const LEFT = " and left the configuration";
 const VOTES = String.raw`(\d+ of \d+) votes`;
 
 const titles: readonly Title[] = [
@@ -119,7 +124,12 @@ const titles: readonly Title[] = [
     isTrue: (scene, failure = "") =>
       scene.titled.every((id) => own(scene).members.includes(id)) &&
       historyOf(scene.message).length > 0 &&
-      (isInHistory(scene, failure) || (failure === "" && isSame(scene.titled, nodeIdsOf(scene.recording)))),
+      (isInHistory(scene, failure) || (failure === "" && isSame(scene.titled, listed(scene)))),
+  },
+  {
+    form: `${WHO} (?:was|were) removed`,
+    priority: NORMAL,
+    isTrue: (scene) => isInHistory(scene, LEFT) && scene.titled.every((id) => !isListedAsBefore(scene, id)),
   },
   {
     form: "the exporter of a node is down",
@@ -214,7 +224,7 @@ const sentences: readonly Statement[] = [
     form: "This is already over",
     isTrue: (scene) => missing(scene).length === 0 && !scene.message.body.includes("Not over"),
   },
-  { form: `(${WHO}) ${FAILED}(${EXTENT})( and (?:was|were) reset)?`, isTrue: hasHappened },
+  { form: `(${WHO}) ${FAILED}(${EXTENT})((?: and|,) (?:was|were) reset)?(${LEFT})?`, isTrue: hasHappened },
   {
     form: String.raw`On node(\d+): The token was late (once|\d+ times) in the last hour(?::|, at worst) beyond its timeout of 3\.0 s, but the cluster recovered`,
     isTrue: (scene, id, times) =>
@@ -234,7 +244,7 @@ const sentences: readonly Statement[] = [
   {
     form: String.raw`Expected votes are (\d+) instead of the (\d+) in corosync\.conf, as after .*`,
     isTrue: (scene, votes, configured) =>
-      own(scene).votes.expected === Number(votes) && nodeIdsOf(scene.recording).length === Number(configured),
+      own(scene).votes.expected === Number(votes) && listed(scene).length === Number(configured),
   },
   {
     form: String.raw`The votes of node(\d+) are (\d+) instead of the 1 in corosync\.conf, as after .*`,
@@ -269,7 +279,7 @@ const sentences: readonly Statement[] = [
     form: "No other node is known to work",
     isTrue: (scene) =>
       lately(scene, (moment) => !canSeeQuorum(scene, moment), POLL_MS) &&
-      nodeIdsOf(scene.recording).every((id) => lately(scene, (moment) => canAsk(scene, moment, id), LAST_ANSWER_MS)),
+      listed(scene).every((id) => lately(scene, (moment) => canAsk(scene, moment, id), LAST_ANSWER_MS)),
   },
   {
     form: `(${NODES}) could not be asked, and may be working`,
@@ -333,7 +343,7 @@ function sceneOf({ recording, route, messages }: Played, message: Received): Sce
     recording,
     route,
     message,
-    titled: isAboutAll ? nodeIdsOf(recording) : [...new Set(named)],
+    titled: isAboutAll ? listedIds(momentAt(recording, ms)) : [...new Set(named)],
     clearedMs: (subject) =>
       allClears.findLast((each) => historyOf(each).flatMap(subjectsIn).includes(subject))?.ms ?? 0,
   };
@@ -345,11 +355,11 @@ function isCountRight({ message, titled }: Scene): boolean {
   const [, count, more] = /(\d+) (more )?nodes/.exec(title) ?? [];
   if (count === undefined) return true;
   const failure = new RegExp(FAILED).exec(title)?.[0] ?? "";
-  const told = historyOf(message).filter((each) =>
-    failure.endsWith(failure && (new RegExp(FAILED).exec(each)?.[1] ?? "")),
-  );
-  const listed = more && told.length > 0 ? told.flatMap(nodesIn) : titled;
-  return nodesIn(title).length + Number(count) === listed.length;
+  const told = historyOf(message)
+    .filter((each) => !each.endsWith(LEFT))
+    .filter((each) => failure.endsWith(failure && (new RegExp(FAILED).exec(each)?.[1] ?? "")));
+  const counted = more && told.length > 0 ? told.flatMap(nodesIn) : titled;
+  return nodesIn(title).length + Number(count) === counted.length;
 }
 
 /** What holds on the sender when it sends. */
@@ -370,8 +380,18 @@ function isSame(a: readonly number[], b: readonly number[]): boolean {
   return isDeepStrictEqual(a.toSorted(), b.toSorted());
 }
 
+function listed({ recording, message }: Scene): readonly number[] {
+  return listedIds(momentAt(recording, message.ms));
+}
+
+/** False for a node that is removed, and for the old name of one that is replaced. */
+function isListedAsBefore({ recording, message }: Scene, nodeId: number): boolean {
+  const { isRemoved, isReplaced } = factsOf(momentAt(recording, message.ms), nodeId);
+  return !isRemoved && !isReplaced;
+}
+
 function missing(scene: Scene): readonly number[] {
-  return nodeIdsOf(scene.recording).filter((id) => !own(scene).members.includes(id));
+  return listed(scene).filter((id) => !own(scene).members.includes(id));
 }
 
 function areMissing(scene: Scene, nodeIds: readonly number[]): boolean {
@@ -418,7 +438,8 @@ function isSplit(moment: Moment): boolean {
 
 /** Fencing ends a split with two_node within seconds, which must wake nobody. */
 function hasSplitLasted({ recording, message: { ms } }: Scene): boolean {
-  const staysApart = (moment: Moment) => moment.nodes.some(({ members }) => members.length < moment.nodes.length);
+  const staysApart = (moment: Moment) =>
+    listedNodes(moment).some(({ members }) => members.length < listedIds(moment).length);
   return periods(recording, isSplit, SPLIT_BRAIN_GAP_MS).some(
     ({ fromMs, untilMs }) =>
       fromMs <= ms - SPLIT_BRAIN_AFTER_MS &&
@@ -486,7 +507,7 @@ function isStoppedCleanly(moment: Moment, nodeId: number): boolean {
 
 function wereAllDown(scene: Scene): boolean {
   return (
-    wereStopped(scene, nodeIdsOf(scene.recording)) &&
+    wereStopped(scene, listed(scene)) &&
     lately(scene, ({ nodes }) => nodes.every(({ corosync }) => corosync !== "works"), Infinity)
   );
 }
@@ -505,7 +526,7 @@ function hasLasted({ recording, message, titled }: Scene, duration: string): boo
   const lasts = (moment: Moment) =>
     titled.length === 0
       ? !modelOf(moment, sender).hasQdeviceVote
-      : titled.every((id) => !factsOf(moment, sender).members.includes(id));
+      : titled.every((id) => !factsOf(moment, sender).members.includes(id) && !factsOf(moment, id).isRemoved);
   // The manual says that a return counts only if the exporter has seen it.
   return (
     minMs < ms &&
@@ -526,7 +547,14 @@ function goesOn(scene: Scene, subject: Subject): boolean {
 }
 
 /** "node2 and node3 were away 3 times (95 s to 4 min in all) and were reset" */
-function hasHappened(scene: Scene, who: string, failure: string, extent: string, andReset?: string): boolean {
+function hasHappened(
+  scene: Scene,
+  who: string,
+  failure: string,
+  extent: string,
+  andReset?: string,
+  andLeft?: string,
+): boolean {
   const subjects = subjectsIn(who);
   const count = countIn(extent);
   const ends = durationsIn(extent);
@@ -535,8 +563,10 @@ function hasHappened(scene: Scene, who: string, failure: string, extent: string,
     hasOccurred(
       scene.recording,
       { failure: failure as Failure, subject, count, span },
-      { fromMs: scene.clearedMs(subject), untilMs: scene.message.ms },
+      windowOf(scene, subject, andLeft !== undefined, extent !== ""),
     );
+  if (!nodesIn(who).every((id) => (andLeft === undefined ? listed(scene).includes(id) : !isListedAsBefore(scene, id))))
+    return false;
   const areReset = () => nodesIn(who).every((id) => wasReset(scene, id));
   if (failure === "reset" && count === 1) return extent === "" && areReset();
   return (
@@ -546,13 +576,26 @@ function hasHappened(scene: Scene, who: string, failure: string, extent: string,
   );
 }
 
+/** The time from which the failures in a sentence may be. Those of a node that is back begin anew when it has joined. */
+function windowOf(scene: Scene, subject: Subject, hasLeft: boolean, hasFigures: boolean): Period {
+  const { recording, message } = scene;
+  const whole = { fromMs: scene.clearedMs(subject), untilMs: message.ms };
+  const removal = typeof subject === "number" ? lastRemoval(recording, subject, message.ms) : undefined;
+  if (typeof subject !== "number" || removal === undefined) return whole;
+  if (hasLeft) return { ...whole, untilMs: removal.fromMs };
+  if (!hasFigures) return whole;
+  const joined = during(recording, removal.untilMs, message.ms).find((moment) => modelOf(moment, subject).isQuorate);
+  return { ...whole, fromMs: Math.max(whole.fromMs, joined?.ms ?? message.ms) };
+}
+
 function wasReset(scene: Scene, nodeId: number): boolean {
   const {
     recording,
     message: { ms },
   } = scene;
+  const sinceMs = knewOfRemovalMs(recording, nodeId, ms) ?? -Infinity;
   return (
-    lately(scene, (moment) => modelOf(moment, nodeId).host === "reset", Infinity) ||
+    lately(scene, (moment) => modelOf(moment, nodeId).host === "reset", ms - sinceMs) ||
     isMistakenForReset(recording, nodeId, ms)
   );
 }

@@ -6,9 +6,11 @@ import { readFileSync, writeFileSync } from "node:fs";
 import { test } from "node:test";
 import type { FaultKind, History } from "../../robustness/histories/history.ts";
 import { PAGES_WITHIN_MS } from "../../robustness/histories/judge.ts";
+import { nameOf } from "../../robustness/histories/recording.ts";
 import { schedule } from "../../robustness/histories/schedule.ts";
 import { historyOfSteps } from "../../robustness/histories/steps.ts";
 import { judgeMessages } from "./judge.ts";
+import { nodeLists } from "./node-lists.ts";
 import { HIGH, NORMAL, QUIET, URGENT } from "./reading.ts";
 import type { MessageIncident } from "./rows.ts";
 import { playMessages, type Received } from "./simulation.ts";
@@ -36,9 +38,11 @@ const faultTexts: Readonly<Partial<Record<FaultKind, readonly [begins: string, e
   "stop qdevice": ["corosync-qdevice is not running on NODE", "corosync-qdevice is started on NODE"],
   "stop qnetd": ["qnetd goes down", "qnetd is back"],
   "force quorum": ["somebody forces quorum on NODE"],
+  remove: ["NODE is removed from the node list", "NODE is added to the node list"],
+  replace: ["NODE is a new machine, with the ID of the old one"],
 };
 
-for (const { name, what, rows } of smallClusters) {
+for (const { name, what, rows } of [...smallClusters, nodeLists]) {
   test(`${what}: the phone gets what the table promises, in the words of transcripts/${name}.txt`, async (t) => {
     const lines = [
       what,
@@ -71,10 +75,15 @@ function historyOfRow({ nodes, mode, steps }: MessageIncident): History {
 }
 
 function transcriptLines({ faults }: History, messages: readonly Received[]): readonly string[] {
-  const happenings = schedule(faults).flatMap(({ kind, targets: [index = 0], fromMs, untilMs }) => {
+  const injections = schedule(faults);
+  const happenings = injections.flatMap(({ kind, targets: [index = 0], fromMs, untilMs }) => {
     const [begins, ends] = faultTexts[kind] ?? assert.fail(kind);
-    const entry = (ms: number, text: string) => ({ ms, text: `[${text.replace("NODE", `node${index + 1}`)}]` });
-    return [entry(fromMs, begins), ...(ends === undefined ? [] : [entry(untilMs, ends)])];
+    const replacement = injections.find((each) => each.kind === "replace" && each.targets.includes(index));
+    const entry = (ms: number, text: string) => {
+      const name = nameOf(index + 1, ms >= (replacement?.fromMs ?? Infinity));
+      return { ms, text: `[${text.replace("NODE", name)}]` };
+    };
+    return [entry(fromMs, begins), ...(ends === undefined || untilMs === Infinity ? [] : [entry(untilMs, ends)])];
   });
   const told = messages.map(({ ms, priority, sender, title, body }) => ({
     ms,

@@ -124,5 +124,7 @@ function factsOf({ declared, exporter }: Witness, nodeId: number, hasCrashed: bo
     hasReceivers: true,
     isDiskFull: false,
     isClockWrong: false,
+    isRemoved: false,
+    isReplaced: false,
   };
 }

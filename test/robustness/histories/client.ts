@@ -5,7 +5,7 @@ import { subtractMs, type Instant } from "../../../src/instant.ts";
 import type { CorosyncEvent, NodeInfo } from "../../../src/state/quorum/corosync-event.ts";
 import { cmap, config } from "../../helpers/events.ts";
 import { CONSENSUS_MS, type Corosync, isRunning, type News, TOKEN_MS } from "./ring.ts";
-import { type Layout, qdeviceVotesOf } from "./votes.ts";
+import { hasQdevice, type Layout } from "./votes.ts";
 
 /** Returns the events for some news, or for a poll. Connects first if it has to. */
 export type Client = (news: News | "poll", at: Instant) => readonly CorosyncEvent[];
@@ -13,14 +13,14 @@ export type Client = (news: News | "poll", at: Instant) => readonly CorosyncEven
 type Answers = readonly [NodeInfo, ...NodeInfo[]];
 
 export function simulateClient(layout: Layout, node: Corosync): Client {
-  const defaults = config(node.votes.infos.map(({ nodeId }) => nodeId));
+  const defaults = config([]);
   const settings = {
     ...defaults,
     quorum: { ...defaults.quorum, ...(layout.mode === "qdevice lms" && { "quorum.device.net.algorithm": "lms" }) },
     ownNodeId: node.nodeId,
     tokenTimeoutSeconds: TOKEN_MS / 1_000,
     consensusTimeoutSeconds: CONSENSUS_MS / 1_000,
-    hasQdevice: qdeviceVotesOf(layout) > 0,
+    hasQdevice: hasQdevice(layout),
   };
   const stats = { ...(cmap(0).stats ?? assert.fail()), links: [] };
   let connectedTo: number | undefined;
@@ -44,9 +44,9 @@ export function simulateClient(layout: Layout, node: Corosync): Client {
 
   function read(at: Instant): CorosyncEvent {
     const typed = node.votes.typedExpectedVotes;
-    if (typed === undefined) return { kind: "cmap", at, config: settings, stats };
-    const quorum = { ...settings.quorum, "runtime.votequorum.ev_barrier": typed };
-    return { kind: "cmap", at, config: { ...settings, quorum }, stats };
+    const quorum = { ...settings.quorum, ...(typed !== undefined && { "runtime.votequorum.ev_barrier": typed }) };
+    const nodes = node.nodeList.map((listed) => ({ ...listed, votes: 1, addresses: [] }));
+    return { kind: "cmap", at, config: { ...settings, nodes, quorum }, stats };
   }
 
   function membership(at: Instant, isFirst: boolean): readonly CorosyncEvent[] {
@@ -75,6 +75,9 @@ export function simulateClient(layout: Layout, node: Corosync): Client {
     switch (news) {
       case "membership":
         return membership(at, false);
+      case "reload":
+        // corosync answers no read of cmap during a sync, at whose end the exporter reads it anyway.
+        return node.isSyncing ? [] : [{ kind: "quorum", at, quorate: node.isQuorate }, poll(at), read(at), poll(at)];
       case "process":
       case "token":
         return node.isSyncing ? [poll(at)] : [token(at), poll(at)];

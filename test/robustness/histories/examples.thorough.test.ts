@@ -8,9 +8,24 @@ import { assertRules } from "./property.ts";
 import type { Word } from "./recording.ts";
 import { historyOf, RECEIVERS, type Row } from "./rows.ts";
 
+type Forge = (word: Word) => readonly Word[];
+
 const ALERTMANAGER = [2];
 
 const flapping = historyOf(3, ...[1, 2, 3, 4, 5, 6].map((n): Row => ["cut", [3], n * 100, n * 100 + 20]));
+
+const ADDED_AGAIN: readonly Row[] = [
+  ["remove", [3], 160, 190],
+  ["stop corosync", [3], 190, 205],
+];
+const replaced = historyOf(3, ["cut", [3], 80, 190], ["power off", [3], 100, 190], ...ADDED_AGAIN, [
+  "replace",
+  [3],
+  190,
+  Infinity,
+]);
+const cutAndRemoved = historyOf(3, ["cut", [3], 100, 200], ["remove", [3], 160, Infinity]);
+const deadAndRemoved = historyOf(3, ["power off", [3], 100, Infinity], ["remove", [3], 160, Infinity]);
 
 const examples: Readonly<Record<string, History>> = {
   "a node that boots without quorum pages, and its reset does not resolve meanwhile": historyOf(
@@ -208,31 +223,103 @@ const examples: Readonly<Record<string, History>> = {
     ["hang in sync", [1], 166, 431],
     ["stop exporter", [1], 167, 168],
   ),
+  "a dead node is removed and added again": historyOf(3, ["power off", [3], 100, 190], ...ADDED_AGAIN),
+  "another machine takes the ID of a fenced node": replaced,
+  "a node that is cut off and removed ends its page": cutAndRemoved,
 };
 
 for (const [title, history] of Object.entries(examples)) test(title, () => assertRules(history));
 
+test("when three nodes become a pair, Alertmanager gets CorosyncPeerVanished only for a later cut", async () => {
+  const recording = await play(deadAndRemoved);
+  assert.deepEqual(judge(recording), []);
+  const { words } = recording.receivers.find(({ kind }) => kind === "alertmanager") ?? assert.fail();
+  assert.deepEqual(
+    words.map(({ id }) => id),
+    ["node1 CorosyncPeerVanished node2", "node2 CorosyncPeerVanished node1"],
+  );
+});
+
 const longCut = historyOf(3, ["cut", [3], 100, 400]);
-const forgeries: Readonly<Record<Violation["rule"], readonly [History, (word: Word) => readonly Word[]]>> = {
+const forgeries: Readonly<Record<Violation["rule"], readonly [History, Forge]>> = {
   "nobody is left untold": [longCut, (word) => [{ ...word, isCritical: false }]],
   "no false all-clear": [longCut, (word) => [word, { ...word, isOpen: false }]],
   "what comes back stays one incident": [flapping, (word) => [word, word]],
   "everything ends": [longCut, (word) => (word.isOpen ? [word] : [])],
   "the next loss pages again": [longCut, (word) => (word.ms < 500_000 ? [word] : [])],
+  "a removed node starts afresh": [deadAndRemoved, (word) => [{ ...word, ms: word.ms + 60_000 }]],
   "planned work is silent": [historyOf(3, ["shut down", [3], 10, 700]), (word) => [{ ...word, ms: word.ms - 60_000 }]],
   "urgent means now": [longCut, (word) => [{ ...word, ms: word.ms + 3_000 }]],
   "nothing urgent about a node that works": [longCut, (word) => [{ ...word, isOpen: true }]],
   "no flood": [longCut, (word) => Array.from({ length: 7 }, () => word)],
 };
 
-for (const [rule, [history, forge]] of Object.entries(forgeries)) {
-  test(`the judge notices a breach of "${rule}"`, async () => {
-    const recording = await play(history);
-    const receivers = recording.receivers.map((told) => ({ ...told, words: told.words.flatMap(forge) }));
-    assert.deepEqual(judge(recording), []);
-    assert.ok(judge({ ...recording, receivers }).some((each) => each.rule === rule));
-  });
+async function assertBreach(rule: string, history: History, forge: Forge): Promise<void> {
+  const recording = await play(history);
+  const receivers = recording.receivers.map((told) => ({ ...told, words: told.words.flatMap(forge) }));
+  assert.deepEqual(judge(recording), []);
+  assert.ok(judge({ ...recording, receivers }).some((each) => each.rule === rule));
 }
+
+for (const [rule, [history, forge]] of Object.entries(forgeries))
+  test(`the judge notices a breach of "${rule}"`, () => assertBreach(rule, history, forge));
+
+const isOwnEnd = ({ isOpen, sender }: Word) => !isOpen && sender === 3;
+const afterRemoval: Readonly<Record<string, readonly [Violation["rule"], History, Forge]>> = {
+  "a removed node pages again": [
+    "a removed node starts afresh",
+    cutAndRemoved,
+    (word) => (isOwnEnd(word) ? [word, { ...word, isOpen: true, ms: 500_000 }] : [word]),
+  ],
+  "a new machine reports the reset of the old one": [
+    "a removed node starts afresh",
+    replaced,
+    (word) => (word.sender === 3 ? [word, { ...word, id: "node3b CorosyncNodeReset", ms: 210_000 }] : [word]),
+  ],
+  "an alert begins under the name of a replaced machine": [
+    "a removed node starts afresh",
+    replaced,
+    (word) => (word.peers.includes(3) ? [{ ...word, ms: word.ms + 120_000 }] : [word]),
+  ],
+  "a node ends its page as soon as its file is missing": [
+    "no false all-clear",
+    cutAndRemoved,
+    (word) => [isOwnEnd(word) ? { ...word, ms: 170_000 } : word],
+  ],
+  "a removed node says that it has quorum again": [
+    "no false all-clear",
+    cutAndRemoved,
+    (word) => [isOwnEnd(word) ? { ...word, text: "Node node3 was without quorum, and has it again" } : word],
+  ],
+  "the others say that they see a removed node again": [
+    "no false all-clear",
+    deadAndRemoved,
+    (word) => [{ ...word, text: word.text.replace(/is no longer waiting for .* changed/, "sees node3 again") }],
+  ],
+  "the page of a removed node that runs stays open": [
+    "everything ends",
+    cutAndRemoved,
+    (word) => (isOwnEnd(word) ? [] : [word]),
+  ],
+  "the ticket about a removed node stays open": [
+    "everything ends",
+    deadAndRemoved,
+    (word) => (word.isOpen ? [word] : []),
+  ],
+  "the page of a node that is added again with its journal stays open": [
+    "everything ends",
+    historyOf(3, ["cut", [3], 80, 190], ["power off", [3], 100, 190], ...ADDED_AGAIN),
+    (word) => (isOwnEnd(word) ? [] : [word]),
+  ],
+  "a cut of the remaining pair gets no ticket": [
+    "the next loss pages again",
+    deadAndRemoved,
+    (word) => (word.ms < 500_000 ? [word] : []),
+  ],
+};
+
+for (const [title, forgery] of Object.entries(afterRemoval))
+  test(`the judge objects if ${title}`, () => assertBreach(...forgery));
 
 test("the judge allows a page for the time in which membership settles only if it was stuck", async () => {
   const recording = await play(longCut);

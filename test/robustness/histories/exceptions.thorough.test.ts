@@ -9,6 +9,7 @@ import {
   isDownAfterMistakenReset,
   isFiredByClock,
   isForgotten,
+  isLeftBehind,
   isLeftToLowerIds,
   isLeftToPrometheus,
   isMistakenForReset,
@@ -237,4 +238,34 @@ test("the judge lets a node keep an absence to itself only after the other side'
   assert.ok(!isExcused(reported, clearedBy(3), pageOf(2, 400)));
   assert.ok(!isExcused(reported, clearedBy(2)));
   assert.ok(!isExcused(clearedBy(2), pageOf(2, 400)));
+});
+
+test("the judge lets an alert stay open only if its machine is replaced, or is removed and cannot send", async () => {
+  const { recording, webhook } = await record(
+    5,
+    ["power off", [3, 4], 10, 2_000],
+    ["remove", [2, 3], 100, 2_000],
+    ["replace", [3], 2_000, Infinity],
+  );
+  const isExcused = (word: Word, seconds: number, told = webhook) =>
+    isLeftBehind(recording, told, word, seconds * 1_000, 360_000);
+  assert.ok(isExcused(pageOf(3, 5), 1_000));
+  assert.ok(isExcused(pageOf(3, 5), 3_000));
+  assert.ok(!isExcused({ ...pageOf(3, 2_100), id: "node3b CorosyncQuorumLost" }, 3_000));
+  assert.ok(!isExcused(pageOf(2, 5), 1_000));
+  assert.ok(!isExcused(pageOf(4, 5), 1_000));
+  assert.ok(!isExcused(pageOf(3, 5), 1_000, { ...webhook, kind: "phone" }));
+});
+
+test("the judge lets Alertmanager end the page of a replaced machine only after four hours", async () => {
+  const { recording, alertmanager } = await record(
+    3,
+    ["cut", [3], 10, 200],
+    ["power off", [3], 30, 200],
+    ["remove", [3], 100, 200],
+    ["replace", [3], 200, Infinity],
+  );
+  const endAfter = (hours: number) => ({ ...pageOf(3, hours * 3_600), isOpen: false });
+  assert.ok(hasExpired(recording, alertmanager, endAfter(4)));
+  assert.ok(!hasExpired(recording, alertmanager, endAfter(3)));
 });

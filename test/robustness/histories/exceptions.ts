@@ -2,7 +2,7 @@
 // and has a test in exceptions.thorough.test.ts.
 import { isDeepStrictEqual } from "node:util";
 import { canTell, covers, during, factsOf, incidentStartMs, momentAt, outageStartMs, periods } from "./periods.ts";
-import type { Moment, Recording, Told, Word } from "./recording.ts";
+import { type Moment, nameOf, type Recording, type Told, type Word } from "./recording.ts";
 
 /** An exporter that starts during an outage reports it after 2 minutes, and the next poll can come 30 s later. */
 const TAKE_OVER_MS = 150_000;
@@ -28,7 +28,8 @@ export function hasExpired(recording: Recording, receiver: Told, { id, sender, m
   const isCutOff = during(recording, ms - UNRENEWED_MS, ms - RENEW_MS).every(
     (moment) => !canTell(moment, factsOf(moment, sender), receiver),
   );
-  return ms - firing.ms >= UNRENEWED_MS && (isCutOff || wasNeverSaved(recording, firing));
+  const isLost = wasNeverSaved(recording, firing) || isReplacedBy(recording, firing, ms);
+  return ms - firing.ms >= UNRENEWED_MS && (isCutOff || isLost);
 }
 
 /**
@@ -152,6 +153,22 @@ export function isForgotten(recording: Recording, { kind, name }: Told, word: Wo
   const canBeAsked =
     kind === "alertmanager" && during(recording, word.ms, Infinity).every(({ failing }) => !failing.includes(name));
   return !canBeAsked && wasNeverSaved(recording, word);
+}
+
+/**
+ * Only the machine that has sent an alert resolves it. The manual has the step for one that was replaced, and for a
+ * removed one whose exporter has not been able to send for `withinMs`.
+ */
+export function isLeftBehind(recording: Recording, receiver: Told, word: Word, ms: number, withinMs: number): boolean {
+  const isSilenced = during(recording, ms - withinMs, ms).some((moment) => {
+    const node = factsOf(moment, word.sender);
+    return node.isRemoved && !canTell(moment, node, receiver);
+  });
+  return receiver.kind !== "phone" && (isSilenced || isReplacedBy(recording, word, ms));
+}
+
+function isReplacedBy(recording: Recording, { sender, id }: Word, ms: number): boolean {
+  return factsOf(momentAt(recording, ms), sender).isReplaced && id.startsWith(`${nameOf(sender, false)} `);
 }
 
 function wasNeverSaved(recording: Recording, { sender, ms }: Word): boolean {

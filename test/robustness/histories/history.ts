@@ -1,5 +1,6 @@
-// Random histories: a cluster, and faults that overlap. Each fault ends by itself, so any part of a history is one too.
+// Random histories: a cluster, and faults that overlap. Only a change of the node list can last for ever.
 import fc from "fast-check";
+import { type Removal, withRemoval } from "./removals.ts";
 
 const modes = [
   "majority",
@@ -27,6 +28,11 @@ const failures = [
 const writtenFailures = ["stop qdevice", "force quorum"] as const;
 /** Only written histories have this either. corosync is stopped too, and the other nodes keep their node list. */
 type Retirement = "delete corosync.conf";
+/**
+ * With `remove`, the others reload a node list without the node, whose corosync is stopped and whose corosync.conf is
+ * deleted. It is added again when the fault ends. With `replace`, another machine has the node's ID.
+ */
+type NodeListChange = "remove" | "replace";
 const plannedWork = ["stop corosync", "shut down"] as const;
 /**
  * The cluster does not notice these. A `reload` happens at both ends of the fault. With a `broken file` the exporter is
@@ -67,7 +73,8 @@ export type FaultKind =
       | typeof pathFaults
       | typeof outages
     )[number]
-  | Retirement;
+  | Retirement
+  | NodeListChange;
 
 export interface Fault {
   readonly kind: FaultKind;
@@ -75,6 +82,7 @@ export interface Fault {
   readonly targets: readonly number[];
   /** From the start of the previous fault. */
   readonly afterSeconds: number;
+  /** Infinity if it never ends. */
   readonly forSeconds: number;
   /** It comes back after each of these pauses. */
   readonly pausesSeconds: readonly number[];
@@ -180,6 +188,25 @@ const anything = listOf(failure, failure, ...others);
 const besideNodeOff = fc
   .tuple(anything, fc.constantFrom("power off", "shut down"), one, fc.nat(3))
   .map((drawn) => withNodeOff(...drawn));
+const removal: fc.Arbitrary<Removal> = fc.record({
+  target,
+  position: fc.nat(3),
+  failsAfterSeconds: time(upTo(60, 500)),
+  failures: fc.constantFrom<readonly FaultKind[]>(
+    ["power off"],
+    ["cut"],
+    ["cut", "power off"],
+    ["kill corosync"],
+    ["freeze corosync"],
+    ["shut down"],
+  ),
+  removedAfterSeconds: time(upTo(60, 300, 800)),
+  repairedAfterSeconds: time(upTo(30, 100, 500)),
+  outcome: fc.constantFrom("stays removed", "is added again", "is replaced"),
+  addedAfterSeconds: fc.oneof(fc.constant(0), time(upTo(60, 800)), around(300, 600)),
+  startedAfterSeconds: upTo(30),
+});
+const aroundRemoval = fc.tuple(anything, removal).map((drawn) => withRemoval(...drawn));
 
 export const histories: fc.Arbitrary<History> = fc
   .record({
@@ -189,6 +216,7 @@ export const histories: fc.Arbitrary<History> = fc
       { weight: 4, arbitrary: anything },
       { weight: 1, arbitrary: besideNodeOff },
       { weight: 1, arbitrary: listOf(fault(plannedWork, one), ...others) },
+      { weight: 2, arbitrary: aroundRemoval },
     ),
   })
   .map((each) => (each.mode === "two_node" ? { ...each, nodes: 2 } : each));

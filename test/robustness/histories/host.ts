@@ -17,6 +17,8 @@ import type { News } from "./ring.ts";
 /** What the faults do to one host. */
 export interface HostCircumstances {
   readonly isOn: boolean;
+  /** The new machine boots with an empty journal. */
+  readonly isReplaced: boolean;
   readonly exporter: "running" | "stopped" | "killed";
   readonly clockOffsetMs: number;
   readonly isRefusedByCorosync: boolean;
@@ -134,6 +136,11 @@ export function simulateHost({ clock, connect, send, config, createPager }: Host
     set(next) {
       // Stands for the periodic write.
       write();
+      if (next.isReplaced && circumstances?.isReplaced === false) {
+        end(false);
+        journal = {};
+        circumstances = undefined;
+      }
       if (next.exporter !== "running") end(next.exporter === "stopped");
       if (next.isOn && circumstances?.isOn !== true) bootedMs = clock.nowMs();
       const hasFileChanged = next.configFile !== circumstances?.configFile;

@@ -5,6 +5,7 @@ import {
   isDownAfterMistakenReset,
   isFiredByClock,
   isForgotten,
+  isLeftBehind,
   isLeftToLowerIds,
   isLeftToPrometheus,
   isMistakenForReset,
@@ -22,13 +23,16 @@ import {
   during,
   factsOf,
   isHealthy,
+  knewOfRemovalMs,
+  lastRemoval,
+  listedNodes,
   type Loss,
   lossesOf,
   nodeIdsOf,
   periods,
   unchangedSinceMs,
 } from "./periods.ts";
-import type { NodeFacts, Recording, Told, Word } from "./recording.ts";
+import { nameOf, type NodeFacts, type Recording, type Told, type Word } from "./recording.ts";
 
 export interface Violation {
   readonly rule: keyof typeof rules;
@@ -41,6 +45,7 @@ export const ENDS_WITHIN_MS = 6 * MINUTE;
 /** The alert about a reset lasts an hour. */
 export const RESET_ENDS_WITHIN_MS = 60 * MINUTE + ENDS_WITHIN_MS;
 export const PAGES_WITHIN_MS = 20_000;
+const LEFT_AFTER_MS = 3 * MINUTE;
 const PLANNED_ABSENCE_MS = 10 * MINUTE;
 /** A fault that returns this soon belongs to the same incident, and after the longer time if it keeps doing so. */
 const SAME_INCIDENT_MS = 25_000;
@@ -48,6 +53,8 @@ const KEEPS_COMING_BACK_MS = 100_000;
 const MAX_INCIDENTS_IN_A_ROW = 3;
 /** How old the facts behind a word may be: a token timeout, and Alertmanager's `group_interval`. */
 const LAG_MS = { webhook: 4_000, phone: 4_000, alertmanager: 10_000 };
+/** Alertmanager passes a new alert on after this time. */
+const GROUP_WAIT_MS = 5_000;
 const URGENT_WITHIN_MS = { webhook: 2_000, phone: 2_000, alertmanager: 7_000 };
 /** Nodes that notice the same outage after its first message share a second one. */
 const SAME_OUTAGE_WITHIN_MS = 13_000;
@@ -66,6 +73,7 @@ const rules = {
   "what comes back stays one incident": repeatedIncidents,
   "everything ends": leftOpen,
   "the next loss pages again": unpagedLosses,
+  "a removed node starts afresh": alertsAfterRemoval,
   "planned work is silent": noise,
   "urgent means now": latePages,
   "nothing urgent about a node that works": falsePages,
@@ -111,20 +119,36 @@ function hasOpenPage(recording: Recording, receiver: Told, nodeId: number, ms: n
 function falseAllClears(recording: Recording, receiver: Told): readonly string[] {
   const { kind, words } = receiver;
   return words
-    .filter(({ id, isOpen, ms, sender, peers, text }) => {
+    .filter((word) => {
+      const { id, isOpen, ms, sender, peers, text } = word;
       if (isOpen) return false;
       const moments = during(recording, ms - LAG_MS[kind], ms);
       if (id.endsWith("CorosyncQdeviceNotVoting") && moments.every(({ isQnetdDown }) => isQnetdDown)) return true;
-      const hasWorked = moments
-        .map((moment) => factsOf(moment, sender))
-        .some(
-          ({ corosync, members }) =>
-            corosync === "works" && (peers.length === 0 || peers.some((id) => members.includes(id))),
-        );
+      // Such an end claims nothing about the cluster, and can be delivered after the node was added again.
+      if (text.includes("no longer has a corosync.conf")) return !hasLackedConf(recording, sender, ms);
+      const hasWorked = moments.some((moment) => {
+        const { corosync, members } = factsOf(moment, sender);
+        const isOver = (peer: number) => members.includes(peer) || isEndedByRemoval(recording, receiver, word, peer);
+        return corosync === "works" && (peers.length === 0 || peers.some(isOver));
+      });
       return !hasWorked || text.includes("services are blocked");
     })
     .filter((word) => !hasExpired(recording, receiver, word))
     .map(({ id, ms, text }) => `resolved ${id} ${at(ms)}: ${text}`);
+}
+
+/** An alert also ends if its node is listed again by then, provided that it says why. A message tells of the present. */
+function isEndedByRemoval(recording: Recording, { kind, words }: Told, end: Word, nodeId: number): boolean {
+  const removal = lastRemoval(recording, nodeId, end.ms);
+  if (removal === undefined) return false;
+  if (kind === "phone") return removal.untilMs > end.ms - LAG_MS.phone;
+  const begin = words.findLast(({ id, isOpen, ms }) => id === end.id && isOpen && ms < end.ms);
+  return end.text.includes("the node list has changed") && removal.untilMs > (begin?.ms ?? 0);
+}
+
+function hasLackedConf(recording: Recording, nodeId: number, ms: number): boolean {
+  const removal = lastRemoval(recording, nodeId, ms);
+  return removal !== undefined && Math.min(removal.untilMs, ms) - removal.fromMs >= LEFT_AFTER_MS;
 }
 
 function repeatedIncidents(recording: Recording, receiver: Told): readonly string[] {
@@ -168,6 +192,7 @@ function leftOpen(recording: Recording, receiver: Told): readonly string[] {
         return untilMs - fromMs >= limitMs;
       })
       .filter((word) => !isForgotten(recording, receiver, word))
+      .filter((word) => !isLeftBehind(recording, receiver, word, untilMs - 1, ENDS_WITHIN_MS))
       .filter(
         ({ id, ms }) => !isRepeatedSlowly(receiver, (word) => word.id === id && !word.isOpen && word.ms > ms, untilMs),
       )
@@ -175,7 +200,7 @@ function leftOpen(recording: Recording, receiver: Told): readonly string[] {
   );
 }
 
-/** The first loss of quorum after a healthy time. */
+/** The first loss of quorum after a healthy time. A pair with two_node loses none in a cut, and owes a ticket instead. */
 function unpagedLosses(recording: Recording, receiver: Told): readonly string[] {
   return periods(recording, isHealthy)
     .filter(({ fromMs, untilMs }) => untilMs - fromMs >= ENDS_WITHIN_MS)
@@ -183,17 +208,45 @@ function unpagedLosses(recording: Recording, receiver: Told): readonly string[] 
       const dueMs = faultMs + PAGES_WITHIN_MS;
       const moments = during(recording, faultMs, dueMs);
       const isUndisturbed = moments.every((moment) =>
-        moment.nodes.every((node) => canTell(moment, node, receiver) && node.corosync !== "stopped"),
+        listedNodes(moment).every((node) => canTell(moment, node, receiver) && node.corosync !== "stopped"),
       );
-      const isLost = during(recording, (faultMs + dueMs) / 2, dueMs).every(
-        ({ nodes }) => nodes.at(-1)?.corosync === "no quorum",
+      const outcome = during(recording, (faultMs + dueMs) / 2, dueMs).map(listedNodes);
+      const isLost = outcome.every((nodes) => nodes.at(-1)?.corosync === "no quorum");
+      const isCutPair = outcome.every(
+        (nodes) => nodes.length === 2 && nodes.every((node) => node.corosync === "works" && node.members.length === 1),
       );
       const hasPaged = receiver.words.some(
-        ({ isOpen, isCritical, ms }) => isOpen && isCritical && ms >= faultMs && ms <= dueMs,
+        ({ isOpen, isCritical, ms }) => isOpen && (isCritical || isCutPair) && ms >= faultMs && ms <= dueMs,
       );
       const isStillOpen = openAt(receiver, faultMs).some((word) => isForgotten(recording, receiver, word));
-      return isUndisturbed && isLost && !hasPaged && !isStillOpen ? `no page for the fault ${at(faultMs)}` : [];
+      return isUndisturbed && (isLost || isCutPair) && !hasPaged && !isStillOpen
+        ? `no page for the fault ${at(faultMs)}`
+        : [];
     });
+}
+
+/** Alerts that begin although their node is out of the cluster, or that tell of the time before it came back. */
+function alertsAfterRemoval(recording: Recording, receiver: Told): readonly string[] {
+  const isAboutRemoved = ({ id, ms, sender, peers }: Word) =>
+    peers.length > 0 &&
+    !peers.includes(sender) &&
+    during(recording, ms - GROUP_WAIT_MS, ms).every((moment) =>
+      peers.every((peer) => {
+        const { isRemoved, isReplaced } = factsOf(moment, peer);
+        return isRemoved || (isReplaced && receiver.kind !== "phone" && !id.includes(nameOf(peer, true)));
+      }),
+    );
+  const isFromFormerMember = ({ id, ms, sender }: Word) => {
+    const knewMs = knewOfRemovalMs(recording, sender, ms - LAG_MS[receiver.kind]);
+    if (knewMs === undefined) return false;
+    const since = during(recording, knewMs, ms).map((moment) => factsOf(moment, sender));
+    const hasBooted = since.some(({ model }) => model?.host !== "on");
+    return id.endsWith("CorosyncNodeReset") ? !hasBooted : since.every(({ isRemoved }) => isRemoved);
+  };
+  return receiver.words
+    .filter((word) => word.isOpen && (isAboutRemoved(word) || isFromFormerMember(word)))
+    .filter(({ id, ms }) => !openAt(receiver, ms - 1).some((open) => open.id === id))
+    .map(({ id, ms, text }) => `${id} begins ${at(ms)}: ${text}`);
 }
 
 function noise(recording: Recording, receiver: Told): readonly string[] {
@@ -207,7 +260,9 @@ function noise(recording: Recording, receiver: Told): readonly string[] {
       ),
   );
   const overdue = nodeIdsOf(recording)
-    .flatMap((nodeId) => periods(recording, (each) => factsOf(each, nodeId).corosync !== "works"))
+    .flatMap((nodeId) =>
+      periods(recording, (each) => factsOf(each, nodeId).corosync !== "works" && !factsOf(each, nodeId).isRemoved),
+    )
     .filter(({ fromMs, untilMs }) => untilMs - fromMs >= PLANNED_ABSENCE_MS)
     .map(({ fromMs }) => fromMs + PLANNED_ABSENCE_MS);
   const plannedUntilMs = Math.min(unplanned?.ms ?? Infinity, ...overdue);
@@ -315,8 +370,8 @@ function isPage({ isOpen, isCritical }: Word): boolean {
   return isOpen && isCritical;
 }
 
-function isBroken({ corosync }: NodeFacts): boolean {
-  return corosync !== "works" && corosync !== "stopped";
+function isBroken({ corosync, isRemoved }: NodeFacts): boolean {
+  return corosync !== "works" && corosync !== "stopped" && !isRemoved;
 }
 
 /** Both ends, and each change in between. */

@@ -12,7 +12,7 @@ import { metricsOf } from "../../helpers/metrics-of.ts";
 import { type Fault, histories, type History } from "./history.ts";
 import { type Exporter, statusOf } from "./host.ts";
 import { play } from "./play.ts";
-import { schedule } from "./schedule.ts";
+import { changesMs, schedule } from "./schedule.ts";
 import type { Setup } from "./world.ts";
 
 /** Into the loss of the token, the new membership, the first answer of the other side, and a split brain that lasts. */
@@ -75,8 +75,9 @@ test("status --cluster, ok-to-stop, the metrics and the messages agree at any mo
 
 async function looksAt(history: History): Promise<readonly Look[]> {
   const looks: Look[] = [];
-  const changesMs = schedule(history.faults).flatMap(({ fromMs, untilMs }) => [fromMs, untilMs]);
-  const timesMs = changesMs.flatMap((ms) => LOOK_AFTER_SECONDS.map((seconds) => ms + seconds * 1_000));
+  const timesMs = changesMs(schedule(history.faults)).flatMap((ms) =>
+    LOOK_AFTER_SECONDS.map((seconds) => ms + seconds * 1_000),
+  );
   const setup: Setup = ({ clock, exporterOf }) => {
     const look = (): Look => ({
       ms: clock.nowMs(),

@@ -11,6 +11,9 @@ export interface Period {
 /** After so long without any fault, an incident has had its all-clear. */
 export const OVER_MS = 6 * 60_000;
 
+/** A node has left its cluster after 3 minutes without corosync.conf. The rest is for the polls of the simulation. */
+const LEFT_WITHIN_MS = 250_000;
+
 export function factsOf({ nodes }: Moment, nodeId: number): NodeFacts {
   return nodes[nodeId - 1] ?? assert.fail(`There is no node ${nodeId}`);
 }
@@ -68,11 +71,40 @@ export function nodeIdsOf({ moments }: Recording): readonly number[] {
   return moments[0]?.nodes.map((_, index) => index + 1) ?? [];
 }
 
-export function isHealthy({ nodes, failing, hasFailure }: Moment): boolean {
+/** The IDs in the node list. */
+export function listedIds({ nodes }: Moment): readonly number[] {
+  return nodes.flatMap(({ isRemoved }, index) => (isRemoved ? [] : index + 1));
+}
+
+export function listedNodes({ nodes }: Moment): readonly NodeFacts[] {
+  return nodes.filter(({ isRemoved }) => !isRemoved);
+}
+
+/** The latest time out of the node list that had begun by `ms`. */
+export function lastRemoval(recording: Recording, nodeId: number, ms: number): Period | undefined {
+  return periods(recording, (moment) => factsOf(moment, nodeId).isRemoved).findLast(({ fromMs }) => fromMs <= ms);
+}
+
+/** Since when the machine with this ID has known that it is no longer the member that it was, or undefined. */
+export function knewOfRemovalMs(recording: Recording, nodeId: number, ms: number): number | undefined {
+  const removal = lastRemoval(recording, nodeId, ms);
+  if (removal === undefined) return undefined;
+  if (factsOf(momentAt(recording, ms), nodeId).isReplaced) return removal.untilMs;
+  const watches = (fromMs: number) => {
+    const moments = during(recording, fromMs, fromMs + LEFT_WITHIN_MS).map((moment) => factsOf(moment, nodeId));
+    return moments.every(
+      ({ isRemoved, exporter }) => isRemoved && exporter !== undefined && exporter === moments[0]?.exporter,
+    );
+  };
+  const first = during(recording, removal.fromMs, ms - LEFT_WITHIN_MS).find((moment) => watches(moment.ms));
+  return first && first.ms + LEFT_WITHIN_MS;
+}
+
+export function isHealthy(moment: Moment): boolean {
   return (
-    !hasFailure &&
-    failing.length === 0 &&
-    nodes.every(
+    !moment.hasFailure &&
+    moment.failing.length === 0 &&
+    listedNodes(moment).every(
       ({ corosync, exporter, hasReceivers, hasHangingRequests, isClockWrong }) =>
         corosync === "works" && hasReceivers && !hasHangingRequests && exporter !== undefined && !isClockWrong,
     )

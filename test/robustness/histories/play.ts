@@ -7,7 +7,7 @@ import type { History } from "./history.ts";
 import { ENDS_WITHIN_MS, PAGES_WITHIN_MS, RESET_ENDS_WITHIN_MS, TOLD_WITHIN_MS } from "./judge.ts";
 import { simulateAlertmanager, simulateWebhook } from "./receivers.ts";
 import type { Recording } from "./recording.ts";
-import { type Injection, schedule } from "./schedule.ts";
+import { changesMs, type Injection, kindsOf, schedule } from "./schedule.ts";
 import { createWorld, type Setup } from "./world.ts";
 
 /**
@@ -15,6 +15,8 @@ import { createWorld, type Setup } from "./world.ts";
  * first has to show that membership has settled, which takes 6.6 s for the new ring and 12.6 s without another change.
  */
 const POLLS_AFTER_SECONDS = [20, 39, 70, 100, 130, 170, 610, 3_660, 3_700];
+/** A removed node waits 3 minutes until it counts as having left, and up to 2 more until its alerts resolve. */
+const POLLS_WITH_REMOVAL_SECONDS = [210, 250, 340];
 const POLLS_BEFORE_MS = [60_000, 20_000];
 /** For the ring to form after the last fault. */
 const REFORM_MS = 10_000;
@@ -42,14 +44,16 @@ export async function play(
   const world = createWorld(history, clock, setup);
   const faults = schedule(history.faults);
   const all = [...faults, lastCut(history, faults)];
-  const times = new Set(all.flatMap(({ fromMs, untilMs }) => [fromMs, untilMs]));
+  const times = new Set(changesMs(all));
+  const hasRemoval = faults.some(({ kind }) => kind === "remove");
+  const afterSeconds = [...pollsAfterSeconds, ...(hasRemoval ? POLLS_WITH_REMOVAL_SECONDS : [])];
   // Schedule a poll shortly after every start and end of a fault, even if the next fault comes first. Only a poll shows
   // the exporter that membership has settled, so without these a quick series of faults would look like stuck membership.
   const firstPolls = [...times].map((ms) => ms + Math.min(...pollsAfterSeconds) * 1_000);
   for (const nextMs of [...times].sort((a, b) => a - b)) {
     const ms = clock.nowMs();
     world.inject(all.filter((each) => each.fromMs <= ms && ms < each.untilMs));
-    for (const pollMs of pollsBetween(ms, nextMs, pollsAfterSeconds, firstPolls)) {
+    for (const pollMs of pollsBetween(ms, nextMs, afterSeconds, firstPolls)) {
       await clock.runUntil(pollMs);
       world.poll();
     }
@@ -76,8 +80,9 @@ function pollsBetween(
 
 function lastCut({ nodes }: History, faults: readonly Injection[]): Injection {
   const hasReset = faults.some(({ kind }) => kind === "power off");
-  const fromMs =
-    Math.max(...faults.map(({ untilMs }) => untilMs)) + REFORM_MS + (hasReset ? RESET_ENDS_WITHIN_MS : ENDS_WITHIN_MS);
+  const fromMs = Math.max(...changesMs(faults)) + REFORM_MS + (hasReset ? RESET_ENDS_WITHIN_MS : ENDS_WITHIN_MS);
   const untilMs = fromMs + PAGES_WITHIN_MS;
-  return { kind: "cut", targets: [nodes - 1], fromMs, untilMs };
+  const lasting = faults.filter((each) => each.untilMs === Infinity);
+  const isLastRemoved = kindsOf(lasting, nodes - 1, nodes).includes("remove");
+  return { kind: "cut", targets: [nodes - (isLastRemoved ? 2 : 1)], fromMs, untilMs };
 }

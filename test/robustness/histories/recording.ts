@@ -29,6 +29,10 @@ export interface NodeFacts {
   readonly hasReceivers: boolean;
   readonly isDiskFull: boolean;
   readonly isClockWrong: boolean;
+  /** Whether the others have a node list without it. */
+  readonly isRemoved: boolean;
+  /** Whether another machine has taken its ID. */
+  readonly isReplaced: boolean;
   /** A recording of a real cluster lacks it. */
   readonly model?: ModelFacts;
 }
@@ -97,6 +101,11 @@ export interface Recording {
   readonly endMs: number;
 }
 
+/** The machine that replaces node3 is called node3b. */
+export function nameOf(nodeId: number, isReplaced: boolean): string {
+  return `node${nodeId}${isReplaced ? "b" : ""}`;
+}
+
 type NotifiedAlert = Omit<Notification["alerts"][number], "generatorURL">;
 
 export function wordOf({ status, labels, annotations }: NotifiedAlert, ms: number): Word {
@@ -106,7 +115,7 @@ export function wordOf({ status, labels, annotations }: NotifiedAlert, ms: numbe
     id: `${node_name} ${alertname} ${peer_name}`.trim(),
     isOpen: status === "firing",
     isCritical: severity === "critical",
-    sender: Number(node_name.replace("node", "")),
+    sender: Number(/\d+/.exec(node_name)?.[0] ?? 0),
     peers: peer_name.match(/\d+/g)?.map(Number) ?? [],
     text: annotations["description"] ?? "",
   };
@@ -132,7 +141,8 @@ export function describeRecording({ moments, receivers }: Recording): string {
 function linesOf({ nodes, failing }: Moment): readonly string[] {
   const ofNodes = nodes.map((node, index) =>
     [
-      `node${index + 1}: ${node.corosync} [${node.members.join(" ")}]`,
+      `${nameOf(index + 1, node.isReplaced)}: ${node.corosync} [${node.members.join(" ")}]`,
+      node.isRemoved && "removed",
       node.exporter === undefined && (node.isExporterBlind ? "blind exporter" : "no exporter"),
       node.isUnplugged && "unplugged",
       node.hasHangingRequests && "requests hang",

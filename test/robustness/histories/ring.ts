@@ -1,8 +1,8 @@
 // A model of corosync on all nodes: memberships follow the faults after totem's timeouts.
 import { isDeepStrictEqual } from "node:util";
 import type { Clock } from "../../helpers/clock.ts";
-import type { Condition } from "./recording.ts";
-import { countVotes, type Layout, type Votes } from "./votes.ts";
+import { type Condition, nameOf } from "./recording.ts";
+import { countVotes, type Layout, type Partition, type Votes } from "./votes.ts";
 
 export const TOKEN_MS = 3_000;
 export const CONSENSUS_MS = 3_600;
@@ -17,7 +17,14 @@ export interface Circumstances {
   readonly hangsInSync: boolean;
   readonly isQdeviceStopped: boolean;
   readonly hasConf: boolean;
+  /** Its name in the node list. undefined while it is removed. */
+  readonly listedAs: string | undefined;
   readonly isForced: boolean;
+}
+
+export interface ListedNode {
+  readonly nodeId: number;
+  readonly name: string;
 }
 
 export interface Corosync {
@@ -26,6 +33,7 @@ export interface Corosync {
   starts: number;
   /** corosync keeps it on disk. */
   ringSequence: number;
+  nodeList: readonly ListedNode[];
   members: readonly number[];
   /** The nodes that it has had as members since its start. It knows no others. */
   met: ReadonlySet<number>;
@@ -38,7 +46,7 @@ export interface Corosync {
 }
 
 /** What a client of corosync can notice. */
-export type News = "process" | "token" | "membership";
+export type News = "process" | "token" | "membership" | "reload";
 
 export interface Ring {
   readonly nodes: readonly Corosync[];
@@ -47,6 +55,8 @@ export interface Ring {
 
 export function simulateRing(layout: Layout, { nowMs }: Clock, tell: (node: Corosync, news: News) => void): Ring {
   const all = Array.from({ length: layout.nodes }, (_, index) => index + 1);
+  let nodeList: readonly ListedNode[] = all.map((nodeId) => ({ nodeId, name: nameOf(nodeId, false) }));
+  let wasListChanged = false;
   const nodes = all.map((nodeId): Corosync => ({
     nodeId,
     circumstances: {
@@ -55,6 +65,7 @@ export function simulateRing(layout: Layout, { nowMs }: Clock, tell: (node: Coro
       hangsInSync: false,
       isQdeviceStopped: false,
       hasConf: true,
+      listedAs: nameOf(nodeId, false),
       isForced: false,
     },
     starts: 0,
@@ -65,11 +76,17 @@ export function simulateRing(layout: Layout, { nowMs }: Clock, tell: (node: Coro
   let formsAtMs = 0;
   let timer: NodeJS.Timeout | undefined;
 
+  function count(partition: Omit<Partition, "listed" | "wasListChanged">, ownId: number): Votes {
+    const listed = nodeList.map(({ nodeId }) => nodeId);
+    return countVotes(layout, { ...partition, listed, wasListChanged }, ownId);
+  }
+
   function fresh(nodeId: number, members: readonly number[], hasQdeviceVote: boolean) {
     const partition = { members, quorateBefore: 0, withQdeviceVote: hasQdeviceVote ? members : [], isForced: false };
-    const votes = countVotes(layout, partition, nodeId);
+    const votes = count(partition, nodeId);
     const { isQuorate } = votes;
     return {
+      nodeList,
       members,
       met: new Set(members),
       hasQdeviceVote,
@@ -117,7 +134,7 @@ export function simulateRing(layout: Layout, { nowMs }: Clock, tell: (node: Coro
     const isSyncing = qdevice === "undecided" || partition.some((each) => each.circumstances.hangsInSync);
     const ringSequence = Math.max(...partition.map((each) => each.ringSequence)) + RING_SEQUENCE_STEP;
     for (const node of partition) {
-      const votes = countVotes(layout, { members, quorateBefore, withQdeviceVote, isForced }, node.nodeId);
+      const votes = count({ members, quorateBefore, withQdeviceVote, isForced }, node.nodeId);
       const isSame =
         String(node.members) === String(members) &&
         isDeepStrictEqual(flagsOf(node.votes), flagsOf(votes)) &&
@@ -129,6 +146,17 @@ export function simulateRing(layout: Layout, { nowMs }: Clock, tell: (node: Coro
       if (!isSyncing) node.isQuorate = votes.isQuorate;
       tell(node, "membership");
     }
+  }
+
+  /** votequorum counts again at once, and no new ring forms. */
+  function reload(node: Corosync): void {
+    const { nodeId, members, isQuorate, circumstances } = node;
+    const withQdeviceVote = members.filter((id) => nodes[id - 1]?.hasQdeviceVote);
+    const quorateBefore = isQuorate ? members.length : 0;
+    node.nodeList = nodeList;
+    node.votes = count({ members, quorateBefore, withQdeviceVote, isForced: circumstances.isForced }, nodeId);
+    if (!node.isSyncing) node.isQuorate = node.votes.isQuorate;
+    tell(node, "reload");
   }
 
   function loseToken(node: Corosync): void {
@@ -164,7 +192,13 @@ export function simulateRing(layout: Layout, { nowMs }: Clock, tell: (node: Coro
     nodes,
     set(circumstancesOf, isQnetdUp) {
       hasQnetd = isQnetdUp;
+      nodeList = all.flatMap((nodeId) => {
+        const name = circumstancesOf(nodeId).listedAs;
+        return name === undefined ? [] : { nodeId, name };
+      });
+      wasListChanged ||= nodeList.length < all.length;
       for (const node of nodes) change(node, circumstancesOf(node.nodeId));
+      for (const node of nodes.filter(exists)) if (!isDeepStrictEqual(node.nodeList, nodeList)) reload(node);
       for (const node of nodes.filter(isRunning).filter(hasLostMember)) loseToken(node);
       formIn(JOIN_MS);
     },

@@ -2,6 +2,7 @@
 import type { Fault, FaultKind } from "./history.ts";
 import type { HostCircumstances } from "./host.ts";
 import type { Period } from "./periods.ts";
+import { nameOf } from "./recording.ts";
 import type { Circumstances } from "./ring.ts";
 
 export type ActiveFault = Pick<Fault, "kind" | "targets">;
@@ -23,6 +24,11 @@ export function schedule(faults: readonly Fault[]): readonly Injection[] {
   });
 }
 
+/** When a fault begins or ends. */
+export function changesMs(injections: readonly Injection[]): readonly number[] {
+  return injections.flatMap(({ fromMs, untilMs }) => [fromMs, untilMs]).filter(Number.isFinite);
+}
+
 /** The faults of one of `count` nodes or receivers. */
 export function kindsOf(active: readonly ActiveFault[], index: number, count: number): readonly FaultKind[] {
   return active.filter(({ targets }) => targets.some((each) => each % count === index)).map(({ kind }) => kind);
@@ -37,6 +43,7 @@ const processes: Effects<Circumstances["process"]> = [
   ["kill corosync", "crashed"],
   ["stop corosync", "stopped"],
   ["delete corosync.conf", "stopped"],
+  ["remove", "stopped"],
   ["freeze corosync", "frozen"],
 ];
 const exporters: Effects<HostCircumstances["exporter"]> = [
@@ -69,7 +76,8 @@ export function onCorosync(kinds: readonly FaultKind[], nodeId: number): Circums
     segment: effectOf(kinds, segments) ?? "main",
     hangsInSync: kinds.includes("hang in sync"),
     isQdeviceStopped: kinds.includes("stop qdevice"),
-    hasConf: !kinds.includes("delete corosync.conf"),
+    hasConf: !kinds.includes("delete corosync.conf") && !kinds.includes("remove"),
+    listedAs: kinds.includes("remove") ? undefined : nameOf(nodeId, kinds.includes("replace")),
     isForced: kinds.includes("force quorum"),
   };
 }
@@ -77,6 +85,7 @@ export function onCorosync(kinds: readonly FaultKind[], nodeId: number): Circums
 export function onHost(kinds: readonly FaultKind[]): HostCircumstances {
   return {
     isOn: !kinds.includes("power off") && !kinds.includes("shut down"),
+    isReplaced: kinds.includes("replace"),
     exporter: effectOf(kinds, exporters) ?? "running",
     clockOffsetMs: effectOf(kinds, clockOffsets) ?? 0,
     isRefusedByCorosync: kinds.includes("blind exporter"),

@@ -6,7 +6,6 @@ import { alertmanagerFromUrl } from "../../../src/config/receivers/receivers-fil
 import { webhookUrlFormat } from "../../../src/config/receivers/webhook-config.ts";
 import type { HttpRequest, HttpResponse } from "../../../src/net/client.ts";
 import { lineOf, type WebhookIncident } from "../incidents/webhook-incidents.ts";
-import { cmap } from "../../helpers/events.ts";
 import { startClock } from "../../helpers/clock.ts";
 import type { FaultKind, Mode } from "./history.ts";
 import { type Posted, simulateAlertmanager } from "./receivers.ts";
@@ -27,7 +26,7 @@ export interface ScriptedCluster extends Disposable {
   readonly pager: (nodeId: number) => Pager;
   /**
    * Also knows `receiver hangs`, `fill NODE` for its disk, `break NODE` and `mend NODE` for its file, `delete-conf NODE`
-   * and `restore-conf NODE` for its corosync.conf, and `remove NODE` from the configuration.
+   * and `restore-conf NODE` for its corosync.conf, and `remove NODE`, `add NODE` and `replace NODE` for the node list.
    */
   readonly play: (...steps: readonly string[]) => Promise<void>;
 }
@@ -56,7 +55,6 @@ export async function startScriptedCluster({
   mode = "udpu",
 }: Pick<WebhookIncident, "nodes" | "mode">): Promise<ScriptedCluster> {
   const clock = startClock();
-  const nodeIds = Array.from({ length: nodes }, (_, index) => index + 1);
   const messages: Notification[] = [];
   const lines: string[] = [];
   const attempts: number[] = [];
@@ -113,15 +111,6 @@ export async function startScriptedCluster({
     }
   }
 
-  function remove(nodeId: number): void {
-    for (const { store } of nodeIds.flatMap((id) => exporterOf(id) ?? [])) {
-      const { config: known = assert.fail(), countedUntil } = store.state();
-      const listed = known.nodes.filter((node) => node.nodeId !== nodeId);
-      const read = { ...cmap(0), at: countedUntil };
-      store.apply([{ ...read, config: { ...known, nodes: listed } }]);
-    }
-  }
-
   async function wait(seconds: number): Promise<void> {
     const untilMs = clock.nowMs() + seconds * 1_000;
     const intervalMs = Math.max(POLL_INTERVAL_MS, (seconds * 1_000) / MAX_POLLS);
@@ -136,7 +125,6 @@ export async function startScriptedCluster({
       const [command = "", ...args] = step.split(" ");
       if (step === "receiver up") response = {};
       if (command === "wait") await wait(Number(args[0]));
-      else if (command === "remove") args.map(Number).forEach(remove);
       else {
         const parsed = parseStep(step, nodes);
         apply(

@@ -36,6 +36,10 @@ const nodeSteps: Readonly<Record<string, Step>> = {
   "start-qdevice": { ends: ["stop qdevice"] },
   "delete-conf": { begins: "delete corosync.conf" },
   "restore-conf": { ends: ["delete corosync.conf"] },
+  remove: { begins: "remove" },
+  // As with pcs, the step `start` has to follow.
+  add: { begins: "stop corosync", ends: ["remove"] },
+  replace: { begins: "replace", ends: ["power off", "shut down", "kill corosync", ...network] },
   fill: { begins: "disk full" },
 };
 
@@ -57,7 +61,7 @@ export function parseStep(line: string, nodes: number): Step & { readonly target
   return { ...(nodeSteps[command] ?? assert.fail(`Unknown step ${line}`)), targets };
 }
 
-/** The steps have to end each fault that they begin. */
+/** The steps have to end each fault that they begin, unless its node stays removed. */
 export function historyOfSteps(nodes: number, lines: readonly string[]): History {
   const faults: { kind: FaultKind; target: number; from: number; until?: number }[] = [];
   let seconds = 0;
@@ -77,11 +81,13 @@ export function historyOfSteps(nodes: number, lines: readonly string[]): History
       if (isEnded) fault.until ??= seconds;
     }
   }
+  const staysRemoved = (nodeId: number) =>
+    faults.some(({ kind, target, until }) => kind === "remove" && target === nodeId && until === undefined);
   const rows = faults.map(({ kind, target, from, until }): Row => [
     kind,
     [target],
     from,
-    until ?? assert.fail(`"${kind}" never ends`),
+    until ?? (kind === "replace" || staysRemoved(target) ? Infinity : assert.fail(`"${kind}" never ends`)),
   ]);
   return historyOf(nodes, ...rows);
 }

@@ -6,6 +6,9 @@ import type { History, Mode } from "./history.ts";
 export type Layout = Pick<History, "nodes" | "mode" | "qdeviceDecidesSeconds">;
 
 export interface Partition {
+  /** The IDs in the node list. */
+  readonly listed: readonly number[];
+  readonly wasListChanged: boolean;
   readonly members: readonly number[];
   /** The size of the largest partition with quorum that one of the members comes from, or 0. */
   readonly quorateBefore: number;
@@ -32,17 +35,30 @@ const modeFlags: Readonly<Record<Mode, number>> = {
   "qdevice lms": flagBits.qdevice_registered | flagBits.qdevice_alive,
 };
 
-export function qdeviceVotesOf({ nodes, mode }: Layout): number {
+export function hasQdevice({ mode }: Layout): boolean {
+  return mode.startsWith("qdevice");
+}
+
+function qdeviceVotesOf(mode: Mode, nodes: number): number {
   if (mode === "qdevice lms") return nodes - 1;
   return mode === "qdevice ffsplit" ? 1 : 0;
 }
 
+/** When pcs changes the node list, it sets two_node for two nodes that have nothing else to break a tie. */
+function modeOf(layout: Layout, nodes: number): Mode {
+  const { mode } = layout;
+  if (mode === "auto_tie_breaker" || hasQdevice(layout)) return mode;
+  if (nodes === 2) return "two_node";
+  return mode === "two_node" ? "majority" : mode;
+}
+
 /** The votes as one member counts them. */
 export function countVotes(layout: Layout, partition: Partition, ownId: number): Votes {
-  const { nodes, mode } = layout;
-  const { members, quorateBefore, withQdeviceVote, isForced } = partition;
-  const qdeviceVotes = qdeviceVotesOf(layout);
-  const castVotes = (nodeId: number) => (withQdeviceVote.includes(nodeId) ? qdeviceVotes : 0);
+  const { listed, wasListChanged, members, quorateBefore, withQdeviceVote, isForced } = partition;
+  // A removed node counts for as long as it is a member.
+  const nodes = new Set([...listed, ...members]).size;
+  const mode = wasListChanged ? modeOf(layout, nodes) : layout.mode;
+  const qdeviceVotes = qdeviceVotesOf(mode, nodes);
   // Beside a quorum device, lower expected votes give no quorum, so the first member gets more votes instead.
   const addedVotes = isForced ? qdeviceVotes : 0;
   const typedExpectedVotes = isForced && qdeviceVotes === 0 ? members.length : undefined;
@@ -51,18 +67,18 @@ export function countVotes(layout: Layout, partition: Partition, ownId: number):
     (mode === "last_man_standing" && quorateBefore > 0
       ? Math.max(quorateBefore, members.length)
       : nodes + qdeviceVotes);
-  const totalVotes = members.length + addedVotes + castVotes(ownId);
+  const totalVotes = members.length + addedVotes + (withQdeviceVote.includes(ownId) ? qdeviceVotes : 0);
   const quorum = mode === "two_node" ? 1 : Math.floor(expectedVotes / 2) + 1;
-  const winsTie = mode === "auto_tie_breaker" && totalVotes === nodes / 2 && members[0] === 1;
+  const winsTie = mode === "auto_tie_breaker" && totalVotes === nodes / 2 && members[0] === listed[0];
   const isWaiting = (modeFlags[mode] & flagBits.wait_for_all) !== 0 && quorateBefore === 0 && members.length < nodes;
   const isQuorate = (totalVotes >= quorum || winsTie) && !isWaiting;
   const flags = modeFlags[mode] | (isQuorate ? flagBits.quorate : 0);
-  const infos = Array.from({ length: nodes }, (_, index) => ({
+  const infos = Array.from({ length: layout.nodes }, (_, index) => ({
     nodeId: index + 1,
     state: members.includes(index + 1) ? MEMBER : DEAD,
     votes: index + 1 === members[0] ? 1 + addedVotes : 1,
     expectedVotes,
-    flags: flags | (castVotes(index + 1) > 0 ? flagBits.qdevice_cast_vote : 0),
+    flags: flags | (hasQdevice(layout) && withQdeviceVote.includes(index + 1) ? flagBits.qdevice_cast_vote : 0),
     qdeviceVotes,
     highestExpected: expectedVotes,
     totalVotes,

@@ -130,8 +130,15 @@ export function createWorld(layout: Layout, clock: Clock, setup: Setup): World {
       hasReceivers: !kinds.includes("broken file"),
       isDiskFull,
       isClockWrong: clockOffsetMs !== 0,
+      isRemoved: kinds.includes("remove"),
+      isReplaced: kinds.includes("replace"),
       model: modelFacts(node, kinds),
     };
+  }
+
+  function harmsCluster({ kind, targets }: ActiveFault): boolean {
+    const isListed = (target: number) => !faultsOf((target % layout.nodes) + 1).includes("remove");
+    return isFailure(kind) && (kind === "stop qnetd" || targets.some(isListed));
   }
 
   /** Once all nodes have changed. */
@@ -145,7 +152,7 @@ export function createWorld(layout: Layout, clock: Clock, setup: Setup): World {
         nodes: ring.nodes.map(factsOf),
         failing: receivers.filter(outageOf).map(({ name }) => name),
         isQnetdDown: active.some(({ kind }) => kind === "stop qnetd"),
-        hasFailure: active.some(({ kind }) => isFailure(kind)),
+        hasFailure: active.some(harmsCluster),
       });
     });
   }
