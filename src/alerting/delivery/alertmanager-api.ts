@@ -87,9 +87,7 @@ export function createAlertmanagerApi(
 
   async function isFiring(labels: Labels | undefined): Promise<boolean> {
     if (labels === undefined) return false;
-    const query = new URLSearchParams();
-    for (const [name, value] of Object.entries(labels)) query.append("filter", `${name}=${quoted(value)}`);
-    const alerts = await request("GET", `/api/v2/alerts?${query.toString()}`);
+    const alerts = await request("GET", `/api/v2/alerts?${filterQuery(labels)}`);
     if (!alerts.startsWith("[")) throw new Error(`is not an Alertmanager: ${CHECK_URL_ADVICE}`);
     return !/^\[\s*\]/.test(alerts);
   }
@@ -130,6 +128,13 @@ export function createAlertmanagerApi(
     saved: relabelling.saved,
     restore: relabelling.restore,
   };
+}
+
+/** The query string that selects the alerts with these labels, or the silences with these matchers. */
+export function filterQuery(labels: Labels): string {
+  const query = new URLSearchParams();
+  for (const [name, value] of Object.entries(labels)) query.append("filter", `${name}=${quoted(value)}`);
+  return query.toString();
 }
 
 /** Alertmanager's filters know only these three escapes, so they would misread the `\t` of JSON. */

@@ -2,8 +2,10 @@
 // when.
 import { type Alert, type Labels, type Notification, pastEndTimeMs } from "../rules/alert.ts";
 import type { AlertRoutes } from "../rules/routes.ts";
+import type { SilenceReport } from "../../api/silences.ts";
 import type { AlertmanagerStatus } from "../../api/status.ts";
 import type { AlertmanagerConfig } from "../../config/receivers/receivers-file.ts";
+import { relabel } from "../../config/receivers/relabel.ts";
 import { errorText } from "../../text.ts";
 import { createAlertmanagerApi, DROPPED_BY_RELABEL_ERROR } from "./alertmanager-api.ts";
 import {
@@ -21,6 +23,7 @@ import {
 import { startDispatcher } from "./dispatcher.ts";
 import { assertAcceptedWithoutWarning, createReceiverEndpoint, type DeliveryOutcome } from "./endpoint.ts";
 import type { ConfiguredReceiver, ReceiverDeps, Recorder } from "./receiver.ts";
+import { findSilences } from "./silences.ts";
 
 /** Alertmanager has no rate limit, and a repeated alert notifies nobody, so every failure is retried soon. */
 const MAX_RETRY_DELAY_MS = 5_000;
@@ -43,6 +46,8 @@ export interface Alertmanager extends ConfiguredReceiver<AlertmanagerConfig>, Re
   /** Forgets all alerts, and the labels with which they were sent, without resolving them. */
   readonly forget: () => void;
   readonly details: () => AlertmanagerStatus;
+  /** Takes the labels of a test alert. There is no report if this Alertmanager is failing, or gets no such alert. */
+  readonly silences: (labels: Labels) => Promise<SilenceReport | undefined>;
 }
 
 export interface AlertmanagerDeps extends ReceiverDeps {
@@ -165,6 +170,10 @@ export function startAlertmanager(config: AlertmanagerConfig, deps: Alertmanager
         return undefined;
       });
       assertAcceptedWithoutWarning(outcome);
+    },
+    async silences(own) {
+      const labels = relabel(own, relabelRules);
+      return labels === undefined || endpoint.status().error !== null ? undefined : findSilences(endpoint, labels);
     },
     reload: endpoint.reload,
     status: () => ({ ...endpoint.status(), pending: pending() }),

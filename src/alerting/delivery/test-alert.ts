@@ -38,7 +38,7 @@ export async function testReceiver(receiver: Receiver, alert: TestAlert): Promis
   return warning === undefined ? result : { ...result, error: warning };
 }
 
-function testNotification({ severity, nodeLabels, externalLabels, startsAtMs }: TestAlert): Notification {
+export function testNotification({ severity, nodeLabels, externalLabels, startsAtMs }: TestAlert): Notification {
   const period = { startsAtMs, endsAtMs: undefined };
   if (nodeLabels !== undefined) return { ...testAlertText(nodeLabels, severity), ...period };
   // The names of cluster and node are unknown if somebody tests a receiver before the host has joined a cluster, so use

@@ -9,8 +9,9 @@ import type { FindExporterResult } from "../../peers/find-exporter.ts";
 import { fetchAllNodeStatuses } from "../../peers/peers.ts";
 import { nodeUnit } from "../../config/flags/environment-file.ts";
 import { fetchConfigReport } from "../service-config.ts";
+import { fetchSilenceWarnings } from "../silences.ts";
 import { checkBonds } from "./bonds.ts";
-import { type CheckResult, failed, failedCodes, passed } from "./check.ts";
+import { type CheckResult, failed, failedCodes, passed, warning } from "./check.ts";
 import { checkContainer } from "./container.ts";
 import { checkCorosyncRestart, checkCorosyncStart, checkNodeList, checkSharedMemory } from "./corosync.ts";
 import { checkClusterDesign } from "./design.ts";
@@ -67,6 +68,7 @@ export async function runAllChecks(
   const { status, target } = exporter;
   const nodes = await fetchAllNodeStatuses(exporter);
   const configReport = host && (await fetchConfigReport(host.env));
+  const silences = host ? await fetchSilenceWarnings(host.env, "critical", configReport) : [];
   const checks = [
     passed("exporter", `The exporter answers at ${target.name}`),
     ...checkQuorum(status, nodes),
@@ -75,6 +77,7 @@ export async function runAllChecks(
     ...checkPeers(status, nodes),
     ...(host ? await checkPeersOutsideRing(host, exporter, nodes) : []),
     ...checkReceivers(status),
+    ...silences.map((text) => warning("silence", text)),
     ...checkScrapes(status),
     ...checkCertificates(status),
     ...checkClusterDesign(status, await host?.clusterManager()),
