@@ -1,19 +1,17 @@
-// The command of docs/operate/cluster-setup.md that ends the alerts of a dead node, as it is printed.
+// The commands of docs/operate/cluster-setup.md that retire a node or a cluster, as they are printed.
 // @needs lab prometheus
 import assert from "node:assert/strict";
-import { readFileSync } from "node:fs";
-import { join } from "node:path";
 import { test } from "node:test";
 import { startCluster } from "../../lab/cluster.ts";
 import { startExporters } from "../../lab/exporter.ts";
 import { startAlertmanager, startWebhook } from "../../lab/monitoring.ts";
+import type { Labels } from "../../lab/samples.ts";
 import { until } from "../../lab/until.ts";
-import { ROOT } from "../helpers/pages.ts";
+import { retirementCommands } from "../helpers/retirement.ts";
 
-const page = readFileSync(join(ROOT, "docs/operate/cluster-setup.md"), "utf8");
-const [, command = ""] = /^## Retire a node.*?```sh\n(.*?)```/ms.exec(page) ?? [];
+const { endAlerts, checkEnded, silenceShutdown, silenceName, expireSilences } = retirementCommands();
 
-test("the manual's command resolves the page of a dead node, and leaves that of another node open", async () => {
+test("the manual's command ends the page of a dead node, also under a silence, and its check fails until then", async () => {
   await using cluster = await startCluster({ nodes: 3, clusterName: "north" });
   const { url: webhookUrl, notifications } = await startWebhook(cluster.hostAddress);
   const routes = {
@@ -32,9 +30,46 @@ test("the manual's command resolves the page of a dead node, and leaves that of 
   const pagedMs = Date.now();
   await until("the next second", () => Math.floor(Date.now() / 1_000) * 1_000 > pagedMs);
 
-  await cluster.hub.run(command);
+  await assert.rejects(cluster.hub.run(checkEnded));
+  await cluster.hub.run(endAlerts);
+  await cluster.hub.run(checkEnded);
   await until("the page of node3 has resolved", () => hasTold("resolved", "node3"));
   const open = await cluster.hub.run(`amtool --alertmanager.url=${url} --output=extended alert query`);
   assert.match(open, /node_name="node2"/);
   assert.doesNotMatch(open, /node_name="node3"/);
+
+  const forAllNodes = (command: string) => command.replace(" node_name=node3", "");
+  await cluster.hub.run(onThisHost(silenceShutdown));
+  await assert.rejects(cluster.hub.run(forAllNodes(checkEnded)));
+  await cluster.hub.run(forAllNodes(endAlerts));
+  await cluster.hub.run(forAllNodes(checkEnded));
+  await cluster.hub.run(onThisHost(expireSilences));
+  assert.doesNotMatch(await cluster.hub.run(`amtool --alertmanager.url=${url} alert query`), /Corosync/);
 });
+
+test("the silence for a retired name hides only its death, and the manual's command expires no other cluster's", async () => {
+  await using cluster = await startCluster({ nodes: 1 });
+  const routes = { route: { receiver: "nobody" }, receivers: [{ name: "nobody" }] };
+  const { url } = await startAlertmanager(cluster, JSON.stringify(routes));
+  const amtool = (words: string) => cluster.hub.run(`amtool --alertmanager.url=${url} ${words}`);
+  async function silencedAlerts(): Promise<readonly string[]> {
+    const json = await amtool("--output=json alert query --silenced");
+    const alerts = JSON.parse(json) as readonly { readonly labels: Labels }[];
+    return alerts.map(({ labels }) => `${labels["alertname"]} ${labels["cluster_name"]}`).sort();
+  }
+  await amtool("alert add CorosyncClusterDown cluster_name=north");
+  await amtool("alert add CorosyncClusterDown cluster_name=south");
+  await amtool("alert add CorosyncQuorumLost cluster_name=north source=rules");
+  await amtool("alert add CorosyncMembershipStuck cluster_name=north source=node");
+
+  await cluster.hub.run(onThisHost(silenceName));
+  assert.deepEqual(await silencedAlerts(), ["CorosyncClusterDown north"]);
+  await cluster.hub.run(onThisHost(silenceShutdown));
+  await cluster.hub.run(onThisHost(silenceShutdown).replace("north", "south"));
+  await cluster.hub.run(onThisHost(expireSilences));
+  assert.deepEqual(await silencedAlerts(), ["CorosyncClusterDown south"]);
+});
+
+function onThisHost(command: string): string {
+  return command.replaceAll("am1:", "localhost:");
+}
