@@ -432,10 +432,9 @@ function isNodeProblem({ subject }: TrackedProblem): boolean {
 
 function isRemovedFromConfig(problem: TrackedProblem, { nodes, quorum }: ClusterView): boolean {
   if (problem.kind === "qdevice") return quorum?.hasQdevice === false;
-  const listed = nodes.find(({ subject }) => subject === problem.subject);
   // Another machine may have taken the ID of a removed node.
-  const isReplaced = problem.wasRemoved === true && listed?.name !== problem.name;
-  return isNodeProblem(problem) && (listed === undefined || isReplaced);
+  const isReplaced = problem.wasRemoved === true && !nodes.some(({ name }) => name === problem.name);
+  return isNodeProblem(problem) && (isReplaced || !nodes.some(({ subject }) => subject === problem.subject));
 }
 
 function missingNodeNames({ nodes }: ClusterView): readonly string[] {

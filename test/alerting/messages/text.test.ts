@@ -1,6 +1,7 @@
-// The words of messages in situations that the simulated histories lack, because their node list never changes.
+// The words of messages in situations that the simulated histories lack.
 import assert from "node:assert/strict";
 import { test } from "node:test";
+import { afterRemoval } from "../../../src/alerting/messages/problems.ts";
 import { allClearText, problemText } from "../../../src/alerting/messages/text.ts";
 import { buildClusterView } from "../../../src/alerting/messages/view.ts";
 import { noPeersAfterReset } from "../../../src/alerting/rules/availability.ts";
@@ -55,4 +56,11 @@ test("the all-clear has one sentence about a node whose ID has changed during th
   const over: TrackedProblem = { ...lost, phase: "over", lastedMs: 6_000 };
   const { body } = allClearText([{ ...over, subject: "node/2", lastedMs: null }, over], [], working);
   assert.equal(body, "node1 had no quorum for 6 s.");
+});
+
+test("a node is not called removed if it is listed under a new ID, and another node has its old one", () => {
+  const other = { ...working.self, subject: "node/2", name: "node2" };
+  const over = afterRemoval({ ...lost, subject: other.subject, phase: "over" });
+  const { title, body } = allClearText([over], [], { ...working, nodes: [working.self, other] });
+  assert.equal(`${title} | ${body}`, "shop: both nodes are back | node1 had no quorum.");
 });
