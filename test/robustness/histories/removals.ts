@@ -31,9 +31,9 @@ export function withRemoval(faults: readonly Fault[], removal: Removal): readonl
   const [next, ...rest] = faults.slice(removal.position).filter(({ kind }) => mayFollow(kind, removal));
   const lastStartSeconds = earlier.reduce((sum, { afterSeconds }) => sum + afterSeconds, 0);
   const endSeconds = Math.max(0, ...schedule(earlier).map(({ untilMs }) => untilMs / 1_000));
-  const pauseSeconds = pauseSecondsAround(removal);
-  const episode = faultsOf(removal, endSeconds - lastStartSeconds + pauseSeconds + removal.failsAfterSeconds);
-  const quietSeconds = removal.startedAfterSeconds + pauseSeconds;
+  // The node must not fail while it still owes the "resolved" or the all-clear of an earlier fault.
+  const episode = faultsOf(removal, endSeconds - lastStartSeconds + SETTLE_SECONDS + removal.failsAfterSeconds);
+  const quietSeconds = removal.startedAfterSeconds + pauseSecondsAfter(removal);
   const later = next ? [{ ...next, afterSeconds: quietSeconds + next.afterSeconds }, ...rest] : [];
   return [...earlier, ...episode, ...later];
 }
@@ -43,8 +43,8 @@ function mayFollow(kind: FaultKind, { outcome }: Removal): boolean {
   return kind !== "hang in sync" || outcome !== "stays removed";
 }
 
-/** Before and after a short removal, another failure would share its all-clear, and be miscounted. */
-function pauseSecondsAround({ outcome, addedAfterSeconds }: Removal): number {
+/** After a short removal, another failure would share its all-clear, and be miscounted. */
+function pauseSecondsAfter({ outcome, addedAfterSeconds }: Removal): number {
   return outcome !== "stays removed" && addedAfterSeconds < SETTLE_SECONDS ? SETTLE_SECONDS : REFORM_SECONDS;
 }
 
