@@ -110,7 +110,7 @@ function reasonToSkipHeartbeat(deps: HeartbeatDeps): string | undefined {
   if (deps.keepsFailing?.() === true) return "alerting keeps having internal errors";
   if (deps.isMute()) return "all other receivers keep failing";
   const quorum = deps.quorum();
-  if (quorum === undefined) return "corosync does not answer";
+  if (quorum === undefined) return "corosync does not answer, or this node is no longer in its cluster";
   const [outage] = outageFindings(quorum);
   if (outage !== undefined) return `the cluster does not work here: ${findingDefinitionOf(outage).headline}`;
   // A membership change is no outage yet, but it may turn out to cost quorum.
