@@ -11,10 +11,10 @@ const { silenceShutdown, silenceName } = retirementCommands();
 const minutesOf = (command: string) => secondsOf(/--duration=(\S+)/.exec(command)?.[1] ?? assert.fail(command)) / 60;
 const silencedAlert = /alertname=(\w+)/.exec(silenceName)?.[1] ?? assert.fail(silenceName);
 
-/** The first silence begins at minute 0. The targets are removed, and the second silence begins, at this minute. */
+/** Both silences begin at minute 0, and the targets are removed at this minute. */
 const REMOVED = 50;
 const FIRST_END = minutesOf(silenceShutdown);
-const SECOND_END = REMOVED + minutesOf(silenceName);
+const SECOND_END = minutesOf(silenceName);
 const LAST = SECOND_END + 60;
 
 /** Each series has a value every minute. node1 is the last to stop, and loses quorum before that. */
