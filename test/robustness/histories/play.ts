@@ -60,6 +60,8 @@ export async function play(
     await clock.runUntil(nextMs);
     world.poll();
   }
+  // What the last poll has started must end in simulated time. Otherwise it sets a real timer that keeps the process alive.
+  await clock.runUntil(clock.nowMs());
   return world.recording();
 }
 
