@@ -44,6 +44,30 @@ test("a stop of corosync soon after a host reset is reported as a stop, not as a
   assert.deepEqual(told(n3, merged(left, absence(168, "n3", "up"))), ["reset: n3", "stopped: n3"]);
 });
 
+const reached: Lines = [[100, "observation-started", { since: 50, quorate: true, members: [1, 2, 3] }]];
+/** corosync starts to measure pauses before it sets up its network, so it reports a slow start as a pause. */
+const startsSlowly = (seconds: number): Lines => [[99.7, "corosync-paused", { seconds }], ...reached];
+
+test("a slow first start of corosync is not reported as a pause", () => {
+  assert.deepEqual(told(merged([[50, "exporter-started"]], startsSlowly(2.5)), watching), []);
+});
+
+test("a slow start of corosync is not reported as a pause after a clean stop on all nodes at once", () => {
+  const restarted = merged(watching, [
+    [50, "corosync-lost", ended],
+    [50, "corosync-exited", { hasCrashed: false }],
+    [100, "corosync-back"],
+  ]);
+  assert.deepEqual(told(merged(restarted, startsSlowly(2.5)), merged(restarted, reached)), ["stopped: n1 n2 n3"]);
+});
+
+test("a pause is reported if it ends just after the start of corosync, or holds up that start for long", () => {
+  const waiting: Lines = [[50, "exporter-started"]];
+  const pausedSoon = merged(waiting, reached, [[102, "corosync-paused", { seconds: 2.5 }]]);
+  assert.deepEqual(told(pausedSoon, watching), ["paused: n3"]);
+  assert.deepEqual(told(merged(waiting, startsSlowly(20)), watching), ["paused: n3"]);
+});
+
 test("an exit of corosync on a node that is cut off is reported, with its cause if the node knows it", () => {
   for (const [known, cause] of [
     [{}, "ended"],

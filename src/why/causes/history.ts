@@ -100,15 +100,19 @@ function downtimesOfUndroppedNodes(
   return [...ofCorosync, ...ofHosts];
 }
 
-/** Whether the downtime is a short pause of a node that had already been dropped, which is not worth reporting. */
+/**
+ * Whether the downtime is a short pause of a node that was not a member, which is not worth reporting. Either the node
+ * had already been dropped, or its corosync was still starting, so that the exporter had not reached it yet.
+ */
 function isShortPauseWhileAbsent(
   downtime: Downtime,
   absences: PeriodIndex<FaultExtent>,
-  { timersAt }: Timeline,
+  { gaps, timersAt }: Timeline,
 ): boolean {
   const { kind, node, startMs, endMs } = downtime;
   const isShort = periodLengthMs(downtime) <= Math.max(MAX_HARMLESS_PAUSE_MS, timersAt(startMs).tokenMs);
-  return kind === "paused" && isShort && absences.of(node, startMs, endMs).length > 0;
+  const wasAbsent = absences.of(node, startMs, endMs).length > 0 || gaps.of(node, endMs, endMs).length > 0;
+  return kind === "paused" && isShort && wasAbsent;
 }
 
 /**
