@@ -111,8 +111,8 @@ function isShortPauseWhileAbsent(
 ): boolean {
   const { kind, node, startMs, endMs } = downtime;
   const isShort = periodLengthMs(downtime) <= Math.max(MAX_HARMLESS_PAUSE_MS, timersAt(startMs).tokenMs);
-  const wasAbsent = absences.of(node, startMs, endMs).length > 0 || gaps.of(node, endMs, endMs).length > 0;
-  return kind === "paused" && isShort && wasAbsent;
+  if (kind !== "paused" || !isShort) return false;
+  return absences.of(node, startMs, endMs).length > 0 || gaps.of(node, endMs, endMs).length > 0;
 }
 
 /**
