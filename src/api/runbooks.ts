@@ -23,6 +23,7 @@ type CodeWithLink = readonly [code: string, link: ManualLink];
  * runbook would only lead to them.
  */
 const linksByCause: LinksByCode = {
+  "default-cluster": "CorosyncNodeLost.md#if-the-node-runs-debians-default-cluster",
   "node-removed": "CorosyncConfigMismatch.md#a-node-is-not-in-the-node-list",
   "node-unlisted": "CorosyncConfigMismatch.md#a-node-is-not-in-the-node-list",
   "proxmox-conf-refused": "CorosyncConfigMismatch.md#proxmox-ve-without-quorum",

@@ -27,12 +27,12 @@ const qdeviceNotVotingFinding: DetectedFinding = {
 };
 
 /**
- * For a finding that is derived here, the code under which the exporter, which knows more, may already have reported it.
+ * For a finding that is derived here, the codes that the exporter, which knows more, may have reported in its place.
  */
-const equivalentFindingCodes: Partial<Record<FindingCode, FindingCode>> = {
-  "qdevice-not-voting": "qdevice-not-running",
-  "quorum-at-risk": "no-margin",
-  "no-margin": "quorum-at-risk",
+const equivalentFindingCodes: Partial<Record<FindingCode, readonly FindingCode[]>> = {
+  "qdevice-not-voting": ["qdevice-not-running"],
+  "quorum-at-risk": ["no-margin"],
+  "no-margin": ["quorum-at-risk", "default-cluster"],
 };
 
 /** Leaves a status of this version as it is. */
@@ -123,7 +123,7 @@ function addMissingFindings({ findings, config, links }: StatusDocument, quorum:
     }),
   ];
   const isNew = ({ code }: Finding<FindingCode>) =>
-    !reported.some((each) => hasCode(each, code, equivalentFindingCodes[code] ?? code));
+    !reported.some((each) => hasCode(each, code, ...(equivalentFindingCodes[code] ?? [])));
   return sortFindingsWorstFirst([...reported, ...derived.filter(isNew)]);
 }
 

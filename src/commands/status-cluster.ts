@@ -4,7 +4,7 @@ import type { StatusDocument } from "../api/status.ts";
 import type { ClusterState } from "./cluster/compare-views.ts";
 import { conclusionText, explainUnreadableCorosync } from "./cluster/compare.ts";
 import { explainFailures } from "../peers/failure.ts";
-import { formatFindingNotes } from "./cluster/findings.ts";
+import { formatFindingNotes, type NodeFinding } from "./cluster/findings.ts";
 import { cleanlyStoppedNodeIds, conditionOfAnswer, memberIdsOfAnswer } from "../api/verdict.ts";
 import type { NodeStatusResult } from "../peers/peers.ts";
 import { downHeadlines } from "../state/health/down-text.ts";
@@ -28,8 +28,9 @@ export function clusterDetailLines({ first, nodes, state, hostChecks }: ClusterD
     ...exporterProblemNotes(nodes),
   ];
   if (nodes.length === 0 && first.up) notes.push(`On ${reportingNodeName(first)}: ${first.summary}.`);
+  const findings = [...state.findings, ...findingsWithoutCorosync(nodes)];
   return [
-    ...formatBullets([...notes, ...formatFindingNotes(state.findings, notes), ...explainFailures(nodes)]),
+    ...formatBullets([...notes, ...formatFindingNotes(findings, notes), ...explainFailures(nodes)]),
     ...(nodes.length === 0 ? [] : ["", ...formatTable(nodeRows(nodes))]),
   ];
 }
@@ -38,6 +39,13 @@ export function clusterDetailLines({ first, nodes, state, hostChecks }: ClusterD
 function exporterProblemNotes(nodes: readonly NodeStatusResult[]): readonly string[] {
   return nodes.flatMap(({ name, status }) =>
     (status ? problemsNotInFindings(status) : []).map((problem) => `On ${name}: ${problem}`),
+  );
+}
+
+/** A node whose corosync does not answer takes no part in the comparison, but still knows whether it could page. */
+function findingsWithoutCorosync(nodes: readonly NodeStatusResult[]): readonly NodeFinding[] {
+  return nodes.flatMap(({ name, status }) =>
+    status?.quorum === null ? status.findings.map((finding) => ({ ...finding, name })) : [],
   );
 }
 

@@ -5,12 +5,11 @@
 // because systemd repeats it twice a second.
 import { setTimeout as delay } from "node:timers/promises";
 import type { Instant } from "../instant.ts";
+import { FIRST_READ_MS } from "../state/quorum/poll.ts";
 import type { Store } from "../state/store.ts";
 
 /** By this time after the start, a healthy corosync has accepted the connection, and a healthy disk has been read. */
 const START_MS = 500;
-/** By this time after corosync has accepted the connection, cmap has been read, even on a busy host. */
-const FIRST_READ_MS = 2_000;
 const CHECK_INTERVAL_MS = 10;
 
 type NameSource = Pick<Store, "state" | "isRestored">;

@@ -9,11 +9,12 @@ import { command as status } from "../../src/commands/status.ts";
 import { performanceData } from "../../src/commands/status-performance.ts";
 import { type Environment, readCommandLine } from "../../src/config/flags/command-line.ts";
 import type { CommandName } from "../../src/config/flags/flag-table.ts";
+import { defaultClusterFindings } from "../../src/state/health/exporter-findings.ts";
 import { healthTable } from "../../src/state/health/table.ts";
 import type { RouteDeps } from "../../src/service/http/routes.ts";
 import type { StatusDocument } from "../../src/api/status.ts";
 import { assertExample } from "../helpers/example.ts";
-import { findingOf, NODE_IDS, seenBy, withConfig } from "../helpers/views.ts";
+import { findingOf, NODE_IDS, nodeList, seenBy, withConfig, withQuorum } from "../helpers/views.ts";
 import { folderOf } from "../helpers/folder.ts";
 import { serve } from "../helpers/serve.ts";
 import { noCorosync, partition, quorate } from "../helpers/statuses.ts";
@@ -146,6 +147,22 @@ test("every finding in healthTable is shown by status, status --cluster, doctor 
       findings.filter(({ message }) => !text.includes(message)),
       [],
     );
+});
+
+test("status and doctor name the cluster that Debian's default has replaced, also while corosync is stopped", async (t) => {
+  const findings = defaultClusterFindings("shop");
+  const replaced = { ...withConfig(seenBy(1), { nodes: nodeList(() => "127.0.0.1").slice(0, 1) }), findings };
+  const { quorum } = withQuorum(replaced, { nodeFailuresTolerated: 0 });
+  const running = { ...replaced, quorum, clusterName: "debian" };
+  for (const document of [running, { ...running, up: false, quorum: null, downReason: "stopped" } as const]) {
+    const url = await serveCluster(t, [document]);
+    const outputs = [await run(status, {}, url), await run(status, {}, "--cluster", url), await run(doctor, {}, url)];
+    for (const { text } of outputs) {
+      assert.match(text, /was in another cluster, named "shop"/);
+      assert.match(text, /runbook CorosyncNodeLost\.md#if-the-node-runs-debians-default-cluster$/);
+      assert.doesNotMatch(text, /nothing has failed|relabel/i);
+    }
+  }
 });
 
 test("in a partition, status --cluster and doctor do not suggest that answering nodes are down, and give the firewall advice once", async (t) => {

@@ -34,6 +34,16 @@ test("votequorum_finding shows a quorum loss, then forced quorum, and nothing on
   assert.deepEqual(await findingsAfter([...forced, ...membership(2500, [1, 2, 3])]), []);
 });
 
+test("Debian's default cluster lacks a margin only on a host on which it has not replaced a real cluster", async () => {
+  const stock = { ...config([], "debian"), nodes: [{ nodeId: 1, name: "node1", votes: 1, addresses: ["127.0.0.1"] }] };
+  const votes = { flags: flagBits.quorate, expectedVotes: 1, highestExpected: 1, quorum: 1 };
+  const polled = poll(1300, [1], votes);
+  const single: CorosyncEvent = { ...polled, nodes: [polled.nodes[0]] };
+  const start = [...membership(1200, [1]), single, { ...cmap(1400), config: stock }];
+  assert.deepEqual(await findingsAfter(start), ["no-margin warning 1"]);
+  assert.deepEqual(await findingsAfter([cmap(1100), ...start]), []);
+});
+
 test("a detector that throws costs neither the other metrics nor the findings about the exporter", async (t) => {
   const bug = new TypeError("injected");
   const state = Object.defineProperty({ ...run(alone, healthy).state }, "tokenGaps", { get: () => assert.fail(bug) });

@@ -1,9 +1,10 @@
 // What `test-alert` sends to one receiver, and whether that receiver has passed.
 import { hostname } from "node:os";
 import type { TestResult } from "../../api/test-alert.ts";
-import type { Severity } from "../../state/health/finding.ts";
+import type { Finding, Severity } from "../../state/health/finding.ts";
 import { errorText } from "../../text.ts";
-import type { Labels, Notification } from "../rules/alert.ts";
+import { alertNames, type Labels, type Notification } from "../rules/alert.ts";
+import { isCriticalAlert } from "../rules/labels.ts";
 import { testAlertText } from "../rules/text.ts";
 import type { Receiver } from "./receiver.ts";
 
@@ -18,8 +19,11 @@ export interface TestAlert {
 const NO_CLUSTER_WARNING =
   'The exporter has not seen a cluster on this host yet. If it is in one, run "votequorum-exporter doctor".';
 
-/** Never rejects. */
-export async function testReceiver(receiver: Receiver, alert: TestAlert): Promise<TestResult> {
+/**
+ * Never rejects.
+ * @param obstacle why this node raises no alerts. No test is sent then, because it would say that the node can send them.
+ */
+export async function testReceiver(receiver: Receiver, alert: TestAlert, obstacle?: Finding): Promise<TestResult> {
   const { kind, name } = receiver.status();
   const result = {
     url: name,
@@ -27,6 +31,7 @@ export async function testReceiver(receiver: Receiver, alert: TestAlert): Promis
     severity: alert.severity,
     ...(alert.nodeLabels === undefined && { warning: NO_CLUSTER_WARNING }),
   };
+  if (obstacle) return { ...result, warning: obstacle.message, error: "not sent, because this node raises no alerts" };
   try {
     await receiver.test(testNotification(alert));
   } catch (error) {

@@ -1,10 +1,12 @@
 // Decides whether this node is still the member that its alerts and messages are about.
 import type { Instant } from "../../instant.ts";
-import { type ClusterConfig, type ConfiguredNode, isStockConfig } from "../../state/cmap/cluster-config.ts";
+import type { ClusterConfig, ConfiguredNode } from "../../state/cmap/cluster-config.ts";
 import { isSameNode } from "../../state/cmap/config-edits.ts";
 import { isConfDeleted } from "../../state/health/down-reason.ts";
 import type { Change } from "../../state/quorum/change.ts";
+import { FIRST_READ_MS } from "../../state/quorum/poll.ts";
 import type { State } from "../../state/quorum/state.ts";
+import { replacedByStockCluster, runsOnLoopback } from "../../state/quorum/stock-cluster.ts";
 import { hasLasted, RESOLVE_AFTER_MS } from "./alert.ts";
 
 /**
@@ -41,10 +43,9 @@ export function detectLeaving(
   const { config, formerConfig } = state;
   const since = before?.since ?? now;
   const lasting = { since, isFinal: hasLasted({ since }, LEFT_AFTER_MS, now) };
-  const isReinstalled = formerConfig !== undefined && isStockConfig(config);
-  if (isConfDeleted(state))
-    return { ...lasting, reason: "conf-deleted", config: isReinstalled ? formerConfig : config };
-  if (isReinstalled) return { ...lasting, reason: "stock-cluster", config: formerConfig };
+  const replaced = replacedByStockCluster(state);
+  if (isConfDeleted(state)) return { ...lasting, reason: "conf-deleted", config: replaced ?? config };
+  if (replaced !== undefined) return { ...lasting, reason: "stock-cluster", config: replaced };
 
   const change = changes.findLast((each) => each.kind === "identity-changed");
   if (change === undefined || config === undefined || formerConfig === undefined) return undefined;
@@ -56,6 +57,12 @@ export function detectLeaving(
   return hasMoved ? { ...atOnce, reason: "other-cluster" } : undefined;
 }
 
+/** A corosync that starts can report quorum before cmap shows its cluster. `config` is then still that of the last one. */
+export function isIdentityPending({ config, configAt, connectedAt }: State, now: Instant): boolean {
+  const isRead = configAt !== undefined && configAt.monotonicMs >= connectedAt.monotonicMs;
+  return config !== undefined && !isRead && !hasLasted({ since: connectedAt }, FIRST_READ_MS, now);
+}
+
 /** A cluster with a new name is the same one if this node has kept its ID, and a peer if it had any. */
 function isSameCluster(a: ClusterConfig, b: ClusterConfig): boolean {
   const [before, after] = [peersOf(a), peersOf(b)];
@@ -64,8 +71,8 @@ function isSameCluster(a: ClusterConfig, b: ClusterConfig): boolean {
   return a.clusterName === b.clusterName || isRenamed;
 }
 
-function peersOf({ nodes, ownNodeId }: ClusterConfig): readonly ConfiguredNode[] {
-  return nodes.filter(({ nodeId }) => nodeId !== ownNodeId);
+function peersOf(config: ClusterConfig): readonly ConfiguredNode[] {
+  return runsOnLoopback(config) ? [] : config.nodes.filter(({ nodeId }) => nodeId !== config.ownNodeId);
 }
 
 function ownName({ nodes, ownNodeId }: ClusterConfig): string {

@@ -1,4 +1,5 @@
 // Choices in corosync.conf that work now, but can stop the cluster or mislead somebody later.
+import { hasFinding } from "../../api/health.ts";
 import type { StatusConfig, StatusDocument, StatusQuorum } from "../../api/status.ts";
 import { votesOfNode } from "../../api/verdict.ts";
 import { flagsExcludingQdevice } from "../../state/quorum/flags.ts";
@@ -11,10 +12,12 @@ const SETUP_PAGE = "docs/operate/cluster-setup.md";
 const DEFAULT_CLUSTER_NAMES = ["debian", "hacluster"];
 
 export function checkClusterDesign(
-  { clusterName, config, quorum }: StatusDocument,
+  status: StatusDocument,
   manager: ClusterManager = "unknown",
 ): readonly CheckResult[] {
-  if (config === null || quorum === null) return [];
+  const { clusterName, config, quorum } = status;
+  // Advice on a default cluster that has replaced the real one would suggest that it is meant to stay.
+  if (config === null || quorum === null || hasFinding(status, "default-cluster")) return [];
   return [
     checkDuplicateNodeName(config),
     checkDefaultClusterName(clusterName),

@@ -365,8 +365,3 @@ export function cmapBoolean(values: CmapValues, key: string): boolean | undefine
   const value = cmapNumber(values, key);
   return value === undefined ? undefined : value !== 0;
 }
-
-/** Whether this is the cluster of one node that Debian's package starts when corosync is installed. */
-export function isStockConfig(config: ClusterConfig | undefined): boolean {
-  return config?.clusterName === "debian" && config.nodes.flatMap(({ addresses }) => addresses).join() === "127.0.0.1";
-}

@@ -10,6 +10,7 @@ import { outageFindings } from "./outages.ts";
 import { type MissingNodesReason, redundancyFindings } from "./redundancy-findings.ts";
 import { type FindingCode, sortFindingsWorstFirst } from "./table.ts";
 import type { State } from "../quorum/state.ts";
+import { replacedByStockCluster } from "../quorum/stock-cluster.ts";
 
 /** For example "quorate, 4 of 5 votes, tolerates 1 failure" or "no quorum, 2 of 5 votes, 3 needed". */
 export function quorumSummaryText(quorum: CurrentQuorum): string {
@@ -44,6 +45,8 @@ export function detectAllFindings(
   now: Instant,
   absences: readonly MissingNodesReason[] = [],
 ): readonly Finding<FindingCode>[] {
+  // If Debian's default cluster has replaced the real one, its findings would say that nothing has failed.
+  if (replacedByStockCluster(state) !== undefined) return outageFindings(quorum);
   return sortFindingsWorstFirst([
     ...outageFindings(quorum),
     ...redundancyFindings({

@@ -1,4 +1,4 @@
-// What may keep an exporter from paging. These findings do not depend on corosync.
+// What may keep an exporter from paging. These findings also hold while corosync does not answer.
 import { dateText, durationText } from "../../text.ts";
 import type { Finding } from "./finding.ts";
 import { type FindingCode, toFindings } from "./table.ts";
@@ -56,6 +56,19 @@ export function failedPartFindings({ name, isNeededToPage }: FailedPart): Findin
       code: isNeededToPage ? "alerting-failed" : "part-failed",
       message: `The exporter had an internal error in its part "${name}". The other parts go on${isNeededToPage ? ", but this node may page nobody" : ""}.`,
       nextSteps: ["Report the error in the exporter's log as a bug, and restart the exporter if it lasts."],
+    },
+  ]);
+}
+
+/** @param formerName the name of the cluster that this node was in, or "" if that had none */
+export function defaultClusterFindings(formerName: string): Findings {
+  const former = formerName === "" ? "without a name" : `named "${formerName}"`;
+  return toFindings([
+    {
+      code: "default-cluster",
+      ...(formerName !== "" && { subject: formerName }),
+      message: `This node was in another cluster, ${former}, but corosync last started with Debian's default corosync.conf, as a cluster of its own. So this node raises no alerts and sends no heartbeat, and its quorum says nothing about the real cluster.`,
+      nextSteps: ['If that cluster has other nodes, run "votequorum-exporter status --cluster" on one of them.'],
     },
   ]);
 }

@@ -13,6 +13,7 @@ import { currentForcedVotes, type ForcedVotes, typedExpectedVotes } from "../quo
 import { configuredExpectedVotes, configuredVotes, nodeListVotes, trackedExpectedVotes } from "../quorum/margin.ts";
 import { displayName } from "../quorum/names.ts";
 import type { State } from "../quorum/state.ts";
+import { isLoopbackAddress } from "../quorum/stock-cluster.ts";
 import { lacksOwnQdeviceVote, memberIds, memberIdsWithoutQdeviceVote } from "../verdict/voters.ts";
 
 interface QuorumFacts {
@@ -91,7 +92,7 @@ function detectBoundToLoopback({ config, quorum }: QuorumFacts): OptionalFinding
   // the right address.
   if (memberIds(quorum).length > 1) return undefined;
   if (config === undefined || config.nodes.length < 2) return undefined;
-  const loopback = config.boundAddresses?.find((address) => address.startsWith("127.") || address === "::1");
+  const loopback = config.boundAddresses?.find(isLoopbackAddress);
   if (loopback === undefined) return undefined;
   return {
     code: "bound-to-loopback",

@@ -135,6 +135,11 @@ export const healthTable = {
   "link-loss": { effect: "degraded", headline: "a link has been losing packets", runbook: "CorosyncLinkDegraded" },
   "link-slow": { effect: "degraded", headline: "a link is slow", runbook: "CorosyncLinkDegraded" },
   retransmits: { effect: "degraded", headline: "messages are being retransmitted", runbook: "CorosyncRetransmitting" },
+  "default-cluster": {
+    effect: "unmonitored",
+    headline: "Debian's default cluster has replaced the real one",
+    runbook: "CorosyncNodeLost",
+  },
   "exporter-silent": {
     effect: "unmonitored",
     headline: "the exporter of a node is down",

@@ -1,9 +1,10 @@
 // Follows corosync's node list while nodes are added, replaced and removed, and while a reload is refused.
 import type { Instant } from "../../instant.ts";
-import { type ClusterConfig, isStockConfig } from "../cmap/cluster-config.ts";
+import type { ClusterConfig } from "../cmap/cluster-config.ts";
 import { configEdits, isSameNode } from "../cmap/config-edits.ts";
 import type { Change, ClusterIdentity } from "./change.ts";
 import type { State } from "./state.ts";
+import { isStockConfig } from "./stock-cluster.ts";
 
 export function applyConfig(state: State, read: ClusterConfig, at: Instant): State {
   const config = runningConfig(state.config, read);

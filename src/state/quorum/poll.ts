@@ -7,6 +7,9 @@ import { hasFlag, isQdeviceVoting } from "./flags.ts";
 import { membershipStuckSince, isMembershipChanging } from "./member-change.ts";
 import type { State } from "./state.ts";
 
+/** By this time after corosync has accepted the connection, cmap has been read, unless it cannot be read at all. */
+export const FIRST_READ_MS = 2_000;
+
 export function applyPoll(state: State, infos: readonly [NodeInfo, ...NodeInfo[]], askedAt: Instant): State {
   const [own] = infos;
   const isStuck = membershipStuckSince(state) !== undefined;

@@ -20,6 +20,13 @@ function titles({ phone }: ConfiguredNode): readonly string[] {
   return phone.map((message) => message.replace(/ \|.*/s, ""));
 }
 
+function findings(node: ConfiguredNode): readonly string[] {
+  return node
+    .pager()
+    .findings()
+    .map(({ code, subject = "" }) => `${code} ${subject}`);
+}
+
 function pages(lines: readonly string[]): readonly string[] {
   return lines.filter((line) => line.includes("CorosyncQuorumLost"));
 }
@@ -88,6 +95,99 @@ test("a host that has only ever run the stock cluster pages for it", async () =>
   assert.deepEqual(node.openInAlertmanager(), ["CorosyncQuorumLost debian/node1"]);
 });
 
+test("a former member names its cluster in a finding and sends no test, until corosync starts in that cluster", async () => {
+  using node = await startConfiguredNode(shop);
+  await node.end("stop");
+  await node.start(stockCluster);
+  for (const step of [() => node.wait(10), () => node.wait(300), node.restartExporter, () => node.end("stop")]) {
+    await step();
+    assert.deepEqual(findings(node), ["default-cluster shop"]);
+  }
+  const results = await node.pager().test("critical");
+  assert.deepEqual(
+    results.map(({ error }) => error),
+    Array<string>(4).fill("not sent, because this node raises no alerts"),
+  );
+  assert.match(results[0]?.warning ?? "", /was in another cluster, named "shop"/);
+  assert.deepEqual([node.descriptions, node.phone], [[], []]);
+  await node.start(shop);
+  assert.deepEqual(findings(node), []);
+});
+
+test("a heartbeat that is due is not sent in the moment before the stock cluster has told its name", async () => {
+  using node = await startPagedNode();
+  await node.end("stop");
+  await node.wait(120);
+  const heartbeats = node.heartbeats();
+  await node.start(stockCluster);
+  await node.wait(120);
+  assert.equal(node.heartbeats(), heartbeats);
+});
+
+test("a member whose interface was down, so that corosync was bound to loopback, is a former member too", async () => {
+  const nodes = shop.nodes.map((each) => ({ ...each, addresses: [`10.0.0.${each.nodeId}`] }));
+  using node = await startPagedNode({ ...shop, nodes, boundAddresses: ["127.0.0.1"] });
+  await node.end("stop");
+  await node.start(stockCluster);
+  assert.deepEqual(findings(node), ["default-cluster shop"]);
+});
+
+for (const [what, next] of [
+  ['a real cluster "debian"', clusterOf("debian", THREE, "c")],
+  ["a cluster on 127.0.0.1 that has a name of its own", { ...stockCluster, clusterName: "solo" }],
+] as const) {
+  test(`a former member gets no finding in ${what}, and pages there`, async () => {
+    using node = await startConfiguredNode(shop);
+    await node.end("stop");
+    await node.start(next);
+    await node.wait(300);
+    assert.deepEqual(findings(node), []);
+    await node.end("crash");
+    await node.wait(130);
+    assert.match(node.openInAlertmanager().join(), new RegExp(`^CorosyncQuorumLost ${next.clusterName}/`));
+  });
+}
+
+/** The default file with two further nodes, which costs quorum. */
+function trialOn(address: string, changes: Partial<ClusterConfig> = {}): ClusterConfig {
+  const nodes = [address, "10.0.0.2", "10.0.0.3"].map((each, index) => ({
+    nodeId: index + 1,
+    name: `node${index + 1}`,
+    votes: 1,
+    addresses: [each],
+  }));
+  return { ...stockCluster, nodes, ...changes };
+}
+
+for (const [what, trial] of [
+  ["further nodes", trialOn("127.0.0.1")],
+  ["another name", trialOn("127.0.0.1", { clusterName: "test" })],
+  ["its host name for the address", trialOn("laptop", { boundAddresses: ["127.0.1.1"] })],
+] as const) {
+  test(`a host on loopback that undoes an edit with ${what} sends its all-clear and heartbeats, and pages again`, async () => {
+    const page = `CorosyncQuorumLost ${trial.clusterName}/node1`;
+    using node = await startConfiguredNode(stockCluster);
+    await node.end("stop");
+    await node.start(trial, [1]);
+    await node.wait(130);
+    assert.deepEqual(pages(node.webhook), [`firing ${page}`]);
+    await node.end("stop");
+    await node.start(stockCluster);
+    await node.wait(200);
+    assert.deepEqual(pages(node.webhook), [`firing ${page}`, `resolved ${page}`]);
+    assert.match(node.phone.at(-1) ?? "", /node1 had no quorum/);
+
+    await node.restartExporter();
+    const heartbeats = node.heartbeats();
+    await node.wait(130);
+    assert.ok(node.heartbeats() > heartbeats);
+    assert.deepEqual(findings(node), []);
+    await node.end("crash");
+    await node.wait(130);
+    assert.deepEqual(node.openInAlertmanager(), ["CorosyncQuorumLost debian/node1"]);
+  });
+}
+
 for (const names of [
   { 1: "c", 2: "x", 3: "y" },
   { 1: "x", 2: "y", 3: "c" },
@@ -118,6 +218,7 @@ for (const [what, next] of [
     await node.start(next, [next.ownNodeId ?? assert.fail()]);
     await node.wait(60);
     assert.deepEqual([pages(node.webhook), pages(node.openInAlertmanager())], [[`firing ${PAGE}`], [PAGE]]);
+    assert.match(node.openInAlertmanager().join(), /CorosyncNodeReset/);
     await node.form(next.nodes.map(({ nodeId }) => nodeId));
     await node.wait(200);
     assert.deepEqual([pages(node.webhook).at(-1), pages(node.openInAlertmanager())], [`resolved ${PAGE}`, []]);
@@ -135,6 +236,14 @@ test("a clone resolves no alert of its original, and pages under its own name", 
   await node.wait(4);
   assert.deepEqual(node.openInAlertmanager(), [PAGE, "CorosyncQuorumLost shop/d"]);
   assert.deepEqual(titles(node), ["shop: c has lost quorum", "shop: d has lost quorum"]);
+});
+
+test("a clone that starts in another cluster resolves no alert of its original, even with its name and ID", async () => {
+  using node = await startPagedNode();
+  await node.reset();
+  await node.start(clusterOf("lab", { 1: "x", 2: "y", 3: "c" }, "c"));
+  await node.wait(400);
+  assert.deepEqual([node.webhook, node.openInAlertmanager()], [[`firing ${PAGE}`], [PAGE]]);
 });
 
 test("a node that has left tells nobody of its crashed corosync or of a reset, whenever its exporter starts", async () => {

@@ -66,7 +66,7 @@ test("no lesser finding displaces an outage, on the same node or on another", ()
     ).map(down),
   ];
   // These keep the node out, or forbid its start, so their runbook is the way out of that outage.
-  const causes = ["bound-to-loopback", "node-unlisted"];
+  const causes = ["bound-to-loopback", "node-unlisted", "default-cluster"];
   const beforeStart = [...causes, "expected-votes-lowered", "retransmit-storm", "quorum-at-risk"];
   const waysOut: Readonly<Record<string, readonly string[]>> = {
     "CorosyncQuorumLost.md": causes,

@@ -190,6 +190,28 @@ export const recoveryRows: readonly Row[] = [
     },
   },
   {
+    name: "reinstalled-node",
+    appliesTo: inModes("plain", "ffsplit-pair"),
+    async play(stage) {
+      const { first, listed } = stage;
+      const [, member = assert.fail(), ...others] = listed();
+      await startServices(stage);
+      await member.run(`stonith_admin --reboot ${first.name}`);
+      await reset([first]);
+      await first.writeFile(CONF, asDefaultCluster(await first.run(`cat ${CONF}`)));
+      await first.corosync.start();
+      await says(first, "status --cluster", /^VOTEQUORUM WARNING: Debian's default cluster has replaced the real one/);
+      const copyConf = async () => first.writeFile(CONF, await member.run(`cat ${CONF}`));
+      let way = "";
+      await keepingQuorum([member, ...others], async () => {
+        way = await recover(stage, { ...consolesOf(stage, []), copyConf }, first, ["Start a node"]);
+      });
+      await untilComplete(stage);
+      await says(first, "status --cluster", /^VOTEQUORUM OK/);
+      return way;
+    },
+  },
+  {
     name: "old-conf-blocks-the-cluster",
     appliesTo: inModes("plain"),
     // With the lab's short timers, the others settle between the attempts of the node. With four nodes, the token
@@ -234,6 +256,17 @@ async function dropLastNodeFromConf({ listed, idOf }: Stage, node: ClusterNode):
   const last =
     conf.match(/^\s*node \{[^}]*\}\n/gm)?.find((each) => each.includes(`nodeid: ${lastId}\n`)) ?? assert.fail(conf);
   await node.writeFile(CONF, conf.replace(last, ""));
+}
+
+/** The name, nodes and votes are those of Debian's file. The other settings stay, because the lab needs them. */
+function asDefaultCluster(conf: string): string {
+  return conf
+    .replace(/cluster_name: .*/, "cluster_name: debian")
+    .replace(/^quorum \{.*?^\}/ms, "quorum {\n  provider: corosync_votequorum\n}")
+    .replace(
+      /^nodelist \{.*?^\}/ms,
+      "nodelist {\n  node {\n    name: node1\n    nodeid: 1\n    ring0_addr: 127.0.0.1\n  }\n}",
+    );
 }
 
 /** Resolves with the node that runs the resource, and another one. */
