@@ -8,15 +8,17 @@ const silenceSchema = v.object({
   matchers: v.string(),
   comment: v.string(),
   endsAt: timestampSchema,
+  /** Why one of its regular expressions could not be evaluated. The silence may then cover no alert of this node. */
+  doubt: v.optional(v.string()),
 });
 
 export const silenceReportSchema = v.object({
   url: v.string(),
-  /** The first few of the active silences. */
+  /** The active silences that concern this node, up to a limit. Those that cover one of its alerts come first. */
   silences: v.array(silenceSchema),
   /** How many were found, including those that `silences` leaves out. */
   count: countSchema,
-  /** Why the silences could not be read. */
+  /** Why the silences could not be read, or not all of them. */
   error: v.optional(v.string()),
 });
 

@@ -13,15 +13,15 @@ const EXTRA_TIMEOUT_MS = 3_000;
 
 /**
  * There are none if the service cannot be asked, or is older than 0.18.0.
- * @param severity of the alert whose silences are wanted
+ * @param testSeverity of the test alert, if its silences are wanted besides those of the pages
  */
 export async function fetchSilenceWarnings(
   env: Environment,
-  severity: Severity,
+  testSeverity: Severity | undefined,
   config: ConfigReport | undefined,
 ): Promise<readonly string[]> {
   const { value: reports = [] } = await queryExporter(controlSocketTarget(env), {
-    path: `/-/silences?severity=${severity}`,
+    path: testSeverity === undefined ? "/-/silences" : `/-/silences?severity=${testSeverity}`,
     schema: v.array(silenceReportSchema),
     timeoutMs: EXTRA_TIMEOUT_MS + (config?.timeoutMs ?? 0),
   });
@@ -30,12 +30,16 @@ export async function fetchSilenceWarnings(
 
 function silenceWarnings({ url, silences, count, error }: SilenceReport): readonly string[] {
   const title = `Alertmanager ${url}`;
-  if (error !== undefined) return [`${title}: cannot read its silences, so look for them there: ${error}`];
-  const summary = `${title} has ${count} such silences. "amtool silence query" lists them all.`;
-  return [...silences.map((each) => `${title} ${silenceText(each)}`), ...(count > silences.length ? [summary] : [])];
+  return [
+    ...silences.map((each) => `${title} ${silenceText(each)}`),
+    ...(count > silences.length ? [`${title} has ${count} such silences. "amtool silence query" lists them all.`] : []),
+    ...(error === undefined ? [] : [`${title}: cannot read all its silences, so look for them there: ${error}`]),
+  ];
 }
 
-function silenceText({ id, matchers, comment, endsAt }: Silence): string {
+function silenceText({ id, matchers, comment, endsAt, doubt }: Silence): string {
   const end = dateText(Date.parse(endsAt));
-  return `silences the alerts with ${matchers} until ${end} UTC, with the comment ${JSON.stringify(comment)}. Once that no longer applies, expire the silence ${id}.`;
+  const what = `silences the alerts with ${matchers} until ${end} UTC, with the comment ${JSON.stringify(comment)}.`;
+  if (doubt === undefined) return `${what} Once that no longer applies, expire the silence ${id}.`;
+  return `${what} The exporter cannot evaluate a regular expression there (${doubt}), so check yourself whether the silence ${id} covers this node.`;
 }

@@ -27,6 +27,8 @@ export interface HttpRequest {
   readonly timeoutMs?: number | undefined;
   /** Read the whole body, and fail if it is larger. Default: read only its first chunk. */
   readonly maxBytes?: number | undefined;
+  /** Takes the body of a successful response while it arrives, and has to limit its size. `text` is then "". */
+  readonly consumeBody?: ((body: AsyncIterable<Buffer>) => Promise<void>) | undefined;
   /** Set this if the HTTP status is all that is needed. A body that is late or breaks off is then read as "". */
   readonly isBodyOptional?: boolean | undefined;
   /**
@@ -58,7 +60,7 @@ export type HttpSender = (request: HttpRequest) => Promise<HttpResponse>;
 const MAX_REDIRECTS = 5;
 const OPTIONAL_BODY_TIMEOUT_MS = 500;
 
-export function isSuccess({ status }: HttpResponse): boolean {
+export function isSuccess({ status }: Pick<HttpResponse, "status">): boolean {
   return status >= 200 && status <= 299;
 }
 
@@ -132,18 +134,24 @@ function withoutLogin(url: URL): URL {
   return Object.assign(new URL(url), { username: "", password: "" });
 }
 
-async function readResponse(
-  response: IncomingMessage,
-  { maxBytes, isBodyOptional = false }: HttpRequest,
-): Promise<HttpResponse> {
+async function readResponse(response: IncomingMessage, request: HttpRequest): Promise<HttpResponse> {
   const { statusCode = 0, headers } = response;
   return {
     status: statusCode,
-    text: isBodyOptional ? await readOptionalBody(response) : await readBody(response, maxBytes),
+    text: await readText(response, request),
     contentType: headers["content-type"] ?? "",
     date: headers.date,
     retryAfterMs: parseRetryAfterMs(headers["retry-after"], headers.date),
   };
+}
+
+async function readText(response: IncomingMessage, request: HttpRequest): Promise<string> {
+  const { maxBytes, consumeBody, isBodyOptional = false } = request;
+  if (consumeBody !== undefined && isSuccess({ status: response.statusCode ?? 0 })) {
+    await consumeBody(response);
+    return "";
+  }
+  return isBodyOptional ? readOptionalBody(response) : readBody(response, maxBytes);
 }
 
 async function readOptionalBody(response: IncomingMessage): Promise<string> {

@@ -130,8 +130,8 @@ export function createAlertmanagerApi(
   };
 }
 
-/** The query string that selects the alerts with these labels, or the silences with these matchers. */
-export function filterQuery(labels: Labels): string {
+/** The query string that selects the alerts with these labels. */
+function filterQuery(labels: Labels): string {
   const query = new URLSearchParams();
   for (const [name, value] of Object.entries(labels)) query.append("filter", `${name}=${quoted(value)}`);
   return query.toString();

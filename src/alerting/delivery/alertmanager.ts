@@ -46,8 +46,8 @@ export interface Alertmanager extends ConfiguredReceiver<AlertmanagerConfig>, Re
   /** Forgets all alerts, and the labels with which they were sent, without resolving them. */
   readonly forget: () => void;
   readonly details: () => AlertmanagerStatus;
-  /** Takes the labels of a test alert. There is no report if this Alertmanager is failing, or gets no such alert. */
-  readonly silences: (labels: Labels) => Promise<SilenceReport | undefined>;
+  /** Takes the labels of some alerts. There is no report if this Alertmanager is failing, or gets none of them. */
+  readonly silences: (alerts: readonly Labels[]) => Promise<SilenceReport | undefined>;
 }
 
 export interface AlertmanagerDeps extends ReceiverDeps {
@@ -172,8 +172,8 @@ export function startAlertmanager(config: AlertmanagerConfig, deps: Alertmanager
       assertAcceptedWithoutWarning(outcome);
     },
     async silences(own) {
-      const labels = relabel(own, relabelRules);
-      return labels === undefined || endpoint.status().error !== null ? undefined : findSilences(endpoint, labels);
+      const alerts = own.map((labels) => relabel(labels, relabelRules)).filter((labels) => labels !== undefined);
+      return alerts.length === 0 || endpoint.status().error !== null ? undefined : findSilences(endpoint, alerts);
     },
     reload: endpoint.reload,
     status: () => ({ ...endpoint.status(), pending: pending() }),

@@ -3,7 +3,7 @@ import { createHash } from "node:crypto";
 import { isDeepStrictEqual } from "node:util";
 import type { ReceiverStatus } from "../../api/status.ts";
 import type { EndpointConfig, ReceiverTarget } from "../../config/receivers/endpoint-config.ts";
-import { type HttpRequest, type HttpResponse, isSuccess } from "../../net/client.ts";
+import { type HttpRequest, type HttpResponse, type HttpSender, isSuccess } from "../../net/client.ts";
 import { withBoundedWait } from "../../runtime/background.ts";
 import { errorText } from "../../text.ts";
 import { tryKnownAddresses } from "./addresses.ts";
@@ -62,6 +62,8 @@ export interface ReceiverEndpoint<To extends ReceiverTarget = ReceiverTarget> {
   readonly reload: () => Promise<To>;
   /** Sends a request, and rejects unless the receiver accepts it. */
   readonly request: (request: HttpRequest, objection: RefusalExplainer) => Promise<HttpResponse>;
+  /** Sends a request whose answer has no effect on deliveries: neither its `Retry-After` nor its address is kept. */
+  readonly query: HttpSender;
   /** Counts an attempt to deliver as sent or failed. */
   readonly count: <Result>(attempt: Promise<Result>) => Promise<Result>;
   /** Logs an error and shows it in the status. null reports that the receiver works. */
@@ -191,6 +193,7 @@ export function createReceiverEndpoint<To extends ReceiverTarget>(
         judge(response, objection, path);
         return response;
       }),
+    query: (request) => send(request),
     count,
     report,
     forgetError() {

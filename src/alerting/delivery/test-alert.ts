@@ -53,3 +53,9 @@ export function testNotification({ severity, nodeLabels, externalLabels, startsA
   const description = `Host ${host} can send alerts here. Its exporter has not seen a cluster yet.`;
   return { labels, annotations: { ...annotations, description }, ...period };
 }
+
+/** The labels that each page of this node would have. A page is about the node itself, so it has no `peer_name`. */
+export function pageLabels(alert: TestAlert): readonly Labels[] {
+  const { labels } = testNotification(alert);
+  return alertNames.filter(isCriticalAlert).map((alertname) => ({ ...labels, alertname, severity: "critical" }));
+}

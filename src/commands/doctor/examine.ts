@@ -68,7 +68,7 @@ export async function runAllChecks(
   const { status, target } = exporter;
   const nodes = await fetchAllNodeStatuses(exporter);
   const configReport = host && (await fetchConfigReport(host.env));
-  const silences = host ? await fetchSilenceWarnings(host.env, "critical", configReport) : [];
+  const silences = host ? await fetchSilenceWarnings(host.env, undefined, configReport) : [];
   const checks = [
     passed("exporter", `The exporter answers at ${target.name}`),
     ...checkQuorum(status, nodes),

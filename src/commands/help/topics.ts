@@ -94,7 +94,7 @@ export const topics: Readonly<Record<ProgramMode, HelpTopic>> = {
   "test-alert": {
     summary: "Send a test alert to every receiver",
     description:
-      "Makes the running exporter send a test alert, so that its own configuration, user and network are tested. It warns if Alertmanager silences the alert or the cluster. Run it as root.",
+      "Makes the running exporter send a test alert, so that its own configuration, user and network are tested. It warns of each silence in Alertmanager that covers the test alert or a page of this node, or that names the cluster. Run it as root.",
     exitCodes: {
       0: "Every receiver accepted the alert",
       1: "A receiver did not accept it or answered with a web page, none is configured, the service cannot load its files, or the exporter does not answer",

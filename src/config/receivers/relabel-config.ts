@@ -34,7 +34,7 @@ const MAX_EXPANDED_REGEX_LENGTH = 100_000;
 /** RE2 refuses nested repetitions such as (x{50}){50} if the product of their counts exceeds this value. */
 const MAX_REGEX_REPETITIONS = 1_000;
 
-const loadRegexLibrary = loadOnce("re2js", () => import("re2js"));
+export const loadRegexLibrary = loadOnce("re2js", () => import("re2js"));
 
 /** Rejects with a `UsageError`. */
 export async function readRelabelRules(item: YamlItem | undefined): Promise<readonly RelabelRule[]> {
@@ -105,7 +105,7 @@ function readRegex(item: YamlItem, text: string, compile: CompileRegex): RE2JS {
 }
 
 /** Returns an upper bound on how often RE2 copies any part of the expression to expand repetitions such as {500}. */
-function estimateRepetitions(regex: string): number {
+export function estimateRepetitions(regex: string): number {
   const counts = [...regex.matchAll(/\{(?:\d+,)?(\d+),?\}/g)];
   const product = counts.reduce((soFar, [, count]) => soFar * Math.max(Number(count), 1), 1);
   return Math.min(product, MAX_REGEX_REPETITIONS);

@@ -14,7 +14,7 @@ export function addTestAlertRoute(
 ): void {
   if (!isControl) return;
   app.post("/-/test-alert", async (request, response) => {
-    const severity = severityOf(request);
+    const severity = severityOf(request) ?? "info";
     // Disable the idle timeout for this request, because a mail server can take longer than that to respond. The test of
     // each receiver has its own timeout.
     request.setTimeout(0);
@@ -25,7 +25,7 @@ export function addTestAlertRoute(
 export function addSilencesRoute(
   app: Express,
   { isControl }: Pick<AppOptions, "isControl">,
-  silences: (severity: Severity) => Promise<readonly SilenceReport[]>,
+  silences: (testSeverity: Severity | undefined) => Promise<readonly SilenceReport[]>,
 ): void {
   if (!isControl) return;
   app.get("/-/silences", async (request, response) => {
@@ -36,8 +36,9 @@ export function addSilencesRoute(
   });
 }
 
-function severityOf(request: Request): Severity {
-  const wanted = new URL(request.url, "http://localhost").searchParams.get("severity") ?? "info";
+function severityOf(request: Request): Severity | undefined {
+  const wanted = new URL(request.url, "http://localhost").searchParams.get("severity");
+  if (wanted === null) return undefined;
   const severity = severities.find((each) => each === wanted);
   if (severity === undefined) throw new HttpError(400, `severity: expected ${severities.join(", ")}`);
   return severity;

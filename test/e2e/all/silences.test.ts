@@ -53,10 +53,24 @@ test("both commands name the cluster's silence, and none that has expired, is st
   }
 });
 
-test("test-alert names a silence that covers its alert without naming the cluster", async () => {
-  const id = await silence("'severity=~crit.*'");
-  assert.match(await said(TEST_ALERT), new RegExp(`with severity=~"crit\\.\\*" until .* silence ${id}`));
-  assert.doesNotMatch(await said(["test-alert", "--severity=warning"]), /silence/);
+test("test-alert names the silences of pages with any severity, and those of its own alert too", async () => {
+  const ofPages = await silence("'severity=~crit.*'");
+  const ofTickets = await silence("severity=warning");
+  const ofTests = await silence("alertname=CorosyncTestAlert");
+  async function named(command: readonly string[]): Promise<readonly string[]> {
+    const text = await said(command);
+    return [ofPages, ofTickets, ofTests].filter((id) => text.includes(id));
+  }
+  assert.deepEqual(await named(DOCTOR), [ofPages]);
+  assert.deepEqual(await named(TEST_ALERT), [ofPages, ofTests]);
+  assert.deepEqual(await named(["test-alert", "--severity=warning"]), [ofPages, ofTickets, ofTests]);
+});
+
+test("a silence whose expression cannot be evaluated is named with that doubt", async () => {
+  const id = await silence(`'node_name=~"(abcdef){1000}"'`);
+  const expected = `cannot evaluate a regular expression there (it is too large), so check yourself whether the silence ${id} covers this node.`;
+  const text = await said(DOCTOR);
+  assert.ok(text.includes(expected), text);
 });
 
 test("a comment with line breaks and terminal escapes stays one line of text", async () => {
@@ -65,8 +79,8 @@ test("a comment with line breaks and terminal escapes stays one line of text", a
   assert.ok(stdout.includes(String.raw`"one\nFAIL  two \u001b[2J\u009b three"`), stdout);
 });
 
-test("of a thousand silences, the commands show three and the count, and the widest is among them", async () => {
-  for (let index = 1; index < 1_000; index += 1) {
+test("of a thousand silences, the commands show 20 and the count, first one that covers a page, and then the widest", async () => {
+  for (let index = 2; index < 1_000; index += 1) {
     const labels = { cluster_name: "north", node_name: `other${index}`, severity: "warning" };
     const matchers = Object.entries(labels).map(([name, value]) => ({ name, value, isRegex: false }));
     const period = { startsAt: new Date(), endsAt: "2098-01-01T00:00:00Z" };
@@ -75,12 +89,14 @@ test("of a thousand silences, the commands show three and the count, and the wid
     const response = await fetch(`${url}/api/v2/silences`, { method: "POST", headers, body });
     assert.ok(response.ok, await response.text());
   }
-  // It ends last and does not cover the test alert, so only its few matchers can bring it to the front.
+  // It ends last and covers no alert of the node, so only its few matchers can bring it to the front.
   const widest = await silence("cluster_name=north alertname=CorosyncClusterDown");
+  const covering = await silence("cluster_name=north node_name=node1 severity=critical source=node");
   for (const command of [DOCTOR, TEST_ALERT]) {
     const text = await said(command);
-    assert.equal(text.match(/expire the silence/g)?.length, 3);
-    assert.ok(text.includes(widest), text);
+    const ids = [...text.matchAll(/expire the silence ([\w-]+)/g)].map(([, id]) => id);
+    assert.equal(ids.length, 20);
+    assert.deepEqual(ids.slice(0, 2), [covering, widest]);
     assert.match(text, /has 1000 such silences/);
   }
 });
