@@ -25,7 +25,7 @@ class Mailbox:
             "from": envelope.mail_from,
             "to": envelope.rcpt_tos,
             "headers": {name.lower(): str(value) for name, value in mail.items()},
-            "text": mail.get_content().replace("\r\n", "\n"),
+            "text": mail.get_body().get_content().replace("\r\n", "\n"),
             "isEncrypted": server.transport.get_extra_info("ssl_object") is not None,
         }
         print(json.dumps(received), flush=True)

@@ -8,12 +8,14 @@ import { parse } from "yaml";
 import { folderOf } from "../helpers/folder.ts";
 import { needs } from "../helpers/needs.ts";
 
-const TELEGRAM_MAX_CHARACTERS = 4096;
+/** Discord and Telegram refuse a longer message. */
+const MAX_CHARACTERS = 4096;
+const RUNBOOK_URL = "https://example.com/runbook";
 
 const nodeNames = Array.from({ length: 32 }, (_, index) => `node${index}-`.padEnd(63, "x"));
 const notification = {
   status: "firing",
-  commonAnnotations: { summary: 'A node of cluster <b>"R&D" has no quorum.' },
+  commonAnnotations: { summary: 'A node of cluster <b>"R&D" has no quorum.', runbook_url: RUNBOOK_URL },
   alerts: nodeNames.map((node_name) => ({
     status: "firing",
     labels: { node_name },
@@ -21,29 +23,33 @@ const notification = {
   })),
 };
 
-function render(t: TestContext, key: string, type: "html" | "text"): string {
+function render(t: TestContext, key: string, data: object = notification): string {
   const manual = readFileSync("docs/alerting/alertmanager.md", "utf8");
   const [, quoted = ""] = new RegExp(`^${key}: (.+)`, "m").exec(manual) ?? [];
-  const folder = folderOf(t, { "data.json": JSON.stringify(notification), "empty.tmpl": "" });
+  const folder = folderOf(t, { "data.json": JSON.stringify(data), "empty.tmpl": "" });
   const flags = [
     `--template.glob=${folder}/empty.tmpl`,
     `--template.data=${folder}/data.json`,
-    `--template.type=${type}`,
+    "--template.type=text",
     `--template.text=${v.parse(v.string(), parse(quoted))}`,
   ];
   return execFileSync("amtool", ["template", "render", ...flags], { encoding: "utf8" });
 }
 
-test("the message for Telegram fits with 32 nodes, and markup in a name stays text", needs("prometheus"), (t) => {
-  const message = render(t, "message", "html");
-  assert.ok(message.length <= TELEGRAM_MAX_CHARACTERS);
-  assert.match(message, /^FIRING: A node of cluster &lt;b&gt;&#34;R&amp;D&#34; has no quorum/);
-  assert.ok(message.includes(nodeNames.join(" ")));
+test("the shared message fits with 500 clusters down, and says how many there are", needs("prometheus"), (t) => {
+  const alerts = Array.from({ length: 500 }, (_, index) => ({
+    status: "firing",
+    labels: { cluster_name: `cluster${index}-`.padEnd(255, "x") },
+    annotations: { description: "x".repeat(5_000) },
+  }));
+  const message = render(t, "message", { ...notification, alerts });
+  assert.ok(message.length <= MAX_CHARACTERS);
+  assert.match(message, /x…\n.*\nAffected \(500\): cluster0-x+ cluster1-/s);
 });
 
 test("the text for Slack names cluster and nodes, and markup in a name stays text", needs("prometheus"), (t) => {
   assert.equal(
-    render(t, "text", "text").trim(),
-    `A node of cluster &lt;b&gt;"R&amp;D" has no quorum.\n${nodeNames.join(" ")}`,
+    render(t, "text").trim(),
+    `A node of cluster &lt;b&gt;"R&amp;D" has no quorum.\n${nodeNames.join(" ")} \nPresent state: votequorum-exporter status --cluster\n${RUNBOOK_URL}`,
   );
 });

@@ -28,6 +28,8 @@ export interface ConfiguredNode extends Disposable {
   readonly heartbeats: () => number;
   /** The alerts that fire in Alertmanager now, as "ALERT CLUSTER/NODE". */
   readonly openInAlertmanager: () => readonly string[];
+  /** The same alerts, as the node has sent them. */
+  readonly alertsInAlertmanager: () => readonly Posted[];
   readonly pager: () => Pager;
   /** A new corosync process starts. By default, all its nodes are members. */
   readonly start: (next: ClusterConfig, members?: readonly number[]) => Promise<void>;
@@ -187,6 +189,7 @@ export async function startConfiguredNode(first: ClusterConfig): Promise<Configu
     phone,
     heartbeats: () => heartbeats,
     openInAlertmanager: () => firing().map(({ labels }) => nameOf(labels)),
+    alertsInAlertmanager: firing,
     pager: () => exporter.pager,
     start(next, nodeIds = next.nodes.map(({ nodeId }) => nodeId)) {
       [running, members, corosync, hasConf] = [next, nodeIds, "running", true];
