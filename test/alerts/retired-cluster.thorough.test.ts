@@ -7,7 +7,7 @@ import { type Node, play, sees } from "./nodes.ts";
 import type { QueryTest } from "./promtool.ts";
 import { MINIMAL_RULES, RULES, secondsOf } from "./shipped.ts";
 
-const { silenceShutdown, silenceName } = retirementCommands();
+const [silenceShutdown = "", silenceName = ""] = retirementCommands().silenceCluster.split("\n");
 const minutesOf = (command: string) => secondsOf(/--duration=(\S+)/.exec(command)?.[1] ?? assert.fail(command)) / 60;
 const silencedAlert = /alertname=(\w+)/.exec(silenceName)?.[1] ?? assert.fail(silenceName);
 

@@ -9,7 +9,8 @@ import type { Labels } from "../../lab/samples.ts";
 import { until } from "../../lab/until.ts";
 import { retirementCommands } from "../helpers/retirement.ts";
 
-const { endAlerts, checkEnded, silenceShutdown, silenceName, expireSilences } = retirementCommands();
+const { endAlerts, checkEnded, silenceCluster, endClusterAlerts, checkNoPageLeft, silenceName, expireSilences } =
+  retirementCommands();
 
 test("the manual's command ends the page of a dead node, also under a silence, and its check fails until then", async () => {
   await using cluster = await startCluster({ nodes: 3, clusterName: "north" });
@@ -38,11 +39,10 @@ test("the manual's command ends the page of a dead node, also under a silence, a
   assert.match(open, /node_name="node2"/);
   assert.doesNotMatch(open, /node_name="node3"/);
 
-  const forAllNodes = (command: string) => command.replace(" node_name=node3", "");
-  await cluster.hub.run(onThisHost(silenceShutdown));
-  await assert.rejects(cluster.hub.run(forAllNodes(checkEnded)));
-  await cluster.hub.run(forAllNodes(endAlerts));
-  await cluster.hub.run(forAllNodes(checkEnded));
+  await cluster.hub.run(onThisHost(silenceCluster));
+  await assert.rejects(cluster.hub.run(checkNoPageLeft));
+  await cluster.hub.run(endClusterAlerts);
+  await cluster.hub.run(checkNoPageLeft);
   await cluster.hub.run(onThisHost(expireSilences));
   assert.doesNotMatch(await cluster.hub.run(`amtool --alertmanager.url=${url} alert query`), /Corosync/);
 });
@@ -64,10 +64,13 @@ test("the silence for a retired name hides only its death, and the manual's comm
 
   await cluster.hub.run(onThisHost(silenceName));
   assert.deepEqual(await silencedAlerts(), ["CorosyncClusterDown north"]);
-  await cluster.hub.run(onThisHost(silenceShutdown));
-  await cluster.hub.run(onThisHost(silenceShutdown).replace("north", "south"));
+  await cluster.hub.run(onThisHost(silenceCluster));
+  await cluster.hub.run(onThisHost(silenceCluster).replaceAll("north", "south"));
   await cluster.hub.run(onThisHost(expireSilences));
   assert.deepEqual(await silencedAlerts(), ["CorosyncClusterDown south"]);
+  // The alert for which the second silence stays does not fail the last check of a retirement.
+  await amtool("alert add CorosyncClusterDown cluster_name=north severity=critical");
+  await cluster.hub.run(checkNoPageLeft);
 });
 
 function onThisHost(command: string): string {

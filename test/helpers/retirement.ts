@@ -4,9 +4,11 @@ import { readFileSync } from "node:fs";
 import { join } from "node:path";
 import { ROOT } from "./pages.ts";
 
-type Step = "endAlerts" | "checkEnded" | "silenceShutdown" | "silenceName" | "expireSilences";
+type NodeStep = "endAlerts" | "checkEnded";
+type ClusterStep = "silenceCluster" | "endClusterAlerts" | "checkNoPageLeft";
+type NameStep = "silenceName" | "expireSilences";
 
-export function retirementCommands(): Readonly<Record<Step, string>> {
+export function retirementCommands(): Readonly<Record<NodeStep | ClusterStep | NameStep, string>> {
   const page = readFileSync(join(ROOT, "docs/operate/cluster-setup.md"), "utf8");
   const [section = ""] = /^## Retire a node.*?^## /ms.exec(page) ?? [];
   const blocks = [...section.matchAll(/```sh\n(.*?)```/gs)].map(([, block]) => block);
@@ -14,7 +16,9 @@ export function retirementCommands(): Readonly<Record<Step, string>> {
   return {
     endAlerts: next(),
     checkEnded: next(),
-    silenceShutdown: next(),
+    silenceCluster: next(),
+    endClusterAlerts: next(),
+    checkNoPageLeft: next(),
     silenceName: next(),
     expireSilences: next(),
   };
