@@ -62,7 +62,10 @@ const incidentSchema = v.object({
   startMs: described("When quorum was lost, or else when the first fault began", v.number()),
   faults: v.array(faultSchema),
   quorumLost: described("Nodes that lost quorum", nameListSchema),
-  lostMs: described("The longest loss of quorum; null if no end is recorded", v.nullable(measurementSchema)),
+  lostMs: described(
+    "The longest time that a node ran without quorum; null if one still does",
+    v.nullable(measurementSchema),
+  ),
   maxLostMs: v.exactOptional(
     described(
       "Only if a pause of unknown time may have come during the loss: its length with that pause",

@@ -7,6 +7,7 @@ import { readRecording } from "../robustness/chains/recording.ts";
 import { replay } from "../robustness/chains/replay.ts";
 import { assertExample } from "../helpers/example.ts";
 import { why } from "./exporters.ts";
+import { play } from "./simulated-cluster.ts";
 import { absence, cutOff, merged, recorded, totemOf } from "../helpers/journals.ts";
 
 const manual = readFileSync(new URL("../../docs/operate/why.md", import.meta.url), "utf8");
@@ -23,6 +24,16 @@ test("the documented example of a cut-off node matches the output of why", async
     { names: ["node1", "node2", "node3"] },
   );
   assertExample("why-isolated", text);
+});
+
+test("the documented example of a switch that is back except for one port matches the output of why", async () => {
+  const { journals } = play(3, [
+    [0, "cut", [1, 2, 3]],
+    [20, "heal", [1, 2]],
+  ]);
+  const standIns = Object.values(journals).map((lines) => ({ events: recorded(lines), totem: totemOf(3) }));
+  const { text } = await why(standIns, { names: ["node1", "node2", "node3"] });
+  assertExample("why-one-port", text);
 });
 
 test("the example in src/why/README.md matches the output of why --debug", async () => {

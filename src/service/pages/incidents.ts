@@ -6,6 +6,7 @@ import { isKnownEvent, type KnownEvent, type RecordedEvent } from "../../state/q
 import type { State } from "../../state/quorum/state.ts";
 import { MAX_EVENTS_FOR_STATUS_PAGE, incidentsInLocalJournal } from "../../why/own-journal.ts";
 import { isAnalyzedEvent } from "../../why/events.ts";
+import { sortByStart } from "../../why/periods.ts";
 import type { ExplainedFault, ExplainedIncident } from "../../why/text/text.ts";
 import { type Html, html } from "./html.ts";
 import { yieldToEventLoop, inYieldingBatches } from "./steps.ts";
@@ -71,12 +72,13 @@ function isMinorIncident({ affectsQuorum, faults }: ExplainedIncident): boolean 
 }
 
 function renderIncident(
-  { startMs, headline, affectsQuorum, faults }: ExplainedIncident,
+  { startMs, headline, affectsQuorum, faults, quorumNotes }: ExplainedIncident,
   nowMs: number,
   isNewest: boolean,
 ): Html {
   const shown = faults.slice(0, MAX_FAULTS_PER_INCIDENT);
   const omitted = faults.length - shown.length;
+  const notes = quorumNotes.map((note) => ({ startMs: note.startMs, message: `${note.summary}.` }));
   const steps = [...new Set(shown.flatMap(({ nextSteps }) => nextSteps))];
   const happened = [...new Set(shown.map(({ summary }) => summary))].slice(0, MAX_SUMMARIES_PER_TITLE).join(". ");
   // If quorum was not affected, use the cause as the title, because the headlines of such incidents are nearly identical.
@@ -87,7 +89,7 @@ function renderIncident(
       <span class="quiet">${renderTimeWithAge(startMs, nowMs)}</span>
     </summary>
     <dl>
-      ${shown.map(renderFault)}
+      ${sortByStart([...shown, ...notes]).map(renderTimedMessage)}
       ${
         omitted > 0 &&
         html`<dt>Later</dt>
@@ -102,7 +104,7 @@ function renderIncident(
   </details>`;
 }
 
-function renderFault({ startMs, message }: ExplainedFault): Html {
+function renderTimedMessage({ startMs, message }: Pick<ExplainedFault, "startMs" | "message">): Html {
   return html`<dt>${renderTime(startMs, timeOfDayText(startMs))}</dt>
     <dd>${message}</dd>`;
 }

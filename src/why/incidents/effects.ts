@@ -251,6 +251,6 @@ function findUnstartedCluster({ downtimes, answering, notStarted }: Timeline): r
  * Returns the time from which the node was certainly down. The downtime of a reset starts at the node's last record,
  * but the node may have kept running for up to `SAVE_INTERVAL_MS` after that record.
  */
-function certainlyDownSinceMs({ kind, startMs, endMs }: Downtime): number {
+export function certainlyDownSinceMs({ kind, startMs, endMs }: Downtime): number {
   return kind === "reset" ? Math.min(startMs + SAVE_INTERVAL_MS, endMs) : startMs;
 }

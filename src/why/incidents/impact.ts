@@ -3,7 +3,7 @@ import { type Group, groupBy } from "../../groups.ts";
 import type { Fault } from "../causes/fault.ts";
 import { earliestStartMs, latestEndMs, periodLengthMs, maxOf, nodesOf, type Period } from "../periods.ts";
 import type { NodeId } from "../records.ts";
-import { configuredNodesAt, hadQuorum, runStateOf, withoutLaterNodes } from "../timeline/lookups.ts";
+import { configuredNodesAt, hadQuorum, nodeIdsAt, runStateOf, withoutLaterNodes } from "../timeline/lookups.ts";
 import { wasStartRecorded, wasStartRecordedBy } from "../timeline/losses.ts";
 import { isHangOrPause, isHostReboot, type Timeline } from "../timeline/timeline.ts";
 import { QUORUM_LAG_MS, RECORDING_LAG_MS } from "../tolerances.ts";
@@ -18,15 +18,12 @@ export type Impact =
       /** The nodes whose reset ended the split brain. */
       readonly reset: readonly NodeId[];
     }
-  | { readonly kind: "all-down"; readonly isOngoing: boolean }
+  | { readonly kind: "all-down"; readonly startMs: number; readonly isOngoing: boolean }
   | { readonly kind: "quorum-moved"; readonly from: readonly NodeId[]; readonly to: readonly NodeId[] }
   | {
       readonly kind: "quorum-lost";
-      readonly isEverywhere: boolean;
       /** Whether no node was left with quorum: each configured node is known to have been down or without quorum. */
       readonly wasNoneLeft: boolean;
-      /** False if quorum may have come back while the exporter was not running. */
-      readonly isEndObserved: boolean;
     }
   | { readonly kind: "quorum-kept" }
   /** No node is known to have lost or kept quorum. */
@@ -52,17 +49,15 @@ interface WaitForQuorum {
  * If one failure makes several nodes lose quorum, the times that they record are at most this far apart. The times
  * differ because each node has its own timeouts and clock.
  */
-const SAME_QUORUM_LOSS_WINDOW_MS = 18_000;
+export const SAME_QUORUM_LOSS_WINDOW_MS = 18_000;
 /** A host can take this long from the start of the exporter until corosync has joined. */
 const JOIN_AFTER_BOOT_MS = 60_000;
 
 export function worstImpact(faults: Group<Fault>, effects: FaultEffects, isKept: boolean, timeline: Timeline): Impact {
-  const { gaps } = timeline;
   const { splitBrains, blackouts, moves, quorumLosses } = effects;
-  const areAll = (nodes: readonly NodeId[], periods: readonly Period[]) =>
-    configuredNodesAt(timeline, earliestStartMs(periods)).every((node) => nodes.includes(node));
   const down = blackouts.length > 0 ? withoutLaterNodes(timeline, timeline.answering, earliestStartMs(blackouts)) : [];
-  const isAllDown = down.length > 0 && areAll(down, blackouts);
+  const isAllDown =
+    down.length > 0 && configuredNodesAt(timeline, earliestStartMs(blackouts)).every((node) => down.includes(node));
   // A split brain is normally the worst impact. The exception is one that ended in resets with all nodes down, as when
   // two nodes fence each other. That is reported as "all-down", which matters more.
   if (splitBrains.some(({ reset }) => !isAllDown || reset.length === 0)) {
@@ -73,22 +68,19 @@ export function worstImpact(faults: Group<Fault>, effects: FaultEffects, isKept:
       reset: [...new Set(splitBrains.flatMap(({ reset }) => reset))],
     };
   }
-  if (isAllDown) return { kind: "all-down", isOngoing: latestEndMs(blackouts) === Infinity };
+  if (isAllDown)
+    return { kind: "all-down", startMs: earliestStartMs(blackouts), isOngoing: latestEndMs(blackouts) === Infinity };
   if (moves[0]) {
     const { from } = moves[0];
     return { kind: "quorum-moved", from, to: nodesOf(moves).filter((node) => !from.includes(node)) };
   }
-  const endsAfterGap = ({ nodes, endMs }: Period) =>
-    nodes.some((node) => gaps.of(node, endMs - RECORDING_LAG_MS, endMs).length > 0);
   if (quorumLosses.length > 0)
     return {
       kind: "quorum-lost",
-      isEverywhere: areAll(nodesOf(quorumLosses), quorumLosses),
       wasNoneLeft: wereAllNodesWithoutQuorum(
         maxOf(quorumLosses, ({ startMs }) => startMs),
         timeline,
       ),
-      isEndObserved: !quorumLosses.some(endsAfterGap),
     };
   if (isKept) return { kind: "quorum-kept" };
   return { kind: "unknown", down, wait: findWaitForQuorum(faults, timeline) };
@@ -165,7 +157,7 @@ function hasProvablyKeptQuorum(node: NodeId, fromMs: number, untilMs: number, ti
   if (!hadQuorum(timeline, node, fromMs, untilMs)) return false;
   const mayNotHaveJoined = timeline.downtimes.of(node, fromMs - JOIN_AFTER_BOOT_MS, fromMs).some(isHostReboot);
   const unnoticed = timeline.separations.of(node, fromMs, untilMs).filter((each) => !wasStartRecordedBy(each, node));
-  const isDroppedByAll = nodesOf(unnoticed).length >= timeline.nodeIds.length;
+  const isDroppedByAll = nodesOf(unnoticed).length >= nodeIdsAt(timeline, fromMs).length;
   return !mayNotHaveJoined && !isDroppedByAll;
 }
 

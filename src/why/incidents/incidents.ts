@@ -7,19 +7,20 @@ import {
   earliestStartMs,
   groupByTime,
   indexPeriods,
+  involvesNode,
   latestEndMs,
   periodLengthMs,
   maxOf,
   nodesOf,
-  type Period,
 } from "../periods.ts";
 import type { ClusterRecords, NodeId } from "../records.ts";
 import { buildTimeline } from "../timeline/build.ts";
-import { undatedPausesIn } from "../timeline/lookups.ts";
+import { configuredNodesAt } from "../timeline/lookups.ts";
 import type { Timeline } from "../timeline/timeline.ts";
 import { CROSS_NODE_SKEW_MS, QUORUM_LAG_MS } from "../tolerances.ts";
 import { type FaultEffects, indexEffectsByFault } from "./effects.ts";
 import { type Impact, wasQuorumKept, worstImpact } from "./impact.ts";
+import { type InquoratePeriod, inquoratePeriodsOf, inquorateUntilReset, possibleDurationRange } from "./inquorate.ts";
 
 export interface Incident {
   /** When quorum was lost, or else when the first fault began. */
@@ -29,7 +30,15 @@ export interface Incident {
   readonly faults: Group<Fault>;
   readonly impact: Impact;
   readonly quorumLost: readonly NodeId[];
-  /** The longest loss of quorum. Infinity if no end is recorded. */
+  readonly inquorate: readonly InquoratePeriod[];
+  /**
+   * The periods of earlier incidents that a reset in this one ended. A watchdog can expire so long after a loss of
+   * quorum that the reset is an incident of its own, which would read like a power failure without them.
+   */
+  readonly earlierInquorate: readonly InquoratePeriod[];
+  /** The nodes that were configured at `startMs`. */
+  readonly configured: readonly NodeId[];
+  /** The longest of the `inquorate` periods. Infinity if one is ongoing. */
   readonly lostMs: number;
   /**
    * The upper bound of `lostMs`. The two differ if a node's clock stood still, and it is unknown whether that happened
@@ -102,9 +111,14 @@ function isUnobservedDeparture({ cause, uncertainty }: Fault): boolean {
 function createIncident(faults: Group<Fault>, effects: FaultEffects, timeline: Timeline): Incident {
   const { quorumLosses, stalls } = effects;
   const isKept = wasQuorumKept(faults, effects, timeline);
-  const lengths = quorumLosses.map((loss) => possibleDurationRange(loss, timeline));
+  const inquorate = quorumLosses.flatMap((loss) => inquoratePeriodsOf(loss, timeline));
+  const resets = faults
+    .flatMap(({ downtimes }) => downtimes)
+    .filter(({ kind, node }) => kind === "reset" && !quorumLosses.some(involvesNode(node)));
+  const lengths = inquorate.map((period) => possibleDurationRange(period, timeline));
+  const startMs = earliestStartMs(quorumLosses.length > 0 ? quorumLosses : faults);
   return {
-    startMs: earliestStartMs(quorumLosses.length > 0 ? quorumLosses : faults),
+    startMs,
     endMs: Math.max(
       latestEndMs(quorumLosses),
       maxOf(faults, (fault) => faultEndMs(fault, timeline)),
@@ -112,6 +126,9 @@ function createIncident(faults: Group<Fault>, effects: FaultEffects, timeline: T
     faults,
     impact: worstImpact(faults, effects, isKept, timeline),
     quorumLost: nodesOf(quorumLosses),
+    inquorate,
+    earlierInquorate: resets.flatMap((reset) => inquorateUntilReset(reset, timeline)),
+    configured: [...new Set(configuredNodesAt(timeline, startMs))],
     lostMs: Math.max(
       0,
       maxOf(lengths, ({ leastMs }) => leastMs),
@@ -145,24 +162,6 @@ function expiredDeviceWaitMs(
     .during(expiryMs - QUORUM_LAG_MS, expiryMs + QUORUM_LAG_MS)
     .some((loss) => loss.startMs >= expiryMs - QUORUM_LAG_MS && !loss.nodes.some((node) => nodes.includes(node)));
   return hasExpired ? syncTimeoutMs : 0;
-}
-
-/**
- * Returns the shortest and longest possible duration of a quorum loss. The two differ if the node's clock had a pause
- * whose length is known but whose start is not, because that pause may have been inside or outside the loss.
- */
-function possibleDurationRange(
-  loss: Period,
-  timeline: Timeline,
-): { readonly leastMs: number; readonly mostMs: number } {
-  const { startMs, endMs } = loss;
-  let leastMs = periodLengthMs(loss);
-  let mostMs = leastMs;
-  for (const { assumedAtMs, lostMs } of undatedPausesIn(timeline, loss)) {
-    if (assumedAtMs >= startMs && assumedAtMs < endMs) leastMs -= lostMs;
-    else mostMs += lostMs;
-  }
-  return { leastMs, mostMs };
 }
 
 /**

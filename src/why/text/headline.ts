@@ -1,22 +1,23 @@
 // One line on what an incident did to the cluster.
-import { durationText, listText } from "../../text.ts";
+import { listText } from "../../text.ts";
 import { keepsRingUnstable } from "../causes/fault.ts";
 import type { Incident } from "../incidents/incidents.ts";
 import { isImpactOngoing } from "../incidents/selection.ts";
 import type { NodeNameLookup, NodeId } from "../records.ts";
-
-const ONGOING_SUFFIX = " (still going on)";
+import { durationSuffix, headlineLossText, ONGOING_SUFFIX } from "./quorum-text.ts";
 
 export function incidentHeadline(incident: Incident, nameOf: NodeNameLookup): string {
-  const text = impactText(incident, (nodes) => listText(nodes.map(nameOf)));
+  const text = impactText(incident, nameOf);
   // The impact on the cluster can be over while a node is still off or a link still down, and the headline has to say
   // so.
   const isFaultLeft = incident.endMs === Infinity && !isImpactOngoing(incident);
   return isFaultLeft ? `${text} (not everything is back yet)` : text;
 }
 
-function impactText(incident: Incident, names: (nodes: readonly NodeId[]) => string): string {
-  const { impact, quorumLost, lostMs, maxLostMs, isKept, blockedMs } = incident;
+function impactText(incident: Incident, nameOf: NodeNameLookup): string {
+  const { impact, isKept, blockedMs } = incident;
+  const names = (nodes: readonly NodeId[]) => listText(nodes.map(nameOf));
+  const loss = headlineLossText(incident, nameOf);
   const isOnce = incident.faults.every(({ times }) => times === 1);
   switch (impact.kind) {
     case "split-brain": {
@@ -26,18 +27,16 @@ function impactText(incident: Incident, names: (nodes: readonly NodeId[]) => str
       return `Split brain: ${separationText(sides, names)}, and ${sides.length > 2 ? "all" : "both"} sides had quorum${length}`;
     }
     case "all-down":
+      if (loss !== "")
+        return `${loss}; ${impact.isOngoing ? `now all nodes are down${ONGOING_SUFFIX}` : "then all nodes were down"}`;
       return impact.isOngoing
         ? `All nodes are down: corosync runs on none of them${ONGOING_SUFFIX}`
         : "All nodes were down: corosync ran on none of them";
     case "quorum-moved":
       return `Quorum moved from ${names(impact.from)} to ${names(impact.to)} with the vote of the quorum device`;
     case "quorum-lost": {
-      const areAll = impact.isEverywhere && quorumLost.length > 1;
-      const who = areAll && !isKept ? "All nodes" : names(quorumLost);
-      const inTurn = areAll && isKept ? " in turn" : "";
-      const isExact = impact.isEndObserved && lostMs === maxLostMs && quorumLost.length === 1 && isOnce;
-      const noneLeft = impact.wasNoneLeft && !impact.isEverywhere ? ", so no node had it" : "";
-      const lost = `${who} lost quorum${inTurn}${durationSuffix(maxLostMs, isExact ? "" : "up to ")}${noneLeft}`;
+      const isEverywhere = incident.configured.every((node) => incident.quorumLost.includes(node));
+      const lost = impact.wasNoneLeft && !isEverywhere ? `${loss}, so no node had it` : loss;
       if (blockedMs === 0) return isKept ? `${lost}; other nodes kept it` : lost;
       const others = isKept ? "other nodes kept it, but were" : "the cluster was also";
       return `${lost}; ${others} blocked${blockedDurationSuffix(incident)}`;
@@ -71,11 +70,4 @@ function separationText(sides: readonly (readonly NodeId[])[], names: (nodes: re
 function blockedDurationSuffix({ blockedMs, mayBeBlockedLonger, faults }: Incident): string {
   const isRepeated = faults.some((fault) => fault.times > 1 || keepsRingUnstable(fault));
   return durationSuffix(blockedMs, isRepeated || mayBeBlockedLonger ? "at least " : "");
-}
-
-function durationSuffix(ms: number, qualifier = ""): string {
-  // A duration of zero is not a real measurement, so omit it. Events that the exporter read from corosync together get
-  // the same timestamp, however far apart they happened.
-  if (ms < 1) return "";
-  return ms === Infinity ? ONGOING_SUFFIX : ` for ${qualifier}${durationText(ms)}`;
 }

@@ -2,12 +2,13 @@
 import type { Cause } from "../../api/incidents.ts";
 import { groupBy } from "../../groups.ts";
 import { configEditText } from "../../state/cmap/config-edits.ts";
-import { listText } from "../../text.ts";
+import { abbreviatedListText, listText } from "../../text.ts";
 import { explainDegradation } from "./degradation-text.ts";
 import { canBeNetworkFailure, type Fault } from "../causes/fault.ts";
 import { incidentHeadline } from "./headline.ts";
 import type { Incident } from "../incidents/incidents.ts";
 import { earliestStartMs, minOf, nodesOf } from "../periods.ts";
+import { type QuorumNote, quorumNotes } from "./quorum-text.ts";
 import type { NodeNameLookup, NodeId } from "../records.ts";
 import { affectsQuorum } from "../incidents/selection.ts";
 import { hasKnownTime } from "../timeline/timeline.ts";
@@ -28,6 +29,7 @@ export interface ExplainedIncident {
   readonly headline: string;
   readonly affectsQuorum: boolean;
   readonly faults: readonly ExplainedFault[];
+  readonly quorumNotes: readonly QuorumNote[];
 }
 
 export interface ExplainedFault {
@@ -72,6 +74,11 @@ interface FaultSequel {
 
 const EMPTY_HOST_EVIDENCE: LocalHostEvidence = { facts: [], manager: "unknown" };
 
+/** Up to this many nodes are all named, which is enough for the smaller side of any split of 32 nodes. */
+const MAX_FULL_LIST = 16;
+/** Of a longer list, this many nodes are named. */
+const ABBREVIATED_LIST = 3;
+
 /** How long a fence agent usually takes to confirm a reset. */
 const USUAL_FENCING_DELAY_MS = 30_000;
 /**
@@ -92,6 +99,7 @@ export function explainIncident(
     endMs,
     headline: incidentHeadline(incident, nameOf),
     affectsQuorum: affectsQuorum(incident),
+    quorumNotes: quorumNotes(incident, nameOf),
     faults: faults.map((fault) => {
       // An event that was logged long after the fault began does not count as the cause of the fault. For example,
       // somebody can fence a node that has already failed.
@@ -179,7 +187,7 @@ export function explainFault(
 ): ExplainedFault {
   const { cause, nodes, startMs, endMs, times, uncertainty } = fault;
   const subject = (who: readonly NodeId[]): FaultTextParams => ({
-    nodes: listText(who.map(nameOf)),
+    nodes: abbreviatedListText(who.map(nameOf), who.length > MAX_FULL_LIST ? ABBREVIATED_LIST : MAX_FULL_LIST),
     was: who.length > 1 ? "were" : "was",
     links: listText(fault.links.map(linkName)),
     edits: listText([...new Set(fault.configChanges.map(({ edit }) => configEditText(edit)))]),

@@ -30,9 +30,14 @@ export function withoutLaterNodes(timeline: Timeline, nodes: readonly NodeId[], 
   return nodes.filter((node) => unlisted.of(node, atMs, atMs).every(({ startMs }) => wasListedSince(node, startMs)));
 }
 
+/** The nodes of the timeline, without those that were added to the cluster only after this time. */
+export function nodeIdsAt(timeline: Timeline, atMs: number): readonly NodeId[] {
+  return withoutLaterNodes(timeline, timeline.nodeIds, atMs);
+}
+
 /** The nodes that were configured at this time, including those that have been removed since. */
 export function configuredNodesAt(timeline: Timeline, atMs: number): readonly NodeId[] {
-  const { configChanges, expectedVotes, nodeIds, nodeLists } = timeline;
+  const { configChanges, expectedVotes, nodeLists } = timeline;
   const removals = configChanges.all.filter(({ edit }) => edit.subject === "node" && edit.action === "removed");
   const removedLater = removals.filter(({ startMs }) => startMs > atMs).flatMap(({ edit }) => edit.nodeId ?? []);
   // A host that boots with a shorter list records no removal. Nor do older exporters, but they see expected votes fall.
@@ -42,7 +47,7 @@ export function configuredNodesAt(timeline: Timeline, atMs: number): readonly No
     startMs <= lastDecreaseMs || nodes.some((node) => removedIds.has(originalNodeId(node)));
   const stillListed = nodesOf(nodeLists.listed.during(atMs, atMs).filter((listing) => !mayBeRemoved(listing)));
   // A list has each ID only once, so a former node is not configured beside the one that has its ID now.
-  return [...withoutLaterNodes(timeline, nodeIds, atMs), ...removedLater, ...stillListed.map(originalNodeId)];
+  return [...nodeIdsAt(timeline, atMs), ...removedLater, ...stillListed.map(originalNodeId)];
 }
 
 /** Whether corosync ran on a node, by that node's own journal. */

@@ -2,6 +2,7 @@
 // Prints the recordings whose answer is not right, or all. With --text, also what `why` prints for people.
 import { parseArgs } from "node:util";
 import { judge } from "./judge.ts";
+import { chainQuorumWordErrors } from "./quorum-words.ts";
 import { injectionText, readRecording, spanText } from "./recording.ts";
 import { replay, replayIncidents } from "./replay.ts";
 
@@ -19,7 +20,10 @@ for (const path of paths) {
   const recording = readRecording(path);
   const { truth } = recording;
   const incidents = await replayIncidents(recording);
-  const { verdict, wrong, open } = judge(truth, incidents);
+  const report = await replay(recording);
+  const judgement = judge(truth, incidents);
+  const wrong = [...judgement.wrong, ...chainQuorumWordErrors(report, recording)];
+  const verdict = wrong.length > 0 ? "wrong" : judgement.verdict;
   counts[verdict] += 1;
   if (verdict === "right" && !values.all) continue;
 
@@ -37,8 +41,8 @@ for (const path of paths) {
     console.log(`  said   ${span}: ${parts.join(", ")}`);
   }
   for (const text of wrong) console.log(`  WRONG  ${text}`);
-  for (const text of open) console.log(`  open   ${text}`);
-  if (values.text) console.log(await replay(recording));
+  for (const text of judgement.open) console.log(`  open   ${text}`);
+  if (values.text) console.log(report);
 }
 console.log(`${counts.right} right, ${counts.open} open, ${counts.wrong} wrong`);
 process.exitCode = counts.wrong > 0 ? 1 : 0;

@@ -125,6 +125,23 @@ test("a recent quorum loss is shown when quorum is back, even after many smaller
   assert.match(text, /Incidents .* node1 lost quorum for 20 s/);
 });
 
+test("an incident says for how long the node had no quorum before and after a restart of corosync", async (t) => {
+  const events = [
+    observing(900),
+    ...[2, 3, 4].flatMap((nodeId) => vanishes(600, nodeId)),
+    event(600, { kind: "quorum-lost" }),
+    event(570, { kind: "corosync-lost", call: "votequorum_dispatch", code: "CS_ERR_LIBRARY" }),
+    event(560, { kind: "corosync-back" }),
+    ...[2, 3, 4].flatMap((nodeId) => returns(500, nodeId)),
+    event(500, { kind: "quorum-gained" }),
+  ];
+  const { get } = await serve(t, {}, scene({ events }));
+  assert.match(
+    textOf((await get("/")).body),
+    /node1 lost quorum for 30 s, until corosync stopped there\..* node1 was without quorum for 60 s after corosync started/,
+  );
+});
+
 test("a link that has flapped 1,000 times does not push an earlier failure off the page", async (t) => {
   const events = [observing(300_000), ...vanishes(290_000, 3), ...returns(289_000, 3)];
   const link = { nodeId: 2, nodeName: "node2", link: 1 };

@@ -1,0 +1,118 @@
+// Compares what `why` prints for people with the times in which nodes ran without quorum. It reads only the text.
+import { TOLERANCE_MS, TRANSIENT_MS } from "./claims.ts";
+import type { Recording } from "./recording.ts";
+import { lengthMs, overlap, spansOf } from "./views.ts";
+
+/** A time in which corosync ran on a node without quorum. */
+export interface TrueLoss {
+  readonly nodeId: number;
+  /** Infinity if it lasts. */
+  readonly lengthMs: number;
+  /** For how much of the time before, during or after the loss no journal can show whether the node had quorum. */
+  readonly unobservedMs: number;
+  /** False if the text may leave it out, like the moment at the end of a planned shutdown. */
+  readonly mustBeTold: boolean;
+}
+
+interface LossStatement {
+  readonly words: string;
+  readonly nodeIds: readonly number[];
+  /** Whether the list of nodes ends with "and 3 more". */
+  readonly isAbbreviated: boolean;
+  /** Infinity for "still going on", and undefined if no duration is given. */
+  readonly lengthMs: number | undefined;
+  readonly qualifier: string | undefined;
+  /** Half of the unit to which the duration is rounded. */
+  readonly roundingMs: number;
+}
+
+const MS_BY_UNIT: Readonly<Record<string, number>> = { ms: 1, s: 1_000, min: 60_000, h: 3_600_000 };
+const NAMES = String.raw`(?:[a-z]+\d+(?:, | and )?)+(?:\d+ more)?`;
+const LOSS = new RegExp(
+  String.raw`(?<who>All nodes(?: except ${NAMES})?|${NAMES}) (?:lost|(?:has|have) (?:had no|been without)|(?:was|were) without) quorum(?! for an unknown)` +
+    String.raw`(?: in turn| since corosync started(?: again|, and waits? for ${NAMES}))?` +
+    String.raw`(?: for (?<qualifier>up to |at least )?(?<amount>\d+) (?<unit>ms|s|min|h)\b` +
+    String.raw`| \((?<ongoing>still going on)(?: for (?<still>${NAMES}))?\))?`,
+  "g",
+);
+
+/** Returns what the text says falsely about losses of quorum, and the losses that it leaves out. */
+export function quorumWordErrors(
+  text: string,
+  losses: readonly TrueLoss[],
+  nodeIds: readonly number[],
+  toleranceMs: number,
+): readonly string[] {
+  const statements = lossStatements(text, nodeIds);
+  const marginMs = (said: LossStatement, loss: TrueLoss) => toleranceMs + said.roundingMs + loss.unobservedMs;
+  const isNear = (said: LossStatement, loss: TrueLoss) =>
+    said.lengthMs === loss.lengthMs || Math.abs((said.lengthMs ?? 0) - loss.lengthMs) <= marginMs(said, loss);
+  function fits(said: LossStatement, loss: TrueLoss): boolean {
+    if (said.lengthMs === Infinity || (loss.lengthMs === Infinity && said.qualifier !== "at least "))
+      return said.lengthMs === loss.lengthMs;
+    if (said.qualifier === "up to ") return isNear(said, loss) || loss.lengthMs < (said.lengthMs ?? 0);
+    if (said.qualifier === "at least ") return isNear(said, loss) || loss.lengthMs > (said.lengthMs ?? 0);
+    return isNear(said, loss);
+  }
+  function isTrue(said: LossStatement): boolean {
+    const own = losses.filter(({ nodeId }) => said.nodeIds.includes(nodeId));
+    const isTrueOf = (id: number) =>
+      own.some((loss) => loss.nodeId === id && (said.lengthMs === undefined || fits(said, loss)));
+    // "Up to" is true of any shorter loss, so the longest one has to come close.
+    const isReached =
+      said.qualifier !== "up to " || (said.isAbbreviated ? losses : own).some((loss) => isNear(said, loss));
+    return said.nodeIds.every(isTrueOf) && isReached;
+  }
+  const isTold = (loss: TrueLoss) => statements.some((said) => said.nodeIds.includes(loss.nodeId) && fits(said, loss));
+  return [
+    ...statements.filter((said) => !isTrue(said)).map(({ words }) => `"${words}" is not true`),
+    ...losses
+      .filter((loss) => loss.mustBeTold && !isTold(loss))
+      .map(({ nodeId, lengthMs }) => `node ${nodeId} had no quorum for ${lengthMs} ms, and that is not told`),
+  ];
+}
+
+function lossStatements(text: string, all: readonly number[]): readonly LossStatement[] {
+  const idsIn = (names: string) => [...names.matchAll(/[a-z](\d+)/g)].map(([, id]) => Number(id));
+  // The paragraphs labelled "Now" repeat the findings of `status`, and are not a part of any incident.
+  const prose = text.replace(/^ {2}Now .*/ms, "").replace(/\s+/g, " ");
+  return [...prose.matchAll(LOSS)].flatMap(({ 0: words, groups = {} }): readonly LossStatement[] => {
+    const { who = "", qualifier, amount, unit = "", ongoing, still } = groups;
+    const unitMs = MS_BY_UNIT[unit] ?? 0;
+    const said = {
+      words,
+      nodeIds: who.startsWith("All") ? all.filter((id) => !idsIn(who).includes(id)) : idsIn(who),
+      isAbbreviated: who.endsWith("more"),
+      lengthMs: amount === undefined ? undefined : Number(amount) * unitMs,
+      qualifier,
+      roundingMs: unitMs / 2,
+    };
+    if (still !== undefined) return [said, { ...said, nodeIds: idsIn(still), lengthMs: Infinity }];
+    return [ongoing === undefined ? said : { ...said, lengthMs: Infinity }];
+  });
+}
+
+/** Like `quorumWordErrors()`, with the losses that the independent listeners of a chain saw. */
+export function chainQuorumWordErrors(text: string, { truth, answers }: Recording): readonly string[] {
+  const losses = answers.flatMap(({ nodeId }) => {
+    const quorate = spansOf(truth, nodeId, (view) => view.quorate === true);
+    const unobserved = truth.injections
+      .filter((each) => each.nodeId === nodeId && /stop exporter|pause|freeze/.test(each.action))
+      .map(({ action, fromMs, untilMs = truth.askedMs }) => ({ action, fromMs, untilMs }));
+    return spansOf(truth, nodeId, (view) => view.quorate === false).map((span): TrueLoss => {
+      // A pause that stops the clock leaves no record of its time, so it may seem to have been during the loss.
+      const blind = unobserved.filter(
+        (each) => each.action === "pause with clock" || overlap(each, span, TRANSIENT_MS),
+      );
+      const hadQuorum = quorate.some(({ untilMs }) => untilMs === span.fromMs);
+      return {
+        nodeId,
+        lengthMs: lengthMs(span),
+        unobservedMs: blind.reduce((sum, each) => sum + lengthMs(each), 0),
+        mustBeTold: hadQuorum && blind.length === 0 && lengthMs(span) > TOLERANCE_MS,
+      };
+    });
+  });
+  const nodeIds = Array.from({ length: truth.nodes }, (_, index) => index + 1);
+  return quorumWordErrors(text, losses, nodeIds, TOLERANCE_MS);
+}

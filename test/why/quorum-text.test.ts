@@ -1,0 +1,147 @@
+// The text says which running nodes lost quorum and for how long, whatever else was worse.
+import assert from "node:assert/strict";
+import { test } from "node:test";
+import { absence, before, clusterOf, cutOff, ended, type Lines, merged, totemOf } from "../helpers/journals.ts";
+import { play, recordsOf, reportOf, type Step } from "./simulated-cluster.ts";
+
+const ALL = [1, 2, 3];
+
+const prose = (text: string) => text.replace(/\s+/g, " ");
+const said = (size: number, ...steps: readonly Step[]) => reportOf(recordsOf(size, play(size, steps).journals));
+
+/** What is said if n3 is cut off for good at 100 s, and records this afterwards. */
+function saidOfCut(later: Lines): string {
+  const gone = before(150, absence(100, "n3"));
+  const n3 = merged(before(150, cutOff(100, "n1", "n2")), later);
+  return prose(reportOf(clusterOf({ n1: gone, n2: gone, n3 }, totemOf(3))));
+}
+
+// In this file, a reset comes up to 10 s after the last record, so a loss of 57 s may have lasted 63 s.
+const deadSwitch = (all: readonly number[]): readonly Step[] => [
+  [0, "cut", all],
+  [57, "reset", all],
+  [60, "start", all],
+];
+
+test("if the switch dies and watchdogs reset all nodes, the headline tells of the loss of quorum first", () => {
+  assert.match(
+    prose(said(3, ...deadSwitch(ALL), [1, "heal", ALL])),
+    /UTC All nodes lost quorum for up to 63 s; then all nodes were down 12:01:40 /,
+  );
+});
+
+test("nodes that boot while the switch is still dead are reported as without quorum, for as long as they are", () => {
+  assert.match(
+    prose(said(3, ...deadSwitch(ALL))),
+    /12:01:47 All nodes lost quorum .* 12:03:51 All nodes have been without quorum since .* \(still going on\)\.$/,
+  );
+  assert.match(
+    prose(said(3, ...deadSwitch(ALL), [300, "heal", ALL])),
+    /12:03:51 All nodes were without quorum for up to 5 min after corosync started again, and then regained it\.$/,
+  );
+});
+
+test("a reset for lack of quorum is told after the loss, also if it is an incident of its own", () => {
+  const afterSeconds = (seconds: number) =>
+    prose(said(3, [0, "shut down", [1, 2]], [seconds, "reset", [3]], [30, "start", ALL]));
+  assert.match(afterSeconds(55), /UTC n3 lost quorum for up to 60 s; then all nodes were down .* n3 went down/);
+  assert.match(afterSeconds(75), /12:01:40 n3 lost quorum for up to 80 s, until it went down\. 12:02:50 n3 went down/);
+});
+
+test("if the switch is back for all ports but one, only that node is said to be still without quorum", () => {
+  const text = prose(said(3, [0, "cut", ALL], [20, "heal", [1, 2]]));
+  assert.match(text, /UTC All nodes lost quorum \(still going on for n3\)/);
+  assert.match(text, /n1 and n2 lost quorum for up to 20 s, and then regained it\./);
+});
+
+test("a loss of quorum ends when corosync stops, although the node has quorum again only after the next start", () => {
+  // This is what "pcs cluster destroy --all" and a new setup leave in the journals.
+  const { journals } = play(3, [
+    [0, "stop", [1, 2]],
+    [0.1, "stop", [3]],
+    [240, "start", [3]],
+    [60, "start", [1, 2]],
+  ]);
+  assert.doesNotMatch(reportOf(recordsOf(3, journals)), /quorum/);
+  // Without the journal of n1, as after its replacement, nothing shows that all nodes were down.
+  const { n2 = [], n3 = [] } = journals;
+  assert.match(reportOf(recordsOf(3, { n2, n3 })), /^ {2}n3 lost quorum for 100 ms \(until corosync stopped there\)$/m);
+});
+
+test("a short loss before a clean stop is told if a failure caused it", () => {
+  assert.match(said(3, [0, "cut", ALL], [5, "stop", ALL]), /All nodes lost quorum for up to 5 s; now all nodes are/);
+});
+
+test("a node whose corosync was stopped is not said to be still without quorum", () => {
+  const text = saidOfCut([[130, "corosync-lost", ended]]);
+  assert.match(text, /n3 lost quorum for 30 s \(until corosync stopped there\).*not everything is back yet/);
+  assert.doesNotMatch(text, /still going on/);
+});
+
+test("a loss of quorum is told beside a split brain, and beside a move of quorum", () => {
+  const forced = saidOfCut([
+    [160, "expected-votes-changed", { from: 3, to: 1 }],
+    [160, "quorum-gained"],
+  ]);
+  assert.match(forced, /Split brain.* 12:01:40 n3 lost quorum for 60 s, and then regained it\./);
+  const loses = (peer: string, seconds: number) =>
+    merged(before(150, absence(100, peer)), [
+      [seconds, "qdevice-vote-lost"],
+      [seconds, "quorum-lost"],
+    ]);
+  const n2 = merged(loses("n1", 100), [
+    [125, "qdevice-vote-gained"],
+    [125, "quorum-gained"],
+  ]);
+  assert.match(
+    prose(reportOf(clusterOf({ n1: loses("n2", 120), n2 }, totemOf(3)))),
+    /Quorum moved.* n2 lost quorum for 25 s, and then regained it\. 12:02:00 n1 lost quorum \(still going on\)/,
+  );
+});
+
+test("nothing is claimed about the time in which the journal of a node has a gap", () => {
+  const restart = [200, "exporter-started", { since: 130 }] as const;
+  assert.match(saidOfCut([restart, [200, "quorum-gained", { since: 130 }]]), /n3 lost quorum for up to 100 s,/);
+  const refused = saidOfCut([[130, "corosync-lost", { ...ended, code: "CS_ERR_ACCESS" }]]);
+  assert.match(refused, /n3 lost quorum for at least 30 s;/);
+  assert.doesNotMatch(refused, /still going on/);
+  assert.match(saidOfCut([[200, "host-booted", { since: 130, wasStopped: true }]]), /n3 lost quorum for at least 30 s/);
+  const n3 = merged([[100, "exporter-started", { since: 40 }]], cutOff(100, "n1", "n2"));
+  assert.match(reportOf(clusterOf({ n1: null, n2: null, n3 }, totemOf(3))), /n3 lost quorum for at least 60 s/);
+});
+
+test("nothing is claimed about a node whose journal is missing", () => {
+  const { n1 = [], n2 = [] } = play(3, [...deadSwitch(ALL), [1, "heal", ALL]]).journals;
+  const text = prose(reportOf(recordsOf(3, { n1, n2 })));
+  assert.match(text, /UTC n1 and n2 lost quorum for up to 63 s/);
+  assert.doesNotMatch(text, /all nodes/i);
+});
+
+test("a sentence about quorum on another day than the incident has its date", () => {
+  assert.match(
+    saidOfCut([
+      [130, "corosync-lost", ended],
+      [50_000, "corosync-back"],
+    ]),
+    /2026-02-01 01:53:20 n3 has been without quorum since corosync started again/,
+  );
+});
+
+test("with 32 nodes, the text stays short and still says which nodes have quorum again", () => {
+  const all = Array.from({ length: 32 }, (_, index) => index + 1);
+  const onePort = said(32, [0, "cut", all], [20, "heal", all.slice(1)]);
+  assert.match(prose(onePort), /\(still going on for n1\).* All nodes except n1 lost quorum for up to 20 s, and then/);
+  for (const text of [onePort, said(32, ...deadSwitch(all))]) assert.ok(text.split("\n").length <= 12, text);
+});
+
+test("a node that loses quorum again and again gets one sentence for all losses that are over", () => {
+  const flap: readonly Step[] = [
+    [5, "cut", [3]],
+    [5, "heal", [3]],
+  ];
+  const text = prose(said(3, ...flap, ...flap, ...flap, [5, "cut", [3]]));
+  assert.deepEqual(text.match(/\d n3 lost quorum.*?\./g), [
+    "2 n3 lost quorum for up to 5 s at a time, and then regained it.",
+    "3 n3 lost quorum (still going on).",
+  ]);
+});
