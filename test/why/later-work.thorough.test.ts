@@ -61,6 +61,45 @@ function withWork({ truth, answers }: Recording, work: Work, node: number): Reco
   };
 }
 
+/** When the exporter of a new node is installed. */
+const installations = ["before the incidents", "when it joins", "never"] as const;
+
+/** A machine that has never been in the cluster joins it. */
+function withNewNode({ truth, answers }: Recording, installation: (typeof installations)[number]): Recording {
+  const nodeId = truth.nodes + 1;
+  const { nodeName: name } = about(nodeId);
+  const join: Work = (by, node, all) => {
+    const ringId = "1.ffff";
+    if (by === node) {
+      return [
+        [10, installation === "when it joins" ? "exporter-started" : "corosync-back"],
+        [10, "observation-started", { quorate: true, members: all, ringId }],
+      ];
+    }
+    return [
+      [0, "node-added", { ...about(node), isMember: false }],
+      [0, "config-changed", { subject: "node", action: "added", name, nodeId }],
+      [10, "node-joined", { ...about(node), ringId }],
+    ];
+  };
+  const listing = answers.map((answer) => {
+    const config = answer.status.config ?? assert.fail();
+    const nodes = [...config.nodes, { nodeId, name, addresses: [name] }];
+    return { ...answer, status: { ...answer.status, config: { ...config, nodes } } };
+  });
+  const [first = assert.fail()] = listing;
+  const time = new Date(truth.startMs).toISOString();
+  const withoutCorosync = [
+    { id: 1, time, kind: "exporter-started" },
+    { id: 2, time, kind: "corosync-lost", call: "votequorum_initialize", code: "CS_ERR_LIBRARY" },
+  ];
+  const events = installation === "before the incidents" ? withoutCorosync : [];
+  const askedAt = new Date(Date.parse(first.status.time) - first.clockAheadMs).toISOString();
+  const own = { nodeId, clockAheadMs: 0, status: { ...first.status, time: askedAt, nodeId, nodeName: name }, events };
+  const all = installation === "never" ? listing : [...listing, own];
+  return withWork({ truth: { ...truth, nodes: nodeId }, answers: all }, join, nodeId);
+}
+
 function areAllBack({ truth, answers }: Recording): boolean {
   return answers.length === truth.nodes && truth.injections.every(({ untilMs }) => untilMs !== undefined);
 }
@@ -87,6 +126,17 @@ for (const file of readdirSync(folder)) {
         assert.deepEqual({ name, node, incidents: later.slice(0, earlier.length) }, { name, node, incidents: earlier });
         assert.ok(later.length > earlier.length, `${name}, node${node}: the work itself is reported`);
       }
+    }
+  });
+  test(`a node that is added later has no part in the earlier answers: ${file}`, async () => {
+    const earlier = await replayIncidents(recording);
+    for (const installation of installations) {
+      const later = await replayIncidents(withNewNode(recording, installation));
+      assert.deepEqual(
+        { installation, incidents: later.slice(0, earlier.length) },
+        { installation, incidents: earlier },
+      );
+      assert.ok(later.length > earlier.length, "the addition itself is reported");
     }
   });
 }

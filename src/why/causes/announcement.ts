@@ -4,7 +4,7 @@
 import { tokenHoldMs } from "../clocks/timers.ts";
 import type { NodeId } from "../records.ts";
 import { LINK_READ_DELAY_MS } from "../timeline/links.ts";
-import { runStateOf, wereInDifferentPartitions } from "../timeline/lookups.ts";
+import { nodeIdsAt, runStateOf, wereInDifferentPartitions } from "../timeline/lookups.ts";
 import type { Downtime, Timeline } from "../timeline/timeline.ts";
 import { RECORDING_LAG_MS, CROSS_NODE_SKEW_MS } from "../tolerances.ts";
 import type { NodeDeparture } from "./departure.ts";
@@ -53,7 +53,7 @@ export function leaveMessageIfNotDropped(exit: Downtime, timeline: Timeline): Le
 
 /** The nodes that were in one partition with the node when its downtime began. */
 export function partitionPeersOf({ node, startMs }: Downtime, timeline: Timeline): readonly NodeId[] {
-  return timeline.nodeIds.filter(
+  return nodeIdsAt(timeline, startMs).filter(
     (other) =>
       other !== node && !wereInDifferentPartitions(timeline, [node, other], startMs - RECORDING_LAG_MS, startMs),
   );

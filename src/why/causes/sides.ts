@@ -3,7 +3,7 @@ import { groupBy } from "../../groups.ts";
 import { maxRejoinDelayMs } from "../clocks/timers.ts";
 import { involvesNode, earliestStartMs, nodesOf, type Period } from "../periods.ts";
 import type { NodeId } from "../records.ts";
-import { contactLossesOf, runStateOf } from "../timeline/lookups.ts";
+import { contactLossesOf, nodeIdsAt, runStateOf } from "../timeline/lookups.ts";
 import type { NodePairSeparation, Timeline } from "../timeline/timeline.ts";
 
 /** Groups of nodes in which each node reached the rest of its group, but no node outside it. */
@@ -54,7 +54,7 @@ export function partitionsFromLinkStates(
   const haveJoined = (a: NodeId, b: NodeId) =>
     contactLossesOf(timeline, [a, b], atMs).every(({ endMs }) => endMs <= joinedMs);
   const parted = nodesOf(separations);
-  const joining = timeline.nodeIds.filter(
+  const joining = nodeIdsAt(timeline, atMs).filter(
     (node) =>
       !parted.includes(node) &&
       runStateOf(timeline, node, atMs) !== "down" &&

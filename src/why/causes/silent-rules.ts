@@ -3,7 +3,7 @@
 import type { Group } from "../../groups.ts";
 import { minOf, nodesOf } from "../periods.ts";
 import type { NodeId } from "../records.ts";
-import { wasRunningAndRecording, wereInDifferentPartitions } from "../timeline/lookups.ts";
+import { nodeIdsAt, wasRunningAndRecording, wereInDifferentPartitions } from "../timeline/lookups.ts";
 import type { Timeline } from "../timeline/timeline.ts";
 import { createFaultByRules, type RuleTable } from "./decide.ts";
 import { type NodeDeparture, departureExtent } from "./departure.ts";
@@ -108,7 +108,7 @@ function faultOfUnexplainedDrops(group: Group<UnexplainedDrop>, timeline: Timeli
 function isReporterAlone(extent: FaultExtent, timeline: Timeline): boolean {
   const [reporter, another] = reportingNodesOf(extent);
   if (reporter === undefined || another !== undefined) return false;
-  return timeline.nodeIds.every(
+  return nodeIdsAt(timeline, extent.noticedMs).every(
     (node) =>
       node === reporter ||
       extent.nodes.includes(node) ||
