@@ -637,7 +637,7 @@ components:
                       type: boolean
                     wasRemoved:
                       type: boolean
-                      description: Whether the node was removed from its cluster meanwhile. Nothing from before that is counted.
+                      description: Whether the subject or this node was removed from its cluster meanwhile. Nothing from before that is counted.
                     earlier:
                       type: object
                       properties:
@@ -767,7 +767,7 @@ components:
                       type: boolean
                     wasRemoved:
                       type: boolean
-                      description: Whether the node was removed from its cluster meanwhile. Nothing from before that is counted.
+                      description: Whether the subject or this node was removed from its cluster meanwhile. Nothing from before that is counted.
                     earlier:
                       type: object
                       properties:
@@ -1087,7 +1087,7 @@ components:
                       type: boolean
                     wasRemoved:
                       type: boolean
-                      description: Whether the node was removed from its cluster meanwhile. Nothing from before that is counted.
+                      description: Whether the subject or this node was removed from its cluster meanwhile. Nothing from before that is counted.
                     earlier:
                       type: object
                       properties:
@@ -1217,7 +1217,7 @@ components:
                       type: boolean
                     wasRemoved:
                       type: boolean
-                      description: Whether the node was removed from its cluster meanwhile. Nothing from before that is counted.
+                      description: Whether the subject or this node was removed from its cluster meanwhile. Nothing from before that is counted.
                     earlier:
                       type: object
                       properties:

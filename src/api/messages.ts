@@ -62,7 +62,7 @@ const problemSchema = v.object({
   wasAnnounced: v.boolean(),
   wasRemoved: v.optional(
     described(
-      "Whether the node was removed from its cluster meanwhile. Nothing from before that is counted.",
+      "Whether the subject or this node was removed from its cluster meanwhile. Nothing from before that is counted.",
       v.boolean(),
     ),
   ),

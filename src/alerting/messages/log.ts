@@ -15,7 +15,7 @@ import type { Leaving } from "../rules/leaving.ts";
 import { addUnconfirmedAttempt } from "../rules/repeats.ts";
 import type { FailureStartTimes } from "./onsets.ts";
 import { afterObservationGap, afterRemoval, updateProblems } from "./problems.ts";
-import { type ClusterView, isJustAdded, subjectOfNode } from "./view.ts";
+import { type ClusterView, isJustAdded } from "./view.ts";
 
 const WARNING_REPEAT_INTERVAL_MS = 86_400_000;
 
@@ -38,17 +38,13 @@ export function updateMessageLog(
 }
 
 /** Takes the place of `updateMessageLog` on a node that is leaving its cluster. */
-export function messageLogAfterLeaving(
-  log: MessageLog,
-  { reason, isFinal, config }: Leaving,
-  nowMs: number,
-): MessageLog {
+export function messageLogAfterLeaving(log: MessageLog, { reason, isFinal }: Leaving, nowMs: number): MessageLog {
   const problems = log.problems.map((problem) => afterObservationGap(problem, nowMs));
   if (!isFinal) return { ...log, problems };
   if (reason === "clone" || reason === "other-cluster") return emptyMessageLog;
-  // The node may be added again. Its own urgent message then needs an all-clear, unless the others have sent one.
-  const self = config?.ownNodeId === undefined ? undefined : subjectOfNode(config.ownNodeId);
-  const owed = problems.filter(({ subject, wasAnnounced }) => subject === self && wasAnnounced);
+  // The node may be added again, or the whole cluster may be set up again. What was announced then needs an all-clear,
+  // unless the others have sent one.
+  const owed = problems.filter(({ wasAnnounced }) => wasAnnounced);
   return { ...withoutAnnouncements(log, () => true), problems: owed.map(afterRemoval) };
 }
 
@@ -136,8 +132,12 @@ export function hasFiringProblem(subject: string, { problems }: MessageLog): boo
 }
 
 export function wasAllClearSent(problem: TrackedProblem, { sent }: MessageLog): boolean {
-  const allClear = findLogEntry(sent, problem.subject, "all-clear");
-  return problem.phase !== "firing" && allClear !== undefined && allClear.atMs > problem.lastSeenMs;
+  // A problem from before a removal ends with an all-clear about any subject, because the others may know the incident
+  // under another one. For example, if node2 of a pair is cut off, "node2 was removed" also ends its "node1 is down".
+  const isFromBeforeRemoval = problem.wasRemoved === true && problem.count === 0;
+  const messages = sent.filter(({ subject }) => isFromBeforeRemoval || subject === problem.subject);
+  const isCleared = messages.some(({ topic, atMs }) => topic === "all-clear" && atMs > problem.lastSeenMs);
+  return problem.phase !== "firing" && isCleared;
 }
 
 /**

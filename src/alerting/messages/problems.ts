@@ -67,7 +67,10 @@ export function afterObservationGap(problem: TrackedProblem, nowMs: number): Tra
   return { ...withPhase(problem, "unclear", nowMs), lastedMs };
 }
 
-/** Keeps of the problem of a node that was removed only that it needs an all-clear, which has no count or time then. */
+/**
+ * Updates a problem after its subject or this node was removed from the cluster. It keeps only that the problem needs
+ * an all-clear, which has no count or time then.
+ */
 export function afterRemoval(problem: TrackedProblem): TrackedProblem {
   const forgotten = {
     beganMs: null,
@@ -109,6 +112,8 @@ function applySymptom(
   // have the start time of the first failure.
   const noticedMs = known.count === 0 ? (firingSinceMs ?? nowMs) : nowMs;
   const beganMs = typeof onset === "number" ? onset : noticedMs;
+  // The duration from before a removal is unknown, but that must not hide the duration of the first failure after it.
+  const lastedMs = known.count === 0 ? 0 : known.lastedMs;
   const kinds = [known.overallKind, known.kind, kind];
   const next = withPhase(known, isPast ? "unclear" : "firing", nowMs);
   return {
@@ -120,7 +125,7 @@ function applySymptom(
     lastSeenMs: nowMs,
     beganMs: known.beganMs ?? Math.min(beganMs, nowMs),
     count: known.beganMs === null ? known.count + 1 : known.count,
-    lastedMs: isPast || onset === undefined ? null : known.lastedMs,
+    lastedMs: isPast || onset === undefined ? null : lastedMs,
     wasReset: known.wasReset || kind === "reset",
     ...(involved && { involved }),
   };

@@ -147,7 +147,7 @@ export function allClearText(
   const isWhole = missing.length === 0 && remaining.length === 0;
   const isLate = !over.some(({ wasAnnounced }) => wasAnnounced);
   return buildMessageText(view, allClearTitle(problems, { isWhole, isLate }, view), [
-    ...cleanStopLine(over, view),
+    ...cleanStopLine(over, lasting, view),
     ...historySentences(problems, view),
     ...(problems.some(({ kind }) => kind === "split-brain") ? [CHECK_DATA_ADVICE] : []),
     ...(missing.length > 0 ? [`Still missing: ${missing.join(", ")}.`] : []),
@@ -192,20 +192,29 @@ function affectedNodesLine(problems: readonly TrackedProblem[], view: ClusterVie
   return isShortened ? [`Affected: ${listNames(problems)}.`] : [];
 }
 
-/** Returns a line that names the nodes that were stopped cleanly while others had no quorum, if there are any. */
-function cleanStopLine(problems: readonly TrackedProblem[], view: ClusterView): readonly string[] {
-  const nodes = view.nodes.filter(({ subject }) => problems.some(({ stopped }) => stopped?.includes(subject)));
-  if (nodes.length === 0) return [];
+/** Returns a line that names the nodes whose clean stop has left others without quorum, if there are any. */
+function cleanStopLine(
+  over: readonly TrackedProblem[],
+  lasting: readonly TrackedProblem[],
+  view: ClusterView,
+): readonly string[] {
+  const nodes = view.nodes.filter(({ subject }) => over.some(({ stopped }) => stopped?.includes(subject)));
   // Each problem lists in `stopped` the clean stops that one node saw. Say that all nodes were down only if one such
   // list has all nodes. Joining the lists would be wrong: two nodes that are rebooted in turn each see the other stop,
   // but are never down together.
-  const wereAllDown = problems.some(({ stopped }) =>
+  const wereAllDown = over.some(({ stopped }) =>
     isEveryNode(
       nodes.filter(({ subject }) => stopped?.includes(subject)),
       view,
     ),
   );
-  return wereAllDown ? ["All nodes were down after a clean stop."] : cleanStopSentence(nodes);
+  if (wereAllDown) return ["All nodes were down after a clean stop."];
+  // Leave out a node that had failed before it was stopped, because its stop would make the failure read like planned
+  // work. Such a node has vanished for the others, or lists itself, which it does only while it has no quorum.
+  const failed = [...over, ...lasting].filter(
+    (problem) => withOverallKind(problem).kind === "vanished" || problem.stopped?.includes(problem.subject),
+  );
+  return cleanStopSentence(nodes.filter((node) => !failed.some(({ subject }) => subject === node.subject)));
 }
 
 /**
