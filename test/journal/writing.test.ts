@@ -273,6 +273,24 @@ test("the journal replaces its symbolic link, with a warning and all events, onc
   assert.match(JSON.stringify(warn.mock.calls.map((call) => call.arguments)), /Replaced the journal's link/);
 });
 
+test("a journal that has replaced its symbolic link does not follow a link that somebody puts there later", async (t) => {
+  const target = emptyFile(t);
+  const link = linkTo(t, target);
+  const journal = await opened(t, link);
+  rmSync(target);
+  journal.write([lost], {});
+  await journal.flushed();
+  const moved = `${folderOf(t)}/moved`;
+  renameSync(link, moved);
+  symlinkSync(moved, link);
+  // An emptied journal is written anew, as one that has grown is.
+  writeFileSync(moved, "");
+  journal.write([lost], {});
+  await journal.flushed();
+  assert.deepEqual([lstatSync(link).isFile(), readFileSync(moved, "utf8")], [true, ""]);
+  assert.equal((await opened(t, link)).events().length, 2);
+});
+
 test("a damaged journal behind a symbolic link into a read-only folder is read and kept", async (t) => {
   const damaged = `${"\0".repeat(99)}\n{"events":[],"saved":{"second":1}}`;
   const target = `${folderOf(t, { journal: damaged })}/journal`;

@@ -124,6 +124,7 @@ test("an expected_votes that differs from the node list is reported, with a spli
   assert.equal(isRisk(2), false);
   assert.equal(isRisk(), false);
   assert.equal(isRisk(1, flagBits.quorate | flagBits.two_node), false);
+  assert.equal(isRisk(1, flagBits.quorate | flagBits.two_node | flagBits.wait_for_all), true);
 });
 
 test("the quorum device is mentioned when it does not vote, or when quorum depends on it", () => {
