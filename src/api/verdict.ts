@@ -1,4 +1,5 @@
-// Puts the questions of state/verdict/ to the answers of exporters.
+// Converts the status that an exporter has sent into the form that state/verdict/ takes. The same functions then decide
+// for this node and for its peers, for example whether the cluster works there.
 import { findingDefinitionOf } from "../state/health/table.ts";
 import { mayHaveEnoughVotes } from "../state/quorum/flags.ts";
 import { conditionOf, type NodeCondition } from "../state/verdict/condition.ts";

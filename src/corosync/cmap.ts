@@ -16,7 +16,10 @@ import { type SyncState, syncStateAfterMembershipCount, syncStateAfterEvent } fr
 export interface CorosyncDeps {
   /** Called with all new events, oldest first. */
   readonly apply: (events: readonly CorosyncEvent[]) => void;
-  /** Whether the cluster is quiet, as of the last call of `apply`. If this is missing, it never is. */
+  /**
+   * Whether the cluster was healthy and unchanged for a while when `apply` was last called. Without this function, the
+   * cluster never counts as quiet.
+   */
   readonly isQuiet?: () => boolean;
   readonly log: Log;
   readonly now: () => Instant;

@@ -85,7 +85,7 @@ export const quorumSection: MetricSection = {
       read: ({ quorum }) => quorum?.ringNodeId,
     },
     votequorum_partition_age_seconds: {
-      help: "How long the cluster has worked on this node under the leader leader_id while voters are missing; an interruption of up to 30 s is included, unless quorum was lost (node list and quorum callbacks).",
+      help: "How long this node has had quorum in a partition that lacks some voters and is led by the node leader_id; the count restarts after a loss of quorum, or a block of over 30 s (node list and quorum callbacks).",
       read: partitionAge,
       labelNames: ["leader_id"],
     },

@@ -7,7 +7,10 @@ import { setFlagsFromString } from "node:v8";
  * value saves no more, and delays the first check of a password.
  */
 const INTERRUPT_BUDGET = 5_000_000;
-/** Later versions lack the flag. They complain about it here, and would refuse to start if the launcher passed it. */
+/**
+ * Later versions of Node.js do not know --interrupt-budget. They print an error if it is set at run time, and refuse to
+ * start if it is on their command line, which is why the launcher does not pass it.
+ */
 const LAST_NODE_WITH_FLAG = 20;
 
 export function optimizeOnlyHotCode(): void {

@@ -21,9 +21,9 @@ test("the project's README lists exactly the alerts of the minimal rules that pa
   assert.deepEqual(projectReadme.match(/(?<=^\| `)(?:Corosync|Votequorum)\w+/gm)?.sort(), pages.sort());
 });
 
-test("the project's README shows the first of the minimal rules as it is, and says how many there are", () => {
-  const [shown] = parse(/```yaml\n(.*?)```/s.exec(projectReadme)?.[1] ?? assert.fail()) as readonly object[];
-  const [first = assert.fail()] = minimalRules;
-  assert.deepEqual({ ...shown, annotations: first.annotations }, first);
+test("the project's README shows one of the minimal rules as it is, and says how many there are", () => {
+  const [shown] = parse(/```yaml\n(.*?)```/s.exec(projectReadme)?.[1] ?? assert.fail()) as readonly { alert: string }[];
+  const rule = minimalRules.find(({ alert }) => alert === shown?.alert) ?? assert.fail();
+  assert.deepEqual({ ...shown, annotations: rule.annotations }, rule);
   assert.ok(projectReadme.includes(` ${minimalRules.length} plain rules`));
 });

@@ -45,7 +45,8 @@ export function quorumFindings(facts: QuorumFacts): readonly Finding<FindingCode
     detectReloadRefused(facts),
     detectBoundToLoopback(facts),
     detectNeverJoinedNodes(facts),
-    // Raised votes of a member raise the expected votes too, and corosync refuses to lower those first.
+    // If somebody raises the votes of a member, corosync raises the expected votes with them, and refuses to lower
+    // those until the member's votes are reset. So only the member's votes are reported then.
     detectForcedVotes(facts) ?? detectExpectedVotesRaised(facts),
     detectExpectedVotesOverride(facts),
     detectTwoNodeMisuse(facts),
