@@ -29,7 +29,7 @@ const incidents: readonly Incident[] = [
     name: "two-off",
     what: "two nodes without power cause one page, and later one ticket",
     // With the lab's short timers, a host that pauses for a second costs the token, which rightly raises another ticket.
-    cluster: { timers: "default" },
+    cluster: { nodes: 5, timers: "default" },
     steps: ["off 4 5", "wait 90"],
     pages: 1,
     tickets: 1,
