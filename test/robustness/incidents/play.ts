@@ -14,6 +14,7 @@ import type { WebhookIncident } from "./webhook-incidents.ts";
 
 /** The full rules learn of pushing nodes and of a shared name once a minute, and vmalert reads its own results late. */
 const SETTLE_SETUPS_MS = 120_000;
+const MAX_LOG_LINES_PER_NODE = 20;
 
 /**
  * @param speed divides the durations in rules and routes, but not those of the incident
@@ -36,7 +37,22 @@ export async function play(
   // One by one: on a busy host, corosync can crash if nodes with a quorum device all start at once.
   for (const node of cluster.nodes) await node.boot();
   await cluster.untilComplete();
-  return await (isForWebhook ? withWebhook(incident, cluster) : withPrometheus(incident, cluster, speed, setups));
+  const outcome = await (isForWebhook
+    ? withWebhook(incident, cluster)
+    : withPrometheus(incident, cluster, speed, setups));
+  if (outcome.wrong.length === 0) return outcome;
+  return { ...outcome, notifications: [...outcome.notifications, ...ringLog(cluster)] };
+}
+
+/** corosync's own account shows whether an unexpected alert was false, or the cluster had a fault that no step caused. */
+function ringLog({ nodes }: Cluster): readonly string[] {
+  return nodes.flatMap(({ name, corosync }) =>
+    corosync.stderr
+      .split("\n")
+      .filter((line) => /A processor failed|A new membership|was not scheduled/.test(line))
+      .slice(-MAX_LOG_LINES_PER_NODE)
+      .map((line) => `corosync on ${name}: ${line}`),
+  );
 }
 
 /** With the shipped rules and routes. */
