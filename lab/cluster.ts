@@ -2,7 +2,14 @@
 import { randomBytes } from "node:crypto";
 import { appendFile, writeFile } from "node:fs/promises";
 import { fileURLToPath } from "node:url";
-import { corosyncCommand, corosyncConf, type CorosyncOptions, parseQuorumtool, type QuorumStatus } from "./corosync.ts";
+import {
+  corosyncCommand,
+  corosyncConf,
+  type CorosyncOptions,
+  parseQuorumtool,
+  type QuorumStatus,
+  REAL_TIME_WRAPPER,
+} from "./corosync.ts";
 import { type Machine, startMachine } from "./machine.ts";
 import { type Cables, type Network, type NetworkName, startNetwork } from "./network.ts";
 import { createQdevice, type Qdevice } from "./qdevice.ts";
@@ -146,7 +153,7 @@ async function createNode(
   const device = createQdevice(machine, nodes);
   const corosync = createService(
     machine,
-    [...corosyncWrapper, ...corosyncCommand()],
+    [...REAL_TIME_WRAPPER, ...corosyncWrapper, ...corosyncCommand()],
     async () => (await quorumtool()).totalVotes > 0,
     "corosync",
     qdevice === false ? undefined : device.stop,

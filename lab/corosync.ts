@@ -38,8 +38,10 @@ const SHORT_TOTEM_TIMERS: Keys = {
 };
 const SHORT_DEVICE_TIMERS: Keys = { timeout: 3000, sync_timeout: 6000 };
 
-/** No real-time priority on a shared host, but its other work must not cost a token. */
+/** On a shared host, corosync only gets precedence over other work, and no real-time priority. */
 const NICENESS = -15;
+/** On a busy host, that is not enough to keep the token. The priority is the lowest, so that a real corosync comes first. */
+export const REAL_TIME_WRAPPER: readonly string[] = process.env["LAB_REAL_TIME"] === "1" ? ["chrt", "--rr", "1"] : [];
 
 /** Whether the lab runs corosync 2, which has no knet and no section `system`. */
 export function isCorosync2(): boolean {
