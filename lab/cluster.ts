@@ -8,7 +8,7 @@ import {
   type CorosyncOptions,
   parseQuorumtool,
   type QuorumStatus,
-  REAL_TIME_WRAPPER,
+  realTimeWrapper,
 } from "./corosync.ts";
 import { type Machine, startMachine } from "./machine.ts";
 import { type Cables, type Network, type NetworkName, startNetwork } from "./network.ts";
@@ -153,7 +153,7 @@ async function createNode(
   const device = createQdevice(machine, nodes);
   const corosync = createService(
     machine,
-    [...REAL_TIME_WRAPPER, ...corosyncWrapper, ...corosyncCommand()],
+    [...realTimeWrapper(), ...corosyncWrapper, ...corosyncCommand()],
     async () => (await quorumtool()).totalVotes > 0,
     "corosync",
     qdevice === false ? undefined : device.stop,

@@ -40,8 +40,14 @@ const SHORT_DEVICE_TIMERS: Keys = { timeout: 3000, sync_timeout: 6000 };
 
 /** On a shared host, corosync only gets precedence over other work, and no real-time priority. */
 const NICENESS = -15;
-/** On a busy host, that is not enough to keep the token. The priority is the lowest, so that a real corosync comes first. */
-export const REAL_TIME_WRAPPER: readonly string[] = process.env["LAB_REAL_TIME"] === "1" ? ["chrt", "--rr", "1"] : [];
+/** The lowest real-time priority, so that a real corosync comes first. */
+const REAL_TIME = ["--rr", "1"];
+
+/** On a busy host, niceness is not enough to keep the token. A container or a user namespace may refuse more. */
+export function realTimeWrapper(): readonly string[] {
+  if (process.env["LAB_REAL_TIME"] !== "1") return [];
+  return spawnSync("chrt", [...REAL_TIME, "true"]).status === 0 ? ["chrt", ...REAL_TIME] : [];
+}
 
 /** Whether the lab runs corosync 2, which has no knet and no section `system`. */
 export function isCorosync2(): boolean {
