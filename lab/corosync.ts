@@ -38,7 +38,7 @@ const SHORT_TOTEM_TIMERS: Keys = {
 };
 const SHORT_DEVICE_TIMERS: Keys = { timeout: 3000, sync_timeout: 6000 };
 
-/** On a shared host, corosync only gets precedence over other work, and no real-time priority. */
+/** The host may be shared, so by default corosync gets precedence over other work, but no real-time priority. */
 const NICENESS = -15;
 /** The lowest real-time priority, so that a real corosync comes first. */
 const REAL_TIME = ["--rr", "1"];
