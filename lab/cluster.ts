@@ -2,14 +2,7 @@
 import { randomBytes } from "node:crypto";
 import { appendFile, writeFile } from "node:fs/promises";
 import { fileURLToPath } from "node:url";
-import {
-  corosyncCommand,
-  corosyncConf,
-  type CorosyncOptions,
-  parseQuorumtool,
-  type QuorumStatus,
-  realTimeWrapper,
-} from "./corosync.ts";
+import { corosyncCommand, corosyncConf, type CorosyncOptions, parseQuorumtool, type QuorumStatus } from "./corosync.ts";
 import { type Machine, startMachine } from "./machine.ts";
 import { type Cables, type Network, type NetworkName, startNetwork } from "./network.ts";
 import { createQdevice, type Qdevice } from "./qdevice.ts";
@@ -153,7 +146,7 @@ async function createNode(
   const device = createQdevice(machine, nodes);
   const corosync = createService(
     machine,
-    [...realTimeWrapper(), ...corosyncWrapper, ...corosyncCommand()],
+    [...corosyncWrapper, ...corosyncCommand()],
     async () => (await quorumtool()).totalVotes > 0,
     "corosync",
     qdevice === false ? undefined : device.stop,

@@ -38,16 +38,8 @@ const SHORT_TOTEM_TIMERS: Keys = {
 };
 const SHORT_DEVICE_TIMERS: Keys = { timeout: 3000, sync_timeout: 6000 };
 
-/** The host may be shared, so by default corosync gets precedence over other work, but no real-time priority. */
+/** No real-time priority on a shared host, but its other work must not cost a token. */
 const NICENESS = -15;
-/** The lowest real-time priority, so that a real corosync comes first. */
-const REAL_TIME = ["--rr", "1"];
-
-/** On a busy host, niceness is not enough to keep the token. A container or a user namespace may refuse more. */
-export function realTimeWrapper(): readonly string[] {
-  if (process.env["LAB_REAL_TIME"] !== "1") return [];
-  return spawnSync("chrt", [...REAL_TIME, "true"]).status === 0 ? ["chrt", ...REAL_TIME] : [];
-}
 
 /** Whether the lab runs corosync 2, which has no knet and no section `system`. */
 export function isCorosync2(): boolean {

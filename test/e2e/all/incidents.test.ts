@@ -7,9 +7,6 @@ import { test } from "node:test";
 import { flappingLink, type Incident } from "../../robustness/incidents/incidents.ts";
 import { play } from "../../robustness/incidents/play.ts";
 
-// With real-time priority, these clusters together get round-trip times that the shortened rules report as degraded links.
-process.env["LAB_REAL_TIME"] = "0";
-
 /**
  * At this speed a row has one Alertmanager. Two check a group a moment apart, and if an alert resolves in between, the one
  * that waits for the other sends it as firing again. The speed shortens their intervals, but not that moment.
