@@ -36,6 +36,11 @@ const SHORT_TOTEM_TIMERS: Keys = {
   // With two rings, the loss of one does not change the membership.
   link_mode: "active",
 };
+/**
+ * From the short token timeout, knet would derive a ping timeout of 500 ms, and ping every 400 ms. A stall of 0.2 s on a
+ * busy host would then take links down, and the token would be lost before they are up again.
+ */
+const SHORT_LINK_TIMERS: Keys = { knet_ping_interval: 100, knet_ping_timeout: 800 };
 const SHORT_DEVICE_TIMERS: Keys = { timeout: 3000, sync_timeout: 6000 };
 
 /** No real-time priority on a shared host, but its other work must not cost a token. */
@@ -65,6 +70,8 @@ export function corosyncConf(
   const isVersion2 = isCorosync2();
   const isMulticast = nodeList === "none";
   const rings = nodes[0] ?? [];
+  const isKnet = !isVersion2 && (options.totem?.["transport"] ?? "knet") === "knet";
+  const hasShortToken = timers === "short" && options.totem?.["token"] === undefined;
   const algorithm = qdevice === "lms" ? "lms" : "ffsplit";
   const device = section(
     "device",
@@ -99,7 +106,10 @@ export function corosyncConf(
         }),
         ...options.totem,
       },
-      isMulticast ? rings.flatMap(multicastInterface) : [],
+      rings.flatMap((address, ring) => {
+        if (isMulticast) return multicastInterface(address, ring);
+        return isKnet && hasShortToken ? section("interface", { linknumber: ring, ...SHORT_LINK_TIMERS }) : [];
+      }),
     ),
     ...(isVersion2 ? [] : system),
     ...section("logging", {

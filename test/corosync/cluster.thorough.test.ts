@@ -96,8 +96,8 @@ test("a key that is set at run time is read without a reload", async () => {
   const key = "quorum.device.timeout";
   await node.run(`corosync-cmapctl -s ${key} u32 1234`);
   const { config } = await corosync.next("cmap", ({ config }) => config.quorum[key] === 1234);
-  // Half the token timeout.
-  assert.equal(config.knetPingTimeoutSeconds, 0.5);
+  // The lab sets it in corosync.conf.
+  assert.equal(config.knetPingTimeoutSeconds, 0.8);
 });
 
 test("the command in the log gives a refused user access to corosync", needs("root"), async () => {

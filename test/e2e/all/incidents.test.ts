@@ -14,14 +14,11 @@ import { play } from "../../robustness/incidents/play.ts";
 const SPEED = 15;
 /** The third Alertmanager has to notify within 5 s of its turn, or it repeats a page. A busy host needs more than a 15th of that. */
 const SPEED_OF_THREE = 5;
-/** With the lab's short timers, a stall of 0.6 s costs the token, which rightly raises a ticket that no row expects. */
-const FIVE_WITH_DEFAULT_TIMERS = { nodes: 5, timers: "default" } as const;
 
 const incidents: readonly Incident[] = [
   {
     name: "isolated",
     what: "a node that is isolated for a while pages once, and is resolved",
-    cluster: FIVE_WITH_DEFAULT_TIMERS,
     steps: ["cut 1", "lost 1", "wait 20", "heal 1", "wait 80"],
     pages: 1,
     resolved: 1,
@@ -31,8 +28,7 @@ const incidents: readonly Incident[] = [
   {
     name: "two-off",
     what: "two nodes without power cause one page, and later one ticket",
-    cluster: FIVE_WITH_DEFAULT_TIMERS,
-    steps: ["off 4 5", "wait 90"],
+    steps: ["off 4 5", "wait 80"],
     pages: 1,
     tickets: 1,
   },

@@ -43,7 +43,7 @@ const kill4: Step = () => cluster.node(1).run("corosync-cfgtool -k 4");
 const startDevice: Step = () => Promise.all(qdevices.map((each) => each.start()));
 // Like systemctl, this accepts a corosync-qdevice that has exited, as it can after a reload without its device.
 const stopDevice: Step = () => Promise.all(qdevices.filter(({ pid }) => pid !== undefined).map((each) => each.stop()));
-const priority = ["version: 2", "version: 2\ninterface {\nlinknumber: 1\nknet_link_priority: 5\n}"] as const;
+const priority = ["linknumber: 1", "linknumber: 1\nknet_link_priority: 5"] as const;
 
 const rows: readonly Row[] = [
   ["a node is added", [reload({ nodes: 4 }), start4], "node4 was added"],
