@@ -22,11 +22,22 @@ function changes(scrape: Scrape): number {
   return counts.reduce((sum, { value }) => sum + value, 0);
 }
 
+/** Only whole lines count. One that a full disk has cut off can name changes too, but the next exporter skips it. */
 async function untilWritten(path: string, count: number): Promise<void> {
   await until(`the journal has ${count} changes`, () => {
-    const found = readFileSync(path, "utf8").match(/expected-votes-changed/g);
+    const wholeLines = readFileSync(path, "utf8").split("\n").filter(isJson);
+    const found = wholeLines.join("\n").match(/expected-votes-changed/g);
     return (found?.length ?? 0) >= count;
   });
+}
+
+function isJson(line: string): boolean {
+  try {
+    JSON.parse(line);
+    return true;
+  } catch {
+    return false;
+  }
 }
 
 async function setExpectedVotes(votes: number): Promise<void> {
@@ -88,13 +99,13 @@ test("with a full disk, metrics still count changes and write errors, and the jo
   let made = 0;
   const errors = (scrape: Scrape) => scrape.value("votequorum_journal_errors_total") ?? 0;
   while (errors(await exporter.scrape()) === 0) {
-    made += 2;
-    await setExpectedVotes(5);
-    await setExpectedVotes(3);
+    for (const votes of [5, 3]) {
+      await setExpectedVotes(votes);
+      made += 1;
+      // The exporter reads the value after corosync's callback, so it would miss a change that is undone before that.
+      await exporter.shows("all changes", (scrape) => changes(scrape) === changes(first) + made);
+    }
   }
-  await exporter.shows("all changes", (scrape) => {
-    return changes(scrape) === changes(first) + made;
-  });
   await node.run("rm /var/log/corosync/filler");
   // Written again with the next periodic save.
   await untilWritten(node.path("/var/log/corosync/journal.jsonl"), changes(first) + made);
