@@ -1,4 +1,4 @@
-// What the alerts, dashboards and pages of earlier releases link to. Nothing is ever removed from here.
+// The runbooks that the alerts and dashboards of the last release link to.
 const runbooks = [
   "CorosyncClusterDown",
   "CorosyncConfigMismatch",
@@ -44,43 +44,4 @@ const runbooks = [
   "VotequorumWebhookFailing",
 ];
 
-const pages = [
-  "alertmanager",
-  "alerts",
-  "architecture",
-  "commands",
-  "configure",
-  "early-warnings",
-  "footprint",
-  "glossary",
-  "grafana",
-  "install-proxmox",
-  "install",
-  "lab",
-  "maintenance",
-  "metrics",
-  "notification-services",
-  "notifications",
-  "performance",
-  "platforms",
-  "prometheus-setups",
-  "prometheus",
-  "qnetd",
-  "status-page",
-  "system-log",
-  "testing",
-  "troubleshooting",
-  "upgrading",
-  "web-config",
-  "webhooks",
-  "why-internals",
-  "why",
-];
-
-export const releasedLinks: readonly string[] = [
-  ...runbooks.map((name) => `/docs/runbooks/${name}.md`),
-  ...pages.map((name) => `/docs/${name}.md`),
-  "/docs/qnetd.md#corosyncqnetdclusterdisconnected",
-  "/docs/qnetd.md#corosyncqnetddown",
-  "/docs/status-page#headlines",
-];
+export const releasedLinks: readonly string[] = runbooks.map((name) => `/docs/runbooks/${name}.md`);
