@@ -28,7 +28,6 @@ export async function testReceiver(receiver: Receiver, alert: TestAlert, obstacl
   const result = {
     url: name,
     kind,
-    severity: alert.severity,
     ...(alert.nodeLabels === undefined && { warning: NO_CLUSTER_WARNING }),
   };
   if (obstacle) return { ...result, warning: obstacle.message, error: "not sent, because this node raises no alerts" };

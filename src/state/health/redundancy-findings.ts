@@ -6,7 +6,6 @@ import { type DetectedFinding, type FindingCode, toFindings } from "./table.ts";
 import type { PartitionView } from "../verdict/view.ts";
 import { anyMemberLacksQdeviceVote, countVotersMissingForAll, memberIds, missingNodeIds } from "../verdict/voters.ts";
 
-/** The input of the redundancy checks. It is limited to facts that every exporter version reports in its status. */
 export interface RedundancyFacts {
   readonly view: PartitionView;
   readonly nodeFailuresTolerated: number;
