@@ -29,6 +29,7 @@ const RULE_SETS: readonly RuleSet[] = [
       "minimal",
       "minimal.thorough",
       "renamed-node.thorough",
+      "default-cluster.thorough",
       "minimal-histories.thorough",
     ],
     choose: (rules) => rules,
@@ -37,9 +38,16 @@ const RULE_SETS: readonly RuleSet[] = [
   {
     name: "full",
     paths: WITH_PUSH_RULES,
-    tests: ["states", "restarts", "split-brain", "pages", "setups", "failed-scrapes", "renamed-node"].map(
-      (name) => `${name}.thorough`,
-    ),
+    tests: [
+      "states",
+      "restarts",
+      "split-brain",
+      "pages",
+      "setups",
+      "failed-scrapes",
+      "renamed-node",
+      "default-cluster",
+    ].map((name) => `${name}.thorough`),
     choose: pagingRules,
     changesOf: clauseRemovalsOf,
   },

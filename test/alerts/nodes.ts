@@ -40,7 +40,7 @@ export function seriesOf(node: Node): readonly InputSeries[] {
 /** Alerts, each as its name and its cluster. */
 export type Alerts = readonly `${string} ${string}`[];
 
-function expecting(expr: string, time: string, alerts: Alerts): QueryTest {
+export function expecting(expr: string, time: string, alerts: Alerts): QueryTest {
   return {
     expr: `group by (alertname, cluster_name) (${expr})`,
     eval_time: time,
