@@ -22,7 +22,7 @@ const SEVERITY = {
 const SEVERITIES = firstState("node_name, code", [
   {
     state: SEVERITY.critical,
-    when: "services are blocked, or there is a split brain, which is exported as a warning.",
+    when: "services are blocked, or there is a split brain, whichever severity its exporter gives it.",
     condition: `votequorum_finding{${THIS_CLUSTER}, severity="critical"}\nor ${finding("split-brain", THIS_CLUSTER)}`,
   },
   {

@@ -34,8 +34,8 @@ test("promtool takes none of the minimal rules of the same name for a duplicate"
   assert.equal(status, 0, String(stderr));
 });
 
-test("the minimal alerts of earlier releases keep their names", () => {
-  const released = [
+test("the minimal alerts keep their names, which sites match in routes and silences", () => {
+  const names = [
     "CorosyncClusterDown",
     "CorosyncConfigMismatch",
     "CorosyncCrashed",
@@ -54,7 +54,7 @@ test("the minimal alerts of earlier releases keep their names", () => {
     "VotequorumJournalFailing",
     "VotequorumWebhookFailing",
   ];
-  assert.deepEqual([...new Set(rules.map(({ alert }) => alert))].sort(), released);
+  assert.deepEqual([...new Set(rules.map(({ alert }) => alert))].sort(), names);
 });
 
 test("no minimal alert orders a repair", () => {

@@ -64,8 +64,8 @@ export function valueAt(time: string, expr: string, value: number): QueryTest {
 }
 
 /** The name of the series of a finding. */
-export function finding(code: FindingCode): string {
-  return `votequorum_finding{code="${code}",severity="warning"}`;
+export function finding(code: FindingCode, severity = "warning"): string {
+  return `votequorum_finding{code="${code}",severity="${severity}"}`;
 }
 
 /** The name of the series that says for how long a node has had quorum under this leader, without some voters. */

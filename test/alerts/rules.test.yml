@@ -703,14 +703,14 @@ tests:
               description: "Link 1 of node n2 of cluster c has been degraded for 10 minutes or more. Its round-trip time rose to 20 ms."
               runbook_url: CorosyncLinkDegraded.md
 
-  - name: CorosyncRetransmitting fires for constant retransmits, but not if the exporter is too old to count messages
+  - name: CorosyncRetransmitting fires for constant retransmits, but not without a count of the messages
     interval: 15s
     input_series:
       - series: 'corosync_totem_retransmits_total{cluster_name="c"}'
         values: "0+30x80"
       - series: 'corosync_totem_messages_received_total{cluster_name="c"}'
         values: "0+300x80"
-      - series: 'corosync_totem_retransmits_total{cluster_name="old"}'
+      - series: 'corosync_totem_retransmits_total{cluster_name="uncounted"}'
         values: "0+30x80"
     alert_rule_test:
       - { eval_time: 10m, alertname: CorosyncRetransmitting, exp_alerts: [] }

@@ -34,6 +34,20 @@ test("a split brain that one scraped node reports pages, and shows in the state 
   );
 });
 
+test(
+  "a split brain pages with both rule files, whichever severity the exporter gives its finding",
+  withPrometheus,
+  () => {
+    const severities = ["warning", "critical"];
+    const nodes = severities.map((severity) => ({
+      cluster: severity,
+      metrics: { [sees("n2")]: "1 1 0x78", [finding("split-brain", severity)]: "_x2 1x78" },
+    }));
+    const pages = severities.map((cluster) => `CorosyncSplitBrain ${cluster}` as const);
+    for (const files of [WITHOUT_PUSH_RULES, [MINIMAL_RULES]]) play(nodes, [firingAt("3m", pages)], { files });
+  },
+);
+
 test("a sync is part of a split brain over a lossy ring, but not while it waits for a device", withPrometheus, () => {
   const pair = (cluster: string, first: Node["metrics"]): readonly Node[] => [
     { cluster, metrics: { [sees("n2")]: "1 1 0x40", ...first } },

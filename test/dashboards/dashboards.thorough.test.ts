@@ -48,7 +48,7 @@ test("no query uses sgn(), with which VictoriaMetrics 1.79 turns each gap of a s
   for (const expr of [cluster, fleet].flatMap(queriesOf)) assert.doesNotMatch(expr, /\bsgn\(/);
 });
 
-test("links to single panels of earlier releases open the same panels, or those that took their place", () => {
+test("the panels keep their IDs, so that a saved link to one goes on opening it", () => {
   const titlesOf = ({ firstScreen }: typeof cluster) =>
     [...firstScreen].sort((a, b) => a.id - b.id).map(({ id, title }) => `${id} ${title}`);
   assert.deepEqual(titlesOf(cluster), [

@@ -356,9 +356,11 @@ test("each warning of a node is listed once, unlike a remark and the missing mar
   );
 });
 
-test("a split brain is a critical finding, although the exporter labels it as a warning", () => {
-  const input = { [findingOf("n1", "split-brain")]: "1x20", [of("n1", "votequorum_quorate")]: "1x20" };
-  assertQuery(queryOf(cluster, FINDINGS), input, findingRow("n1", "split-brain", "critical"), []);
+test("a split brain is a critical finding, whichever severity the exporter gives it", () => {
+  for (const severity of ["warning", "critical"]) {
+    const input = { [findingOf("n1", "split-brain", severity)]: "1x20", [of("n1", "votequorum_quorate")]: "1x20" };
+    assertQuery(queryOf(cluster, FINDINGS), input, findingRow("n1", "split-brain", "critical"), []);
+  }
 });
 
 test("the table of findings says that there are none for a healthy cluster, but not for a dead one", () => {
