@@ -4,7 +4,7 @@ import { setImmediate } from "node:timers/promises";
 import * as v from "valibot";
 import { type Parsed, parseWithSchema, timestampSchema } from "../../api/schema.ts";
 import type { Silence, SilenceReport } from "../../api/silences.ts";
-import { estimateRepetitions, loadRegexLibrary } from "../../config/receivers/relabel-config.ts";
+import { estimateExpandedLength, loadRegexLibrary } from "../../config/receivers/relabel-config.ts";
 import { isSuccess } from "../../net/client.ts";
 import { withDeadline } from "../../net/deadline.ts";
 import { type JsonListLimits, splitJsonList } from "../../net/json-list.ts";
@@ -19,8 +19,6 @@ const MAX_TEXT_LENGTH = 200;
 const RESPONSE_LIMITS: JsonListLimits = { maxBytes: 32 * 2 ** 20, maxItemLength: 32_000 };
 /** re2js compiles on the event loop, so this limits the length of an expression with its repetitions expanded. */
 const MAX_EXPANDED_REGEX_LENGTH = 5_000;
-/** A class such as \pL, or a range that ends beyond ASCII, can cost re2js as much as this many plain characters. */
-const UNICODE_CLASS_LENGTH = 500;
 
 const matcherSchema = v.object({
   name: v.string(),
@@ -114,9 +112,7 @@ async function judgeSilence(
 
 /** As in Alertmanager, an expression has to match the whole text. Unlike in Prometheus, "." matches no line break. */
 async function compileRegex(expression: string): Promise<(text: string) => boolean> {
-  const unicodeClasses = expression.match(/\\[pP]|-(?:\\x\{|\P{ASCII})/gu)?.length ?? 0;
-  const length = expression.length + unicodeClasses * UNICODE_CLASS_LENGTH;
-  if (length * estimateRepetitions(expression) > MAX_EXPANDED_REGEX_LENGTH) throw new Error("it is too large");
+  if (estimateExpandedLength(expression) > MAX_EXPANDED_REGEX_LENGTH) throw new Error("it is too large");
   const { RE2JS } = await loadRegexLibrary();
   const regex = RE2JS.compile(expression);
   return (text) => regex.matches(text);

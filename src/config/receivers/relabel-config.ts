@@ -94,7 +94,7 @@ function readAction(item: YamlItem, word: string): RelabelAction {
 }
 
 function readRegex(item: YamlItem, text: string, compile: CompileRegex): RE2JS {
-  if (text.length * estimateRepetitions(text) > MAX_EXPANDED_REGEX_LENGTH)
+  if (estimateExpandedLength(text) > MAX_EXPANDED_REGEX_LENGTH)
     throw invalidItemError(item, "a shorter regular expression, or smaller counts");
   try {
     return compile(text);
@@ -104,11 +104,18 @@ function readRegex(item: YamlItem, text: string, compile: CompileRegex): RE2JS {
   }
 }
 
-/** Returns an upper bound on how often RE2 copies any part of the expression to expand repetitions such as {500}. */
-export function estimateRepetitions(regex: string): number {
-  const counts = [...regex.matchAll(/\{(?:\d+,)?(\d+),?\}/g)];
-  const product = counts.reduce((soFar, [, count]) => soFar * Math.max(Number(count), 1), 1);
-  return Math.min(product, MAX_REGEX_REPETITIONS);
+/**
+ * Returns an upper bound on the length of an expression with its repetitions expanded. A count after a group or a
+ * quotation (\Q…\E) may repeat all of the expression. Any other count repeats only one character or class.
+ */
+export function estimateExpandedLength(regex: string): number {
+  let length = regex.length;
+  let copies = 1;
+  for (const [, groupEnd, count] of regex.matchAll(/(\)|\\E)?\{(?:\d+,)?(\d+),?\}/g)) {
+    if (groupEnd === undefined) length += Number(count);
+    else copies *= Math.max(Number(count), 1);
+  }
+  return length * Math.min(copies, MAX_REGEX_REPETITIONS);
 }
 
 function readModulus(item: YamlItem | undefined): bigint {

@@ -103,8 +103,9 @@ const refusedExpressions: readonly (readonly [string, string, RegExp])[] = [
   ["that re2js refuses", "(?=node)", /unsupported Perl syntax/],
   ["of many characters", "a".repeat(5_001), /too large/],
   ["of many repetitions", "(abcdef){1000}", /too large/],
-  ["of many Unicode classes", String.raw`\pL`.repeat(20), /too large/],
-  ["of many ranges whose case is slow to fold", `(?i)${"[B-\u{1E942}]".repeat(20)}`, /too large/],
+  ["of many repetitions in a row", ".{0,1000}".repeat(5), /too large/],
+  ["of nested repetitions", "((abcdef){30}){30}", /too large/],
+  ["whose count follows an empty quotation", String.raw`(abcdef)\Q\E{1000}`, /too large/],
 ];
 
 for (const [what, expression, expected] of refusedExpressions) {
@@ -123,6 +124,25 @@ for (const [what, expression, expected] of refusedExpressions) {
     );
     assert.equal(report.silences[0]?.doubt, undefined);
     assert.match(report.silences[1]?.doubt ?? "", expected);
+  });
+}
+
+const ordinaryExpressions: readonly (readonly [string, string, string])[] = [
+  ["addresses", String.raw`(\d{1,3}\.){3}\d{1,3}:\d{1,5}`, "192.0.2.7:9100"],
+  ["host names", String.raw`([a-z0-9]([a-z0-9-]{0,61}[a-z0-9])?\.){1,10}[a-z]{2,63}`, "db-1.example.com"],
+  ["UUIDs", "[0-9a-f]{8}-[0-9a-f]{4}-[0-9a-f]{4}-[0-9a-f]{4}-[0-9a-f]{12}", "123e4567-e89b-12d3-a456-426614174000"],
+  ["names in any script", String.raw`(?i)[а-я]{2,20}-\pL{1,20}`, "Узел-süd"],
+];
+
+for (const [what, expression, name] of ordinaryExpressions) {
+  test(`a silence with an expression for ${what} is named without doubt, and only if it matches`, async (t) => {
+    const { alertmanager } = await start(t, listing([stored("theirs", [regex("node_name", expression)])]));
+    assert.deepEqual((await alertmanager.silences([LABELS]))?.silences, []);
+    const report = await alertmanager.silences([{ ...LABELS, node_name: name }]);
+    assert.deepEqual(
+      report?.silences.map(({ id, doubt }) => [id, doubt]),
+      [["theirs", undefined]],
+    );
   });
 }
 
