@@ -43,6 +43,7 @@ export const ALL_ALERTS = 'alertname=~"(Corosync|Votequorum).+"';
 
 interface Route {
   readonly matchers?: readonly string[];
+  readonly group_by?: readonly string[];
   readonly group_wait?: string;
   readonly group_interval?: string;
   readonly repeat_interval?: string;

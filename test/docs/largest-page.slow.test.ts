@@ -96,7 +96,7 @@ const receivers: Readonly<Record<string, Receiver>> = {
   },
   // https://learn.microsoft.com/en-us/connectors/teams/
   msteamsv2_configs: {
-    config: (url) => ({ webhook_url: url, text: message }),
+    config: (url) => ({ webhook_url: url, text: String(message).replaceAll("\n", "\n\n") }),
     read(body) {
       const { attachments } = JSON.parse(body) as { attachments: [{ content: { body: { text: string }[] } }] };
       return { text: attachments[0].content.body.at(-1)?.text ?? "", sizes: { bytes: Buffer.byteLength(body) } };
