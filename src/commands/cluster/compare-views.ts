@@ -111,7 +111,10 @@ function worstFindingHeadline(findings: readonly NodeFinding[]): Conclusion | un
   );
   // For a risk, write "as seen on", because the node that reports it is often not the one that causes it.
   const where = effect === "outage" || effect === "fault" ? " on" : ", as seen on";
-  const subjects = subjectsOf(effective, worst.code);
+  // If all links flap, each node names different ones. So name only what at least half of these nodes agree on.
+  const isShared = ({ subject }: NodeFinding) =>
+    2 * effective.filter((each) => each.code === worst.code && each.subject === subject).length >= names.size;
+  const subjects = subjectsOf(effective.filter(isShared), worst.code);
   const text = `${headline}${where} ${[...names].join(", ")}${subjects && `: ${subjects}`}${nothingFailedSuffix(findings)}`;
   return { code: worst.code, severity: severityOf(worst), text };
 }
