@@ -86,3 +86,10 @@ test("a damaged journal in a linked folder is reported under the path that was g
   await file?.close();
   assert.equal(keptAs, `${linked}/journal.damaged`);
 });
+
+test("writing a journal anew keeps nothing of a longer temporary file that a crash has left", async (t) => {
+  const folder = folderOf(t, { "journal.tmp": `${HEADER}${'\n{"saved":{"life":"stale"}}'.repeat(10)}` });
+  const file = await replaceJournal(`${folder}/journal`, { events: [], saved: {} }, () => true);
+  await file.close();
+  assert.doesNotMatch(await fs.readFile(`${folder}/journal`, "utf8"), /stale/);
+});

@@ -42,6 +42,13 @@ test("merge keys may copy 10,000 keys and no more, so that a small file cannot f
   await assert.rejects(merging(101), /file:2: expected fewer keys behind <</);
 });
 
+test("a file may have 60,000 keys, values and punctuation marks, beside any comments and white space", async () => {
+  // Each entry is a dash and a value.
+  const list = (entries: number) => yaml("- a # comment\n".repeat(entries));
+  await list(29_990);
+  await assert.rejects(list(30_010), /at most 60000 keys, values and punctuation marks/);
+});
+
 test("when mistakes are skipped, the first value of a repeated key counts, even if an empty key comes before it", async () => {
   assert.deepEqual(plain(await yaml("notify:\nnotify: [a]\nnotify: [b]", true)), { notify: ["a"] });
 });
