@@ -4,7 +4,7 @@ import type { ClusterConfig, ConfiguredNode } from "../../state/cmap/cluster-con
 import { isSameNode } from "../../state/cmap/config-edits.ts";
 import { isConfDeleted } from "../../state/health/down-reason.ts";
 import type { Change } from "../../state/quorum/change.ts";
-import { FIRST_READ_MS } from "../../state/quorum/poll.ts";
+import { FIRST_READ_MS, hasCmapAnswered } from "../../state/quorum/poll.ts";
 import type { State } from "../../state/quorum/state.ts";
 import { replacedByStockCluster, runsOnLoopback } from "../../state/quorum/stock-cluster.ts";
 import { hasLasted, RESOLVE_AFTER_MS } from "./alert.ts";
@@ -58,9 +58,9 @@ export function detectLeaving(
 }
 
 /** A corosync that starts can report quorum before cmap shows its cluster. `config` is then still that of the last one. */
-export function isIdentityPending({ config, configAt, connectedAt }: State, now: Instant): boolean {
-  const isRead = configAt !== undefined && configAt.monotonicMs >= connectedAt.monotonicMs;
-  return config !== undefined && !isRead && !hasLasted({ since: connectedAt }, FIRST_READ_MS, now);
+export function isIdentityPending(state: State, now: Instant): boolean {
+  const { config, connectedAt } = state;
+  return config !== undefined && !hasCmapAnswered(state) && !hasLasted({ since: connectedAt }, FIRST_READ_MS, now);
 }
 
 /** A cluster with a new name is the same one if this node has kept its ID, and a peer if it had any. */

@@ -4,6 +4,7 @@ import { hasFinding } from "../../api/health.ts";
 import { ownNodeId, withoutDomain } from "../../api/node-names.ts";
 import type { StatusDocument } from "../../api/status.ts";
 import { COROSYNC_CONF } from "../../corosync/installation.ts";
+import { isLoopbackAddress } from "../../state/quorum/stock-cluster.ts";
 import { type NodeStatus, type NodeView, availableNodeViews } from "../cluster/compare.ts";
 import { memberIdsOfAnswer } from "../../api/verdict.ts";
 import { type CheckResult, failed, warning } from "./check.ts";
@@ -91,7 +92,7 @@ async function checkOwnAddress(host: HostAccess, address: string): Promise<reado
   const resolved = await host.resolve(address);
   if (resolved.length === 0) return [unresolvedAddressFailure(address)];
   const shown = isIP(address) ? address : `${address} (${resolved.join(", ")})`;
-  if (resolved.some(isLoopback)) {
+  if (resolved.map(canonicalAddress).some(isLoopbackAddress)) {
     const file = isIP(address) ? "corosync.conf" : "/etc/hosts";
     return [
       failed(
@@ -135,10 +136,6 @@ function unresolvedAddressFailure(name: string): CheckResult {
     "ring-address-unresolved",
     `The ring address ${name} does not resolve on this host. Add it to /etc/hosts.`,
   );
-}
-
-function isLoopback(address: string): boolean {
-  return address.startsWith("127.") || canonicalAddress(address) === "::1";
 }
 
 /** Whether two lists of hosts have an IP address in common. */
