@@ -68,6 +68,14 @@ test("a pause is reported if it ends just after the start of corosync, or holds 
   assert.deepEqual(told(merged(waiting, startsSlowly(20)), watching), ["paused: n3"]);
 });
 
+test("a pause of the whole host is reported, although the exporter reaches corosync anew after it", () => {
+  const resumed = merged(watching, [
+    [99.7, "corosync-paused", { seconds: 2.8 }],
+    [100, "observation-started", { since: 96.5, quorate: true, members: [1, 2, 3] }],
+  ]);
+  assert.deepEqual(told(resumed, watching), ["paused: n3"]);
+});
+
 test("an exit of corosync on a node that is cut off is reported, with its cause if the node knows it", () => {
   for (const [known, cause] of [
     [{}, "ended"],

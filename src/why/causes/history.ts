@@ -1,6 +1,7 @@
 // Assigns every exit, hang, pause and reboot that a node recorded at a known time to exactly one fault.
 import { groupBy } from "../../groups.ts";
 import { involvesNode, indexPeriods, periodLengthMs, type PeriodIndex, sortByStart } from "../periods.ts";
+import { downtimesAndGaps } from "../timeline/lookups.ts";
 import { type Downtime, isHostReboot, hasKnownTime, type Timeline } from "../timeline/timeline.ts";
 import { CROSS_NODE_SKEW_MS } from "../tolerances.ts";
 import type { NodeDeparture } from "./departure.ts";
@@ -104,15 +105,18 @@ function downtimesOfUndroppedNodes(
  * Whether the downtime is a short pause of a node that was not a member, which is not worth reporting. Either the node
  * had already been dropped, or its corosync was still starting, so that the exporter had not reached it yet.
  */
-function isShortPauseWhileAbsent(
-  downtime: Downtime,
-  absences: PeriodIndex<FaultExtent>,
-  { gaps, timersAt }: Timeline,
-): boolean {
+function isShortPauseWhileAbsent(downtime: Downtime, absences: PeriodIndex<FaultExtent>, timeline: Timeline): boolean {
   const { kind, node, startMs, endMs } = downtime;
-  const isShort = periodLengthMs(downtime) <= Math.max(MAX_HARMLESS_PAUSE_MS, timersAt(startMs).tokenMs);
+  const isShort = periodLengthMs(downtime) <= Math.max(MAX_HARMLESS_PAUSE_MS, timeline.timersAt(startMs).tokenMs);
   if (kind !== "paused" || !isShort) return false;
-  return absences.of(node, startMs, endMs).length > 0 || gaps.of(node, endMs, endMs).length > 0;
+  // A pause of the whole host also leaves a gap in the journal. But the gap of a start adjoins a stop of corosync, or
+  // the time before the exporter started.
+  const wasStarting = timeline.gaps
+    .of(node, endMs, endMs)
+    .some((gap) =>
+      downtimesAndGaps(timeline, node, gap.startMs, endMs).some((each) => each !== gap && each !== downtime),
+    );
+  return wasStarting || absences.of(node, startMs, endMs).length > 0;
 }
 
 /**
