@@ -68,7 +68,16 @@ export function faultsOfMissingNodes(
     .filter((fault) => !concernsRemovedLink(fault, timeline))
     .map((fault) => withoutReturnedNodes(fault, missing))
     .filter(({ nodes }) => nodes.length > 0)
-    .map((fault) => ({ cause: fault.cause, nodeIds: fault.nodes, message: explainFault(fault, nameOf).message }));
+    .map((fault) => ({ cause: fault.cause, nodeIds: fault.nodes, message: presentText(fault, nameOf) }));
+}
+
+/**
+ * Explains a fault without the sequels that may have been undone. This host is running, so a shutdown is over. A restart
+ * or reload of corosync takes lowered expected votes back, and while they hold, a finding says so.
+ */
+function presentText(fault: Fault, nameOf: NodeNameLookup): string {
+  const resets = fault.boots.filter(({ kind }) => kind === "reset");
+  return explainFault({ ...fault, boots: resets, forcedQuorum: [] }, nameOf).message;
 }
 
 /**
@@ -96,7 +105,7 @@ export function explainReset(state: State, events: NodeJournal): readonly string
   const fault = faultsIn(buildTimeline(cluster)).findLast(({ downtimes }) =>
     downtimes.some(({ kind }) => kind === "reset"),
   );
-  return fault ? [explainFault(fault, nameOf).message] : [];
+  return fault ? [presentText(fault, nameOf)] : [];
 }
 
 /** Returns the incidents in the newest events of the local journal, oldest first. */

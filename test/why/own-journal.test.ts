@@ -4,7 +4,7 @@ import { test } from "node:test";
 import { applyCorosyncEvent } from "../../src/state/quorum/apply.ts";
 import { explainMissingNodes, explainReset } from "../../src/why/own-journal.ts";
 import { cmap, config as configOf, healthy } from "../helpers/events.ts";
-import { absence, type Lines, recorded, timeOf, totemOf } from "../helpers/journals.ts";
+import { absence, ended, type Lines, recorded, timeOf, totemOf } from "../helpers/journals.ts";
 
 const { state: read } = applyCorosyncEvent(healthy, cmap(2000));
 const { config = assert.fail() } = read;
@@ -87,4 +87,28 @@ test("of nodes that have left together, only those that have not been back are n
   assert.deepEqual(said([5], back), ["node5 left as if corosync had been stopped cleanly."]);
   const [ofStop] = said([4, 5], [...back, ...absence(900, "node4").slice(0, 2)]);
   assert.equal(ofStop, "node5 left as if corosync had been stopped cleanly.");
+});
+
+test("a missing node and a reset are explained without the forced quorum or the shutdown that a start has undone", () => {
+  const forced: Lines = [
+    ...gone("node2", "node3"),
+    [100, "quorum-lost"],
+    [110, "quorum-gained"],
+    [110, "expected-votes-changed", { from: 3, to: 1 }],
+  ];
+  const started: Lines = [[201, "observation-started", { quorate: false, members: [1] }]];
+  const shutDown = recorded([
+    ...forced,
+    [150, "corosync-lost", ended],
+    [200, "host-booted", { since: 151, wasStopped: true }],
+    [201, "corosync-back"],
+    ...started,
+  ]);
+  const reset = recorded([...forced, [200, "host-booted", { since: 150, wasStopped: false }], ...started]);
+  const stopUnseen = recorded([...forced, [200, "host-booted", { since: 150, wasStopped: true }], ...started]);
+  const texts = [shutDown, reset, stopUnseen].map((events) => explainMissingNodes([2, 3], state, events));
+  for (const text of [...texts, explainReset(state, reset)]) {
+    assert.match(text.join(), /^node1 lost contact with all other nodes/);
+    assert.doesNotMatch(text.join(), /restored|shut down|booted/);
+  }
 });
