@@ -22,7 +22,7 @@ import { installedClusterManager } from "./doctor/cluster-manager.ts";
 import { runbookLines } from "./help/manual.ts";
 import { readLogFacts } from "./why-log.ts";
 import { presentStateNotes } from "./why-now.ts";
-import { debugLines, reportLines } from "./why-report.ts";
+import { debugLines, defaultClusterLines, reportLines } from "./why-report.ts";
 
 export const command: Command<"why"> = {
   flags: flagTable.why,
@@ -72,6 +72,7 @@ export const command: Command<"why"> = {
     const splitBrain = detectSplitBrain(answers);
     const knownCause = detectKnownCause(answers);
     const report = { question, incidents, main, journals, log, present, splitBrain, knownCause, manager, nameOf };
+    defaultClusterLines(exporter.status).forEach(print);
     reportLines(report).forEach(print);
     if (line.flags.debug) debugLines(report).forEach(print);
     runbookLines(clusterRunbook(answers, exporter.status)).forEach(print);

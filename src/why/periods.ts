@@ -165,6 +165,10 @@ export function maxOf<Item>(items: readonly Item[], valueOf: (item: Item) => num
   return items.reduce((max, item) => Math.max(max, valueOf(item)), -Infinity);
 }
 
+export function sumOf<Item>(items: readonly Item[], valueOf: (item: Item) => number): number {
+  return items.reduce((sum, item) => sum + valueOf(item), 0);
+}
+
 export function earliestStartMs(periods: readonly Period[]): number {
   return minOf(periods, ({ startMs }) => startMs);
 }

@@ -108,10 +108,12 @@ test("any events in any order give valid incidents, with every loss of quorum", 
       const json = JSON.stringify(documents);
       v.parse(incidentsSchema, JSON.parse(json));
       assert.doesNotMatch(json, /NaN|Infinity|undefined|"nodes":\[\]/);
-      assert.equal(
-        documents.some(({ quorumLost }) => quorumLost.includes("n1")),
-        nodes.n1.some(([, kind]) => kind === "quorum-lost"),
+      const isNamed = documents.some(({ quorumLost }) => quorumLost.includes("n1"));
+      const hasLost = nodes.n1.some(([, kind]) => kind === "quorum-lost");
+      const hasWaited = nodes.n1.some(
+        ([, kind, fields]) => kind === "quorum-gained" || (kind === "observation-started" && !fields?.["quorate"]),
       );
+      if (hasLost || !hasWaited) assert.equal(isNamed, hasLost);
     }),
     options,
   );

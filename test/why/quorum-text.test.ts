@@ -1,7 +1,19 @@
 // The text says which running nodes lost quorum and for how long, whatever else was worse.
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { absence, before, clusterOf, cutOff, ended, type Lines, merged, totemOf } from "../helpers/journals.ts";
+import { findIncidents } from "../../src/why/incidents/incidents.ts";
+import { explainIncident } from "../../src/why/text/text.ts";
+import {
+  absence,
+  before,
+  clusterOf,
+  cutOff,
+  ended,
+  type Lines,
+  merged,
+  shortName,
+  totemOf,
+} from "../helpers/journals.ts";
 import { play, recordsOf, reportOf, type Step } from "./simulated-cluster.ts";
 
 const ALL = [1, 2, 3];
@@ -144,4 +156,101 @@ test("a node that loses quorum again and again gets one sentence for all losses 
     "2 n3 lost quorum for up to 5 s at a time, and then regained it.",
     "3 n3 lost quorum (still going on).",
   ]);
+});
+
+const restart = (afterSeconds: number, ...nodeIds: readonly number[]): Step => [afterSeconds, "restart", nodeIds];
+
+test("the headline counts the parts of a loss together, without the time in which corosync did not run", () => {
+  const steps: readonly Step[] = [[0, "cut", [3]], restart(30, 3), [30, "stop", [3]], [500, "start", [3]]];
+  const cluster = recordsOf(3, play(3, [...steps, [30, "heal", [3]]]).journals);
+  assert.match(prose(reportOf(cluster)), /UTC n3 lost quorum for 90 s; other nodes kept it/);
+  assert.equal(findIncidents(cluster)[0]?.lostMs, 90_000);
+});
+
+test("restarts in quick succession do not hide how long a node was without quorum", () => {
+  const restarts = Array.from({ length: 8 }, () => restart(10, 3));
+  assert.match(said(3, [0, "cut", [3]], ...restarts, [20, "heal", [3]]), /n3 lost quorum for up to 100 s/);
+});
+
+test("a wait for quorum is told afterwards, also if the node had quorum until corosync was stopped", () => {
+  const steps: readonly Step[] = [
+    [0, "stop", [3]],
+    [100, "cut", [3]],
+    [100, "start", [3]],
+  ];
+  const cluster = recordsOf(3, play(3, [...steps, [45, "heal", [3]]]).journals);
+  assert.match(prose(reportOf(cluster)), /UTC n3 was without quorum for 45 s after corosync started; other nodes kept/);
+  const { impact, quorumLost, lostMs } = findIncidents(cluster).at(-1) ?? assert.fail();
+  assert.deepEqual([impact.kind, quorumLost, lostMs], ["quorum-lost", [3], 45_000]);
+  assert.match(prose(said(3, ...steps)), /UTC n3 has had no quorum since corosync started, and waits for n1 and n2 /);
+});
+
+test("a survivor whose forced quorum ends with a restart is told as without quorum until it is forced again", () => {
+  const forced = (seconds: number): Lines => [
+    [seconds, "quorum-gained"],
+    [seconds, "expected-votes-changed", { from: 3, to: 1 }],
+  ];
+  const n3 = merged(before(150, cutOff(100, "n1", "n2")), forced(110), forced(246), [
+    [200, "corosync-lost", ended],
+    [201, "corosync-back"],
+    [201, "observation-started", { quorate: false, members: [3] }],
+  ]);
+  const text = prose(reportOf(clusterOf({ n1: null, n2: null, n3 }, totemOf(3))));
+  assert.match(text, /n3 was without quorum for 45 s after corosync started/);
+  assert.match(text, /n3 lost quorum for 10 s/);
+});
+
+test("a restart or a cold start is told only if it takes longer than usual", () => {
+  assert.doesNotMatch(said(3, restart(0, 1), restart(20, 2), restart(20, 3)), /(lost|without|no) quorum/);
+  for (const end of ["shut down", "reset"] as const) {
+    const coldStart = (seconds: number) => prose(said(3, [0, end, ALL], [600, "start", [1]], [seconds, "start", ALL]));
+    assert.doesNotMatch(coldStart(55), /(lost|without|no) quorum/);
+    assert.match(coldStart(150), /n1 was without quorum for 150 s after corosync started again, and then regained it/);
+  }
+});
+
+test("a wait that is older than the journal is told from when the exporter saw it, without a cause", () => {
+  const n1: Lines = [
+    [100, "exporter-started"],
+    [101, "observation-started", { quorate: false, members: [1] }],
+    [401, "node-joined", { nodeName: "n2" }],
+    [401, "quorum-gained"],
+  ];
+  const n2: Lines = [
+    [402, "exporter-started"],
+    [403, "observation-started", { quorate: true, members: [1, 2] }],
+  ];
+  assert.match(
+    prose(reportOf(clusterOf({ n1, n2 }, totemOf(3)))),
+    /UTC n1 was without quorum for at least 5 min .* n1 was found without quorum: /,
+  );
+});
+
+test("the list of other incidents states each loss once", () => {
+  const earlier: readonly Step[] = [[0, "cut", [3]], restart(30, 3), [30, "heal", [3]]];
+  const text = prose(said(3, ...earlier, [600, "cut", [2]], [20, "heal", [2]]));
+  assert.deepEqual(text.match(/n3 (lost|was without) quorum for \d+ s/g), ["n3 lost quorum for 60 s"]);
+});
+
+test("a moment without quorum gets no line beside a real loss", () => {
+  const gone = absence(100, "n3");
+  const n2 = merged(gone, [
+    [100, "quorum-lost"],
+    [100.036, "quorum-gained"],
+  ]);
+  const text = prose(reportOf(clusterOf({ n1: gone, n2, n3: cutOff(100, "n1", "n2") }, totemOf(3))));
+  assert.match(text, /n2 and n3 lost quorum for up to 60 s.* n3 lost quorum for 60 s, and then/);
+  assert.doesNotMatch(text, /36 ms/);
+});
+
+test("after all nodes were reset, the reader is sent to Pacemaker's log, because its history of fencing is empty", () => {
+  function stepsAfter(cutIds: readonly number[]): string {
+    const { journals } = play(3, [...deadSwitch(cutIds), [1, "heal", ALL]]);
+    return findIncidents(recordsOf(3, journals))
+      .flatMap((incident) => explainIncident(incident, shortName, { facts: [], manager: "pacemaker" }).faults)
+      .flatMap(({ nextSteps }) => nextSteps)
+      .join();
+  }
+  assert.match(stepsAfter(ALL), /^(?!.*stonith_admin).*journalctl -t pacemaker-fenced/);
+  assert.match(stepsAfter([3]), /stonith_admin --history/);
 });

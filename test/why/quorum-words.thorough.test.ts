@@ -51,14 +51,18 @@ function lossesInJournal(nodeId: number, lines: Lines): readonly TrueLoss[] {
       lines.slice(index).find(([, each]) => ["quorum-gained", "corosync-lost", "host-booted"].includes(each)) ?? [];
     const isBoot = endKind === "host-booted";
     const lengthMs = ((isBoot ? Number(since) : endAt) - at) * 1000;
-    return { nodeId, lengthMs, unobservedMs: isBoot ? 10_001 : 1, mustBeTold: true };
+    return { nodeId, number: index, lengthMs, unobservedMs: isBoot ? 10_001 : 1, mustBeTold: true };
   });
 }
 
 const incidents = fc.constantFrom(2, 3, 3, 4, 5, 8).chain((size) => {
   const all = Array.from({ length: size }, (_, index) => index + 1);
   const nodeIds = fc.oneof(fc.constant(all), fc.subarray(all, { minLength: 1 }));
-  const step = fc.tuple(fc.constantFrom(5, 20, 45, 60, 90, 600), fc.constantFrom(...actions, "cut", "start"), nodeIds);
+  const step = fc.tuple(
+    fc.constantFrom(5, 20, 45, 60, 90, 600),
+    fc.constantFrom(...actions, "cut", "start", "restart"),
+    nodeIds,
+  );
   // In half of the cases, everything is repaired in the end.
   const repairs = fc.constantFrom<readonly Step[]>(
     [],
@@ -67,7 +71,7 @@ const incidents = fc.constantFrom(2, 3, 3, 4, 5, 8).chain((size) => {
       [30, "heal", all],
     ],
   );
-  return fc.record({ all: fc.constant(all), steps: fc.array(step, { minLength: 1, maxLength: 5 }), repairs });
+  return fc.record({ all: fc.constant(all), steps: fc.array(step, { minLength: 1, maxLength: 6 }), repairs });
 });
 
 test("the text tells each loss of quorum of a generated incident, in the order of time", () => {

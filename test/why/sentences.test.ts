@@ -8,7 +8,7 @@ import type { Fault } from "../../src/why/causes/fault.ts";
 import { incidentHeadline } from "../../src/why/text/headline.ts";
 import type { Impact } from "../../src/why/incidents/impact.ts";
 import type { Incident } from "../../src/why/incidents/incidents.ts";
-import type { InquoratePeriod } from "../../src/why/incidents/inquorate.ts";
+import type { InquoratePeriod } from "../../src/why/timeline/inquorate.ts";
 import type { Downtime } from "../../src/why/timeline/timeline.ts";
 import { explainFault } from "../../src/why/text/text.ts";
 import { shortName } from "../helpers/journals.ts";
@@ -108,12 +108,13 @@ test("retransmits over multicast are not blamed on congestion alone", () => {
 test("the headline describes each kind of impact, omits a duration of zero, and says 'up to' for an inexact one", () => {
   const loss: InquoratePeriod = {
     ...period,
-    isAfterStart: false,
+    begin: "loss",
     end: "regained",
     leastMs: 9000,
     mostMs: 9000,
     isPartOfShutdown: false,
   };
+  const lossOf = (part: InquoratePeriod) => ({ ...part, parts: [part] as const });
   const said = (impact: Impact, more: Partial<Incident> = {}) =>
     incidentHeadline(
       {
@@ -122,7 +123,7 @@ test("the headline describes each kind of impact, omits a duration of zero, and 
         faults: [faultOf("isolated")],
         impact,
         quorumLost: [3],
-        inquorate: [loss],
+        losses: [lossOf(loss)],
         earlierInquorate: [],
         configured: [1, 3],
         lostMs: 9000,
@@ -134,12 +135,12 @@ test("the headline describes each kind of impact, omits a duration of zero, and 
       },
       shortName,
     );
-  const lost = { kind: "quorum-lost", wasNoneLeft: false } as const;
-  assert.equal(said(lost, { inquorate: [{ ...loss, leastMs: 0, mostMs: 0 }] }), "n3 lost quorum");
-  assert.equal(said(lost, { inquorate: [{ ...loss, leastMs: 4000 }] }), "n3 lost quorum for up to 9 s");
+  const lost = { kind: "quorum-lost", wasNoneLeft: false, awaited: [] } as const;
+  assert.equal(said(lost, { losses: [lossOf({ ...loss, leastMs: 0, mostMs: 0 })] }), "n3 lost quorum");
+  assert.equal(said(lost, { losses: [lossOf({ ...loss, leastMs: 4000 })] }), "n3 lost quorum for up to 9 s");
   assert.equal(said({ ...lost, wasNoneLeft: true }), "n3 lost quorum for 9 s, so no node had it");
   assert.equal(
-    said(lost, { inquorate: [loss, { ...loss, nodes: [1] }], blockedMs: 7000 }),
+    said(lost, { losses: [loss, { ...loss, nodes: [1] }].map(lossOf), blockedMs: 7000 }),
     "All nodes lost quorum for up to 9 s; the cluster was also blocked for 7 s",
   );
   assert.match(
@@ -150,7 +151,7 @@ test("the headline describes each kind of impact, omits a duration of zero, and 
     said({ kind: "split-brain", sides: [[1, 2], [3]], lengthMs: 5_000, reset: [] }),
     "Split brain: n1 and n2 were separated from n3, and both sides had quorum for 5 s",
   );
-  assert.match(said({ kind: "all-down", startMs: 0, isOngoing: false }, { inquorate: [] }), /^All nodes were down/);
+  assert.match(said({ kind: "all-down", startMs: 0, isOngoing: false }, { losses: [] }), /^All nodes were down/);
   assert.equal(said({ kind: "quorum-kept" }, { endMs: Infinity }), "Quorum was kept (not everything is back yet)");
   assert.match(said({ kind: "unknown", down: [3] }), /^corosync was down on n3; .* unknown$/);
   assert.equal(said({ kind: "unknown", down: [] }), "No node recorded a loss of quorum");

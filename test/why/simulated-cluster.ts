@@ -4,10 +4,10 @@ import { findIncidents } from "../../src/why/incidents/incidents.ts";
 import { mainIncident } from "../../src/why/incidents/selection.ts";
 import type { ClusterRecords } from "../../src/why/records.ts";
 import { clusterOf, ended, type Lines, shortName, totemOf } from "../helpers/journals.ts";
-import type { TrueLoss } from "../robustness/chains/quorum-words.ts";
+import { COLD_START_MS, type TrueLoss } from "../robustness/chains/quorum-words.ts";
 
-/** `start` boots a host that was reset or shut down, and starts corosync. */
-export const actions = ["cut", "heal", "reset", "shut down", "stop", "crash", "start"] as const;
+/** `start` boots a host that was reset or shut down, and starts corosync. `restart` is a stop and a start after 1 s. */
+export const actions = ["cut", "heal", "reset", "shut down", "stop", "crash", "start", "restart"] as const;
 export type Step = readonly [afterSeconds: number, action: (typeof actions)[number], nodeIds: readonly number[]];
 
 interface Played {
@@ -23,7 +23,9 @@ interface SimulatedNode {
   isCut: boolean;
   peers: readonly number[];
   down?: { readonly action: Step[1]; readonly at: number };
-  loss?: { readonly at: number; readonly action: Step[1]; readonly mustBeTold: boolean };
+  loss?: { readonly at: number; readonly action: Step[1] };
+  /** The times in which the node had quorum, and would have it on record after a reset. */
+  readonly quorate: { readonly from: number; until: number }[];
   /** Whether the node has lost quorum, and has not had it since, even if corosync was restarted. */
   hasLost: boolean;
 }
@@ -31,6 +33,8 @@ interface SimulatedNode {
 /** The token timeout and the consensus timeout together. */
 const DETECTION_SECONDS = 7;
 const SAVE_INTERVAL_SECONDS = 10;
+/** What a start may take while the cluster runs: the token timeout and 10 s. */
+const START_SECONDS = 13;
 
 const isClean = (action: Step[1]) => action === "stop" || action === "shut down";
 
@@ -41,23 +45,36 @@ export function play(size: number, steps: readonly Step[]): Played {
       [0, "exporter-started"],
       [0, "observation-started", { quorate: true, members: ids }],
     ];
-    return { id, lines, isCut: false, peers: ids.filter((peer) => peer !== id), hasLost: false };
+    const peers = ids.filter((peer) => peer !== id);
+    return { id, lines, isCut: false, peers, quorate: [{ from: 0, until: Infinity }], hasLost: false };
   });
-  const losses: TrueLoss[] = [];
+  const losses: (() => TrueLoss)[] = [];
+  const isAnswering = ({ down }: SimulatedNode) => down?.action !== "reset" && down?.action !== "shut down";
 
   function endLoss(node: SimulatedNode, at: number, action?: Step[1]): void {
-    const { loss } = node;
+    const { loss, hasLost } = node;
     if (loss === undefined) return;
-    const isPlanned = isClean(loss.action) && action !== undefined && isClean(action) && at - loss.at < 8;
-    const isQuickStart = loss.action === "start" && at - loss.at < 15;
-    losses.push({
-      nodeId: node.id,
-      lengthMs: (at - loss.at) * 1000,
-      unobservedMs: action === "reset" ? SAVE_INTERVAL_SECONDS * 1000 : 0,
-      mustBeTold: loss.mustBeTold && !isPlanned && !isQuickStart,
+    const seconds = at - loss.at;
+    const isPlanned = isClean(loss.action) && action !== undefined && isClean(action) && seconds < 8;
+    const unobservedMs = action === "reset" ? SAVE_INTERVAL_SECONDS * 1000 : 0;
+    const number = node.quorate.length;
+    // Only the journals that can be read in the end show whether a start was a cold start.
+    losses.push(() => {
+      const before = loss.at - START_SECONDS;
+      const wasRunning = nodes
+        .filter(isAnswering)
+        .some(({ quorate }) => quorate.some(({ from, until }) => from < before && before < until));
+      const usualMs = hasLost || wasRunning ? START_SECONDS * 1000 : COLD_START_MS;
+      const mustBeTold = loss.action === "start" ? seconds * 1000 - unobservedMs > usualMs : !isPlanned;
+      return { nodeId: node.id, number, lengthMs: seconds * 1000, unobservedMs, mustBeTold };
     });
     if (isPlanned) node.hasLost = false;
     delete node.loss;
+  }
+
+  function endQuorum({ quorate }: SimulatedNode, at: number): void {
+    const last = quorate.at(-1);
+    if (last?.until === Infinity) last.until = at;
   }
 
   function apply(node: SimulatedNode, action: Step[1], at: number): void {
@@ -70,12 +87,13 @@ export function play(size: number, steps: readonly Step[]): Played {
       if (down.action === "shut down") lines.push([at, "host-booted", { since: down.at + 1, wasStopped: true }]);
       if (down.action !== "reset") lines.push([at, "corosync-back"]);
       lines.push([at, "observation-started", { quorate: false, members: [node.id] }]);
-      node.loss = { at, action, mustBeTold: false };
+      node.loss = { at, action };
       delete node.down;
     } else if (action !== "start" && !down) {
       if (action !== "reset")
         lines.push([at, "corosync-lost", ended], [at, "corosync-exited", { hasCrashed: action === "crash" }]);
       endLoss(node, at, action);
+      endQuorum(node, action === "reset" ? at - SAVE_INTERVAL_SECONDS : at);
       node.down = { action, at };
       node.peers = [];
     }
@@ -98,28 +116,39 @@ export function play(size: number, steps: readonly Step[]): Played {
     if (isQuorate && node.loss) {
       lines.push([at, "quorum-gained"]);
       endLoss(node, at);
+      node.quorate.push({ from: at, until: Infinity });
       node.hasLost = false;
     } else if (!isQuorate && !node.loss) {
       lines.push([at, "quorum-lost"]);
-      node.loss = { at, action, mustBeTold: true };
+      endQuorum(node, at);
+      node.loss = { at, action };
       node.hasLost = true;
-    } else if (!isQuorate && node.loss && node.hasLost) node.loss = { ...node.loss, mustBeTold: true };
+    }
   }
 
   let now = 100;
-  for (const [afterSeconds, action, nodeIds] of steps) {
+  for (const [afterSeconds, action, nodeIds] of steps.flatMap(splitRestart)) {
     const faultAt = now + afterSeconds;
     for (const node of nodes) if (nodeIds.includes(node.id)) apply(node, action, faultAt);
     now = faultAt + (["cut", "reset", "crash"].includes(action) ? DETECTION_SECONDS : 0);
     for (const node of nodes) if (!node.down) formMembership(node, action, faultAt, now);
   }
   for (const node of nodes) endLoss(node, Infinity);
-  const answering = nodes.filter(({ down }) => down?.action !== "reset" && down?.action !== "shut down");
+  const answering = nodes.filter(isAnswering);
   return {
     journals: Object.fromEntries(answering.map(({ id, lines }) => [shortName(id), lines])),
-    losses: losses.filter(({ nodeId }) => answering.some(({ id }) => id === nodeId)),
+    losses: losses.map((loss) => loss()).filter(({ nodeId }) => answering.some(({ id }) => id === nodeId)),
     areAllDown: nodes.every(({ down }) => down !== undefined),
   };
+}
+
+function splitRestart(step: Step): readonly Step[] {
+  const [afterSeconds, action, nodeIds] = step;
+  if (action !== "restart") return [step];
+  return [
+    [afterSeconds, "stop", nodeIds],
+    [1, "start", nodeIds],
+  ];
 }
 
 /** A node without a journal does not answer. */

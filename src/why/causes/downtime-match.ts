@@ -177,9 +177,9 @@ function isFreezeTooShort(downtime: Downtime, { droppedMs, timers }: DropContext
 }
 
 /**
- * Rules out a pause that began too late to have caused the drop: later than half a token timeout before it, which
- * leaves no time for the timeouts to run out. A pause that lasted longer than token + consensus is never ruled out
- * here, because the node's clock, and thus the start of the pause, may be wrong.
+ * Rules out a pause that began less than half a token timeout before the drop, because the other nodes' timeouts cannot
+ * have run out by then. A pause of more than token + consensus stays a candidate wherever it seems to begin: it is long
+ * enough to cause a drop, and the paused node's clock may have dated it wrongly.
  */
 function isPauseTooLate(downtime: Downtime, { droppedMs, timers }: DropContext): boolean {
   return (

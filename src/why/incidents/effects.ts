@@ -1,7 +1,6 @@
 // Finds what the faults did to the cluster: losses of quorum, stalls, split brains, moves of quorum from one side to
 // the other, and times in which corosync ran on no node.
 import { groupBy } from "../../groups.ts";
-import { SAVE_INTERVAL_MS } from "../../state/quorum/state.ts";
 import { joinAfterStartMs, wasSplitBrain } from "../../state/verdict/past-split-brain.ts";
 import {
   faultBehindDowntime,
@@ -12,6 +11,7 @@ import {
 import type { Fault } from "../causes/fault.ts";
 import {
   earliestStartMs,
+  indexPeriods,
   latestEndMs,
   periodLengthMs,
   maxOf,
@@ -23,13 +23,23 @@ import {
   subtractPeriods,
 } from "../periods.ts";
 import type { NodeId } from "../records.ts";
+import { type InquoratePeriod, type ReportedLoss, reportedLossOf } from "../timeline/inquorate.ts";
 import { hadQuorum, undatedPausesIn, withoutLaterNodes } from "../timeline/lookups.ts";
 import { wasStartRecorded, wasStartRecordedBy, type LossPeriod } from "../timeline/losses.ts";
-import { type Downtime, hasKnownTime, isHangOrPause, isHostReboot, type Timeline } from "../timeline/timeline.ts";
+import {
+  certainlyDownSinceMs,
+  type Downtime,
+  hasKnownTime,
+  isHangOrPause,
+  isHostReboot,
+  type Timeline,
+} from "../timeline/timeline.ts";
 import { QUORUM_LAG_MS, RECORDING_LAG_MS, CROSS_NODE_SKEW_MS } from "../tolerances.ts";
 
 export interface FaultEffects {
-  readonly quorumLosses: readonly Period[];
+  readonly quorumLosses: readonly ReportedLoss[];
+  /** The times without quorum that a reset among the faults ended, whichever fault began them. */
+  readonly untilReset: readonly InquoratePeriod[];
   readonly stalls: readonly Period[];
   readonly splitBrains: readonly SplitBrain[];
   readonly moves: readonly QuorumMove[];
@@ -67,7 +77,9 @@ export function indexEffectsByFault(known: KnownFaults): (faults: readonly Fault
     const groups = groupBy(effects, (effect) => faultBehind(effect, known));
     return (fault) => groups.get(fault) ?? [];
   }
-  const quorumLosses = byFault(timeline.quorumLosses.all.filter(wasStartRecorded), faultBehindQuorumChange);
+  const losses = timeline.quorumLosses.all.flatMap((loss) => reportedLossOf(loss, timeline));
+  const quorumLosses = byFault(losses, faultBehindQuorumChange);
+  const endedByReset = indexPeriods(losses.flatMap(({ parts }) => parts).filter(({ end }) => end === "reset"));
   const stalls = byFault(timeline.stalls.all, faultBehindStall);
   const splitBrains = byFault(
     [...findSplitBrains(timeline), ...findSightedSplitBrains(timeline)],
@@ -80,6 +92,10 @@ export function indexEffectsByFault(known: KnownFaults): (faults: readonly Fault
   );
   return (faults) => ({
     quorumLosses: faults.flatMap(quorumLosses),
+    untilReset: faults
+      .flatMap(({ downtimes }) => downtimes)
+      .filter(({ kind }) => kind === "reset")
+      .flatMap(({ node, startMs }) => endedByReset.of(node, startMs, startMs)),
     stalls: faults.flatMap(stalls),
     splitBrains: faults.flatMap(splitBrains),
     moves: faults.flatMap(moves),
@@ -245,12 +261,4 @@ function findAllNodesDownPeriods(timeline: Timeline): readonly Downtime[] {
 function findUnstartedCluster({ downtimes, answering, notStarted }: Timeline): readonly Downtime[] {
   const lastBoot = downtimes.all.findLast(isHostReboot);
   return lastBoot && notStarted.length === answering.length ? [{ ...lastBoot, endMs: Infinity }] : [];
-}
-
-/**
- * Returns the time from which the node was certainly down. The downtime of a reset starts at the node's last record,
- * but the node may have kept running for up to `SAVE_INTERVAL_MS` after that record.
- */
-export function certainlyDownSinceMs({ kind, startMs, endMs }: Downtime): number {
-  return kind === "reset" ? Math.min(startMs + SAVE_INTERVAL_MS, endMs) : startMs;
 }

@@ -3,10 +3,10 @@ import { type Group, groupBy } from "../../groups.ts";
 import type { Fault } from "../causes/fault.ts";
 import { earliestStartMs, latestEndMs, periodLengthMs, maxOf, nodesOf, type Period } from "../periods.ts";
 import type { NodeId } from "../records.ts";
-import { configuredNodesAt, hadQuorum, nodeIdsAt, runStateOf, withoutLaterNodes } from "../timeline/lookups.ts";
-import { wasStartRecorded, wasStartRecordedBy } from "../timeline/losses.ts";
-import { isHangOrPause, isHostReboot, type Timeline } from "../timeline/timeline.ts";
-import { QUORUM_LAG_MS, RECORDING_LAG_MS } from "../tolerances.ts";
+import { configuredNodesAt, hadQuorum, nodeIdsAt, withoutLaterNodes } from "../timeline/lookups.ts";
+import { wasStartRecordedBy } from "../timeline/losses.ts";
+import { isHostReboot, type Timeline } from "../timeline/timeline.ts";
+import { QUORUM_LAG_MS } from "../tolerances.ts";
 import type { FaultEffects } from "./effects.ts";
 
 export type Impact =
@@ -24,6 +24,8 @@ export type Impact =
       readonly kind: "quorum-lost";
       /** Whether no node was left with quorum: each configured node is known to have been down or without quorum. */
       readonly wasNoneLeft: boolean;
+      /** The other nodes with which those that are still without quorum have no contact now. */
+      readonly awaited: readonly NodeId[];
     }
   | { readonly kind: "quorum-kept" }
   /** No node is known to have lost or kept quorum. */
@@ -33,17 +35,7 @@ export type Impact =
        * If corosync was down at once on all nodes whose journals were read, lists those nodes. Otherwise it is empty.
        */
       readonly down: readonly NodeId[];
-      readonly wait?: WaitForQuorum | undefined;
     };
-
-/**
- * `nodes` have had no quorum since corosync started on them, so their journals show no moment at which they lost it.
- * `awaited` lists the nodes with which they have no contact.
- */
-interface WaitForQuorum {
-  readonly nodes: readonly NodeId[];
-  readonly awaited: readonly NodeId[];
-}
 
 /**
  * If one failure makes several nodes lose quorum, the times that they record are at most this far apart. The times
@@ -53,7 +45,7 @@ export const SAME_QUORUM_LOSS_WINDOW_MS = 18_000;
 /** A host can take this long from the start of the exporter until corosync has joined. */
 const JOIN_AFTER_BOOT_MS = 60_000;
 
-export function worstImpact(faults: Group<Fault>, effects: FaultEffects, isKept: boolean, timeline: Timeline): Impact {
+export function worstImpact(effects: FaultEffects, isKept: boolean, timeline: Timeline): Impact {
   const { splitBrains, blackouts, moves, quorumLosses } = effects;
   const down = blackouts.length > 0 ? withoutLaterNodes(timeline, timeline.answering, earliestStartMs(blackouts)) : [];
   const isAllDown =
@@ -81,29 +73,16 @@ export function worstImpact(faults: Group<Fault>, effects: FaultEffects, isKept:
         maxOf(quorumLosses, ({ startMs }) => startMs),
         timeline,
       ),
+      awaited: awaitedNodes(quorumLosses, timeline),
     };
   if (isKept) return { kind: "quorum-kept" };
-  return { kind: "unknown", down, wait: findWaitForQuorum(faults, timeline) };
+  return { kind: "unknown", down };
 }
 
-/**
- * Finds the nodes that have had no quorum since corosync started on them, and the nodes for which they wait. Returns
- * undefined if either list is empty, or if all of `faults` have ended.
- */
-function findWaitForQuorum(faults: Group<Fault>, timeline: Timeline): WaitForQuorum | undefined {
-  if (latestEndMs(faults) < Infinity) return undefined;
-  const { quorumLosses, contactLosses, downtimes, nodeIds } = timeline;
-  // A quorum loss without a recorded start can mean that corosync started without quorum. It can also mean that the
-  // exporter was started during an ordinary quorum loss, long after corosync. Only the first case is wanted here, so
-  // require an earlier downtime after which corosync had to start.
-  const followsStart = ({ nodes, startMs }: Period) =>
-    nodes.flatMap((node) => downtimes.of(node, 0, startMs)).some((downtime) => !isHangOrPause(downtime));
-  const nodes = nodesOf(
-    quorumLosses.all.filter((loss) => loss.endMs === Infinity && !wasStartRecorded(loss) && followsStart(loss)),
-  ).filter((node) => runStateOf(timeline, node, timeline.nowMs + RECORDING_LAG_MS) === "ran");
-  const apart = nodes.flatMap((node) => contactLosses.of(node, 0, Infinity)).filter(({ endMs }) => endMs === Infinity);
-  const awaited = nodesOf(apart).filter((node) => nodeIds.includes(node) && !nodes.includes(node));
-  return nodes.length > 0 && awaited.length > 0 ? { nodes, awaited } : undefined;
+function awaitedNodes(losses: readonly Period[], { contactLosses, nodeIds }: Timeline): readonly NodeId[] {
+  const waiting = nodesOf(losses.filter(({ endMs }) => endMs === Infinity));
+  const apart = waiting.flatMap((node) => contactLosses.of(node, Infinity, Infinity));
+  return nodesOf(apart).filter((node) => nodeIds.includes(node) && !waiting.includes(node));
 }
 
 /**

@@ -7,20 +7,20 @@ import {
   earliestStartMs,
   groupByTime,
   indexPeriods,
-  involvesNode,
   latestEndMs,
   periodLengthMs,
   maxOf,
   nodesOf,
+  sumOf,
 } from "../periods.ts";
 import type { ClusterRecords, NodeId } from "../records.ts";
 import { buildTimeline } from "../timeline/build.ts";
+import { type InquoratePeriod, possibleDurationRange, type ReportedLoss } from "../timeline/inquorate.ts";
 import { configuredNodesAt } from "../timeline/lookups.ts";
 import type { Timeline } from "../timeline/timeline.ts";
 import { CROSS_NODE_SKEW_MS, QUORUM_LAG_MS } from "../tolerances.ts";
 import { type FaultEffects, indexEffectsByFault } from "./effects.ts";
 import { type Impact, wasQuorumKept, worstImpact } from "./impact.ts";
-import { type InquoratePeriod, inquoratePeriodsOf, inquorateUntilReset, possibleDurationRange } from "./inquorate.ts";
 
 export interface Incident {
   /** When quorum was lost, or else when the first fault began. */
@@ -30,7 +30,7 @@ export interface Incident {
   readonly faults: Group<Fault>;
   readonly impact: Impact;
   readonly quorumLost: readonly NodeId[];
-  readonly inquorate: readonly InquoratePeriod[];
+  readonly losses: readonly ReportedLoss[];
   /**
    * The periods of earlier incidents that a reset in this one ended. A watchdog can expire so long after a loss of
    * quorum that the reset is an incident of its own, which would read like a power failure without them.
@@ -38,7 +38,7 @@ export interface Incident {
   readonly earlierInquorate: readonly InquoratePeriod[];
   /** The nodes that were configured at `startMs`. */
   readonly configured: readonly NodeId[];
-  /** The longest of the `inquorate` periods. Infinity if one is ongoing. */
+  /** The longest of the `losses`, without the time in which corosync did not run. Infinity if one is ongoing. */
   readonly lostMs: number;
   /**
    * The upper bound of `lostMs`. The two differ if a node's clock stood still, and it is unknown whether that happened
@@ -109,14 +109,16 @@ function isUnobservedDeparture({ cause, uncertainty }: Fault): boolean {
 }
 
 function createIncident(faults: Group<Fault>, effects: FaultEffects, timeline: Timeline): Incident {
-  const { quorumLosses, stalls } = effects;
+  const { quorumLosses, untilReset, stalls } = effects;
   const isKept = wasQuorumKept(faults, effects, timeline);
-  const inquorate = quorumLosses.flatMap((loss) => inquoratePeriodsOf(loss, timeline));
-  const resets = faults
-    .flatMap(({ downtimes }) => downtimes)
-    .filter(({ kind, node }) => kind === "reset" && !quorumLosses.some(involvesNode(node)));
-  const lengths = inquorate.map((period) => possibleDurationRange(period, timeline));
-  const startMs = earliestStartMs(quorumLosses.length > 0 ? quorumLosses : faults);
+  const quorumLost = nodesOf(quorumLosses);
+  const longestMs = (limit: "leastMs" | "mostMs") =>
+    Math.max(
+      0,
+      maxOf(quorumLosses, ({ parts }) => sumOf(parts, (part) => possibleDurationRange(part, timeline)[limit])),
+    );
+  const lost = quorumLosses.filter(({ parts }) => parts[0].begin === "loss");
+  const startMs = earliestStartMs(lost.length > 0 ? lost : faults);
   return {
     startMs,
     endMs: Math.max(
@@ -124,19 +126,13 @@ function createIncident(faults: Group<Fault>, effects: FaultEffects, timeline: T
       maxOf(faults, (fault) => faultEndMs(fault, timeline)),
     ),
     faults,
-    impact: worstImpact(faults, effects, isKept, timeline),
-    quorumLost: nodesOf(quorumLosses),
-    inquorate,
-    earlierInquorate: resets.flatMap((reset) => inquorateUntilReset(reset, timeline)),
+    impact: worstImpact(effects, isKept, timeline),
+    quorumLost,
+    losses: quorumLosses,
+    earlierInquorate: untilReset.filter(({ nodes }) => !nodes.some((node) => quorumLost.includes(node))),
     configured: [...new Set(configuredNodesAt(timeline, startMs))],
-    lostMs: Math.max(
-      0,
-      maxOf(lengths, ({ leastMs }) => leastMs),
-    ),
-    maxLostMs: Math.max(
-      0,
-      maxOf(lengths, ({ mostMs }) => mostMs),
-    ),
+    lostMs: longestMs("leastMs"),
+    maxLostMs: longestMs("mostMs"),
     isKept,
     blockedMs: Math.max(
       maxOf(stalls, periodLengthMs),

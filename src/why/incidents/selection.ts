@@ -56,7 +56,6 @@ export function isImpactOngoing({ impact, lostMs, blockedMs }: Incident): boolea
     case "quorum-kept":
       return Math.max(lostMs, blockedMs) === Infinity;
     case "unknown":
-      return impact.wait !== undefined;
     case "quorum-moved":
       return false;
   }

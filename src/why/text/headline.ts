@@ -47,11 +47,6 @@ function impactText(incident: Incident, nameOf: NodeNameLookup): string {
         ? `The cluster was blocked${blockedDurationSuffix(incident)}, but kept quorum`
         : "Quorum was kept";
     case "unknown":
-      if (impact.wait !== undefined) {
-        const { nodes, awaited } = impact.wait;
-        const [has, waits] = nodes.length > 1 ? ["have", "wait"] : ["has", "waits"];
-        return `${names(nodes)} ${has} had no quorum since corosync started, and ${waits} for ${names(awaited)}${ONGOING_SUFFIX}`;
-      }
       return impact.down.length > 0
         ? `corosync was down on ${names(impact.down)}; the state of the other nodes is unknown`
         : "No node recorded a loss of quorum";

@@ -17,7 +17,7 @@ import { undatedDowntimesOfFault } from "../causes/undated.ts";
 import {
   uncertaintyWordings,
   type ClusterManager,
-  diagnosticCommandsByManager,
+  diagnosticCommands,
   type FaultTextParams,
   wordingsByCause,
 } from "./wording.ts";
@@ -107,7 +107,7 @@ export function explainIncident(
         ...fact,
         isCause: fact.isCause && fact.timeMs < fencingLogDeadlineMs(fault, incident),
       }));
-      const explained = explainFault(fault, nameOf, { facts: own, manager });
+      const explained = explainFault(fault, nameOf, { facts: own, manager }, incident.impact.kind === "all-down");
       const steps = stepsAfterSelfStop(fault, facts, nameOf);
       return steps === undefined ? explained : { ...explained, nextSteps: steps };
     }),
@@ -184,6 +184,7 @@ export function explainFault(
   fault: Fault,
   nameOf: NodeNameLookup,
   { facts, manager }: LocalHostEvidence = EMPTY_HOST_EVIDENCE,
+  wereAllDown = false,
 ): ExplainedFault {
   const { cause, nodes, startMs, endMs, times, uncertainty } = fault;
   const subject = (who: readonly NodeId[]): FaultTextParams => ({
@@ -192,7 +193,7 @@ export function explainFault(
     links: listText(fault.links.map(linkName)),
     edits: listText([...new Set(fault.configChanges.map(({ edit }) => configEditText(edit)))]),
     votes: listText([...new Set(fault.expectedVotes.map(({ from, to }) => `from ${from} to ${to}`))]),
-    commands: diagnosticCommandsByManager[manager],
+    commands: diagnosticCommands(manager, wereAllDown),
     hasWatchdogEvidence: facts.some(({ kind }) => kind === "watchdog"),
   });
   const wording =

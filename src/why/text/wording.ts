@@ -39,7 +39,7 @@ interface DiagnosticCommands {
   readonly stopLog: string;
 }
 
-export const diagnosticCommandsByManager: Readonly<Record<ClusterManager, DiagnosticCommands>> = {
+const diagnosticCommandsByManager: Readonly<Record<ClusterManager, DiagnosticCommands>> = {
   pacemaker: { fencingHistory: `"stonith_admin --history '*'"`, stopLog: '"journalctl -u corosync -u pacemaker"' },
   proxmox: {
     fencingHistory: '"journalctl -u watchdog-mux -u pve-ha-lrm"',
@@ -48,6 +48,13 @@ export const diagnosticCommandsByManager: Readonly<Record<ClusterManager, Diagno
   },
   unknown: { fencingHistory: "the cluster manager's log", stopLog: '"journalctl -u corosync"' },
 };
+
+export function diagnosticCommands(manager: ClusterManager, wereAllDown: boolean): DiagnosticCommands {
+  const commands = diagnosticCommandsByManager[manager];
+  // Pacemaker keeps its history of fencing in memory, so only its log is left after all nodes were down.
+  const isHistoryLost = manager === "pacemaker" && wereAllDown;
+  return isHistoryLost ? { ...commands, fencingHistory: '"journalctl -t pacemaker-fenced"' } : commands;
+}
 
 export const wordingsByCause: Readonly<Record<Cause, (subject: FaultTextParams) => CauseWording>> = {
   "shut-down": ({ nodes, was }) => ({
@@ -231,6 +238,13 @@ function unobservedStartWording(subject: FaultTextParams, cause: Cause): CauseWo
       ...wordingsByCause.vanished(subject),
       summary: `${nodes} ${was} found missing`,
       detail: ": corosync has not been started there, or has exited, or the host or its network has failed",
+    };
+  }
+  if (cause === "quorum") {
+    return {
+      ...wordingsByCause.quorum(subject),
+      summary: `${nodes} ${was} found without quorum`,
+      detail: ": too few nodes had been started, or quorum was lost while the exporter did not run",
     };
   }
   if (cause === "alone") {

@@ -3,6 +3,7 @@
 import type { Group } from "../../groups.ts";
 import type { ConfigEdit } from "../../state/cmap/config-edits.ts";
 import type { DegradedLink } from "../../state/quorum/change.ts";
+import { SAVE_INTERVAL_MS } from "../../state/quorum/state.ts";
 import type { DegradationSign } from "../../state/ring/degradation.ts";
 import type { ClockPause } from "../clocks/pauses.ts";
 import type { TotemTimersLookup } from "../clocks/timers.ts";
@@ -164,4 +165,12 @@ export function isHostReboot({ kind }: Downtime): boolean {
 
 export function hasKnownTime({ isUndated }: Downtime): boolean {
   return isUndated !== true;
+}
+
+/**
+ * Returns the time from which the node was certainly down. The downtime of a reset starts at the node's last record,
+ * but the node may have kept running for up to `SAVE_INTERVAL_MS` after that record.
+ */
+export function certainlyDownSinceMs({ kind, startMs, endMs }: Downtime): number {
+  return kind === "reset" ? Math.min(startMs + SAVE_INTERVAL_MS, endMs) : startMs;
 }

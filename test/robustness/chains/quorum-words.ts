@@ -1,11 +1,13 @@
 // Compares what `why` prints for people with the times in which nodes ran without quorum. It reads only the text.
 import { TOLERANCE_MS, TRANSIENT_MS } from "./claims.ts";
 import type { Recording } from "./recording.ts";
-import { lengthMs, overlap, spansOf } from "./views.ts";
+import { lengthMs, overlap, spansOf, spansWhere } from "./views.ts";
 
 /** A time in which corosync ran on a node without quorum. */
 export interface TrueLoss {
   readonly nodeId: number;
+  /** Counts the times that the node has had quorum. Losses with the same number are parts of one, split by restarts. */
+  readonly number: number;
   /** Infinity if it lasts. */
   readonly lengthMs: number;
   /** For how much of the time before, during or after the loss no journal can show whether the node had quorum. */
@@ -14,8 +16,15 @@ export interface TrueLoss {
   readonly mustBeTold: boolean;
 }
 
+/** What a statement can be about: one part of a loss, or several together. */
+interface Subject extends TrueLoss {
+  readonly parts: readonly TrueLoss[];
+}
+
 interface LossStatement {
   readonly words: string;
+  /** A note is about one part of a loss, and a headline about all of them, or about those before all nodes were down. */
+  readonly scope: "part" | "whole" | "beginning";
   readonly nodeIds: readonly number[];
   /** Whether the list of nodes ends with "and 3 more". */
   readonly isAbbreviated: boolean;
@@ -26,13 +35,18 @@ interface LossStatement {
   readonly roundingMs: number;
 }
 
+/** No rule pages for a shorter wait, which the first nodes of a cold start may therefore have without a word. */
+export const COLD_START_MS = 60_000;
+
 const MS_BY_UNIT: Readonly<Record<string, number>> = { ms: 1, s: 1_000, min: 60_000, h: 3_600_000 };
 const NAMES = String.raw`(?:[a-z]+\d+(?:, | and )?)+(?:\d+ more)?`;
 const LOSS = new RegExp(
-  String.raw`(?<who>All nodes(?: except ${NAMES})?|${NAMES}) (?:lost|(?:has|have) (?:had no|been without)|(?:was|were) without) quorum(?! for an unknown)` +
-    String.raw`(?: in turn| since corosync started(?: again|, and waits? for ${NAMES}))?` +
+  String.raw`(?<who>All nodes(?: except ${NAMES})?|${NAMES}) (?:lost|(?:has|have) (?:had no|been without)|(?:is|are|was|were) without) quorum(?! for an unknown)` +
+    String.raw`(?: in turn| since corosync started(?: again|, and waits? for ${NAMES})?)?` +
     String.raw`(?: for (?<qualifier>up to |at least )?(?<amount>\d+) (?<unit>ms|s|min|h)\b` +
-    String.raw`| \((?<ongoing>still going on)(?: for (?<still>${NAMES}))?\))?`,
+    String.raw`| \((?<ongoing>still going on)(?: for (?<still>${NAMES}))?\))?` +
+    String.raw`(?: after corosync started(?: again)?| at a time)*` +
+    String.raw`(?:(?<note>, (?:until|and then|and no end))|(?<allDown>; (?:then|now) all))?`,
   "g",
 );
 
@@ -55,15 +69,21 @@ export function quorumWordErrors(
     return isNear(said, loss);
   }
   function isTrue(said: LossStatement): boolean {
-    const own = losses.filter(({ nodeId }) => said.nodeIds.includes(nodeId));
+    const subjects = subjectsOf(said, losses);
+    const own = subjects.filter(({ nodeId }) => said.nodeIds.includes(nodeId));
     const isTrueOf = (id: number) =>
       own.some((loss) => loss.nodeId === id && (said.lengthMs === undefined || fits(said, loss)));
     // "Up to" is true of any shorter loss, so the longest one has to come close.
     const isReached =
-      said.qualifier !== "up to " || (said.isAbbreviated ? losses : own).some((loss) => isNear(said, loss));
+      said.qualifier !== "up to " || (said.isAbbreviated ? subjects : own).some((loss) => isNear(said, loss));
     return said.nodeIds.every(isTrueOf) && isReached;
   }
-  const isTold = (loss: TrueLoss) => statements.some((said) => said.nodeIds.includes(loss.nodeId) && fits(said, loss));
+  const isTold = (loss: TrueLoss) =>
+    statements.some(
+      (said) =>
+        said.nodeIds.includes(loss.nodeId) &&
+        subjectsOf(said, losses).some((subject) => subject.parts.includes(loss) && fits(said, subject)),
+    );
   return [
     ...statements.filter((said) => !isTrue(said)).map(({ words }) => `"${words}" is not true`),
     ...losses
@@ -72,15 +92,35 @@ export function quorumWordErrors(
   ];
 }
 
+function subjectsOf({ scope }: LossStatement, losses: readonly TrueLoss[]): readonly Subject[] {
+  return losses.flatMap((loss, index) => {
+    if (scope === "part") return { ...loss, parts: [loss] };
+    const isSameLoss = ({ nodeId, number }: TrueLoss) => nodeId === loss.nodeId && number === loss.number;
+    if (scope === "whole" && losses.slice(index + 1).some((later) => isSameLoss(later) && later.mustBeTold)) return [];
+    const parts = losses.slice(0, index + 1).filter(isSameLoss);
+    const sum = (msOf: (part: TrueLoss) => number) => parts.reduce((total, part) => total + msOf(part), 0);
+    // A part that may be left out of the text may also be left out of the sum.
+    const optionalMs = sum((part) => (part.mustBeTold || part === loss ? 0 : part.lengthMs));
+    return {
+      ...loss,
+      parts,
+      lengthMs: sum((part) => part.lengthMs) - optionalMs / 2,
+      unobservedMs: sum((part) => part.unobservedMs) + optionalMs / 2,
+    };
+  });
+}
+
 function lossStatements(text: string, all: readonly number[]): readonly LossStatement[] {
   const idsIn = (names: string) => [...names.matchAll(/[a-z](\d+)/g)].map(([, id]) => Number(id));
   // The paragraphs labelled "Now" repeat the findings of `status`, and are not a part of any incident.
   const prose = text.replace(/^ {2}Now .*/ms, "").replace(/\s+/g, " ");
   return [...prose.matchAll(LOSS)].flatMap(({ 0: words, groups = {} }): readonly LossStatement[] => {
-    const { who = "", qualifier, amount, unit = "", ongoing, still } = groups;
+    const { who = "", qualifier, amount, unit = "", ongoing, still, note, allDown } = groups;
     const unitMs = MS_BY_UNIT[unit] ?? 0;
-    const said = {
+    const headlineScope = allDown === undefined ? "whole" : "beginning";
+    const said: LossStatement = {
       words,
+      scope: note === undefined ? headlineScope : "part",
       nodeIds: who.startsWith("All") ? all.filter((id) => !idsIn(who).includes(id)) : idsIn(who),
       isAbbreviated: who.endsWith("more"),
       lengthMs: amount === undefined ? undefined : Number(amount) * unitMs,
@@ -94,6 +134,7 @@ function lossStatements(text: string, all: readonly number[]): readonly LossStat
 
 /** Like `quorumWordErrors()`, with the losses that the independent listeners of a chain saw. */
 export function chainQuorumWordErrors(text: string, { truth, answers }: Recording): readonly string[] {
+  const startMs = truth.detectionMs + TOLERANCE_MS;
   const losses = answers.flatMap(({ nodeId }) => {
     const quorate = spansOf(truth, nodeId, (view) => view.quorate === true);
     const unobserved = truth.injections
@@ -105,11 +146,16 @@ export function chainQuorumWordErrors(text: string, { truth, answers }: Recordin
         (each) => each.action === "pause with clock" || overlap(each, span, TRANSIENT_MS),
       );
       const hadQuorum = quorate.some(({ untilMs }) => untilMs === span.fromMs);
+      const hadOthersQuorum = spansWhere(truth, (views) =>
+        views.some((view) => view.quorate === true && answers.some((answer) => answer.nodeId === view.nodeId)),
+      ).some(({ fromMs, untilMs }) => fromMs < span.fromMs - startMs && untilMs > span.fromMs);
+      const usualMs = hadOthersQuorum ? startMs : COLD_START_MS;
       return {
         nodeId,
+        number: quorate.filter(({ fromMs }) => fromMs < span.fromMs).length,
         lengthMs: lengthMs(span),
         unobservedMs: blind.reduce((sum, each) => sum + lengthMs(each), 0),
-        mustBeTold: hadQuorum && blind.length === 0 && lengthMs(span) > TOLERANCE_MS,
+        mustBeTold: blind.length === 0 && lengthMs(span) > (hadQuorum ? 0 : usualMs) + TOLERANCE_MS,
       };
     });
   });
