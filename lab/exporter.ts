@@ -12,7 +12,7 @@ import { createService, type Service } from "./service.ts";
 import { until } from "./until.ts";
 
 /** On the disk of the node, so that it survives `powerOff()`. */
-const JOURNAL = "/var/lib/corosync/journal.jsonl";
+export const JOURNAL = "/var/lib/corosync/journal.jsonl";
 
 /** Port, address, TLS and login say how the lab reaches the exporter. Its flags have to match. */
 export interface ExporterOptions extends LaunchOptions {

@@ -26,6 +26,7 @@ export interface Recorder extends Disposable {
 export async function startRecorder(
   host = "127.0.0.1",
   answer: RequestListener = (_request, response) => response.end(),
+  wantedPort = 0,
 ): Promise<Recorder> {
   const requests: Received[] = [];
   const server = createServer((request, response) => {
@@ -39,7 +40,7 @@ export async function startRecorder(
       () => undefined,
     );
   });
-  await once(server.listen(0, host), "listening");
+  await once(server.listen(wantedPort, host), "listening");
   const { port } = server.address() as AddressInfo;
   const stop = () => server.close().closeAllConnections();
   return {
