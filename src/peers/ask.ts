@@ -74,8 +74,8 @@ export function parseExporterResponse<Value>(
 ): QueryResult<Value> {
   const parsed = parseWithSchema(schema, json);
   if (parsed.isValid) return { value: parsed.value };
-  const reason = `invalid response (${parsed.problem})`;
-  return { failure: failureForTarget(target, "damaged", reason) };
+  const reason = `cannot read its answer (${parsed.problem})`;
+  return { failure: failureForTarget(target, "unreadable", reason) };
 }
 
 function requestFailure(target: ExporterTarget, error: RequestError): QueryFailure {

@@ -12,7 +12,7 @@ export type FailureCode =
   | "rate-limited"
   | "http-status"
   | "foreign"
-  | "damaged"
+  | "unreadable"
   | "other-cluster"
   | "other-node"
   | "no-interface"
@@ -141,7 +141,12 @@ const descriptionsByCode: Readonly<Record<FailureCode, FailureDescription>> = {
     fix: () => "Try again, or raise rate_limit in the node's web config.",
   },
   "http-status": { stage: "content", reason: "HTTP error", fix: checkLogAdvice },
-  damaged: { stage: "content", reason: "invalid response", fix: checkLogAdvice },
+  unreadable: {
+    stage: "content",
+    reason: "cannot read its answer",
+    fix: () =>
+      'Compare the versions of this command and of that exporter with "votequorum-exporter --version". If they are the same, restart that exporter.',
+  },
 };
 
 /** The reason for a failure is cut off here, because it can quote the peer's response. */
