@@ -57,7 +57,7 @@ export function* faultErrors(claim: Claim, truth: Truth): Generator<string> {
   if (fault.cause === "vanished" && !nodeIds.every(wasAbsent)) yield "names a node that stayed";
   if (fault.cause === "interrupted" || fault.cause === "stalled") {
     // Without these words, a node may have left for a later fault.
-    const saysNoneLeft = fault.message?.includes("without any node leaving") ?? true;
+    const saysNoneLeft = fault.message.includes("without any node leaving");
     if (saysNoneLeft && hasNodeLeft(claim, truth)) yield "a node did leave";
   } else if (fault.cause !== "expected") yield* endErrors(claim, truth);
 }

@@ -38,11 +38,25 @@ const cut: FaultDocument = {
   reset: [],
   shutDown: [],
   times: 1,
+  nodeIds: [3],
+  message: "Any wording.",
 };
 const crash: FaultDocument = { ...cut, cause: "crashed", startMs: 100_000, endMs: null };
 
+const harmless: IncidentDocument = {
+  startMs: 0,
+  faults: [],
+  quorumLost: [],
+  lostMs: 0,
+  isKept: true,
+  impact: "unknown",
+  blockedMs: 0,
+  isOngoing: false,
+  headline: "Any wording.",
+};
+
 function verdictOf(changes: Partial<IncidentDocument>): string {
-  const incident = { startMs: 8000, faults: [cut, crash], quorumLost: ["node3"], lostMs: 54_000, isKept: true };
+  const incident = { ...harmless, startMs: 8000, faults: [cut, crash], quorumLost: ["node3"], lostMs: 54_000 };
   return judge(truth, [{ ...incident, ...changes }]).verdict;
 }
 
@@ -62,7 +76,10 @@ const lies: Record<string, Partial<IncidentDocument>> = {
   "a fault as ongoing that has ended": withCut({ endMs: null }),
   "a reset that never happened": withCut({ reset: ["node3"] }),
   "a pause of unknown time that never happened": withCut({ undated: [{ cause: "paused", node: "node3" }] }),
-  "that no node left, although one did": withCut({ cause: "interrupted" }),
+  "that no node left, although one did": withCut({
+    cause: "interrupted",
+    message: "The cluster was blocked without any node leaving.",
+  }),
   "the same crash twice": { faults: [cut, crash, crash] },
   "no fault for a node that is still down": { faults: [cut] },
   "a quorum loss on a node that kept quorum": { quorumLost: ["node1", "node3"] },
@@ -82,7 +99,7 @@ test("the judge lets `why` date a power failure to an earlier pause only if the 
       { action: "power off", nodeId: 3, fromMs: 30_000, doneMs: 30_000, untilMs: 60_000 },
     ];
     const faults: FaultDocument[] = [{ ...cut, cause: "reset" }];
-    return judge({ ...truth, injections }, [{ startMs: 0, faults, quorumLost: [], lostMs: 0, isKept: true }]).verdict;
+    return judge({ ...truth, injections }, [{ ...harmless, faults }]).verdict;
   }
   assert.equal(verdictAfterPauseUntil(30_000), "open");
   assert.equal(verdictAfterPauseUntil(29_000), "wrong");
@@ -99,9 +116,7 @@ test("a pause that `why` reports without a time accounts for only one injected p
   function openOf(cause: FaultDocument["cause"], ...pauses: Injection[]): number {
     const undated = [{ cause: "paused", node: "node3" }] as const;
     const { faults } = withCut({ cause, undated });
-    return judge({ ...truth, injections: [...truth.injections, ...pauses] }, [
-      { startMs: 0, faults, quorumLost: [], lostMs: 0, isKept: true },
-    ]).open.length;
+    return judge({ ...truth, injections: [...truth.injections, ...pauses] }, [{ ...harmless, faults }]).open.length;
   }
   assert.equal(openOf("isolated", pause(20_000)), 0);
   assert.equal(openOf("isolated", pause(20_000), pause(40_000)), 1);
@@ -112,9 +127,7 @@ test("the judge lets `why` call a hang a pause only if it was too short for the 
   function verdictAfter(untilMs: number): string {
     const injections: Injection[] = [{ action: "freeze corosync", nodeId: 3, fromMs: 0, doneMs: 0, untilMs }];
     const faults: FaultDocument[] = [{ ...cut, cause: "paused", endMs: untilMs }];
-    return judge({ ...truth, injections, views: together(-20_000, [1, 2, 3]) }, [
-      { startMs: 0, faults, quorumLost: [], lostMs: 0, isKept: true },
-    ]).verdict;
+    return judge({ ...truth, injections, views: together(-20_000, [1, 2, 3]) }, [{ ...harmless, faults }]).verdict;
   }
   assert.equal(verdictAfter(3000), "right");
   assert.equal(verdictAfter(5000), "wrong");
@@ -134,7 +147,7 @@ test("the judge lets `why` name either side of a split, but no other nodes", () 
   };
   function verdictNaming(...nodes: string[]): string {
     const faults: FaultDocument[] = [{ ...cut, cause: "split", nodes }];
-    return judge(split, [{ startMs: 0, faults, quorumLost: [], lostMs: 0, isKept: true }]).verdict;
+    return judge(split, [{ ...harmless, faults }]).verdict;
   }
   assert.equal(verdictNaming("node1", "node2"), "right");
   assert.equal(verdictNaming("node3", "node4"), "right");
