@@ -1,5 +1,5 @@
-// Fills in what older versions did not record, as far as their other events show it. Whoever interprets a journal reads
-// it through this function, and needs to know only today's events.
+// Fills in what the events of old journals lack, as far as their other events show it. Exporters serve stored events
+// unchanged, so whoever interprets a journal reads it through this function, and needs to know only today's events.
 import type { KnownEvent } from "../state/quorum/recorded-event.ts";
 
 /** A new membership is reported at most this long after the token is back. */
@@ -10,7 +10,7 @@ const MEMBERSHIP_DELAY_MS = 1_000;
  * recorded. They may come from any mix of versions.
  */
 export function createEventUpgrader(): (change: KnownEvent) => KnownEvent {
-  // Version 0.1.0 records neither the timeouts nor the token.
+  // Journals of 0.1.0 have neither the timeouts nor the token.
   let isTokenWatched = false;
   let tokenBackMs = -Infinity;
   return (change) => {

@@ -16,9 +16,9 @@ export const MAX_FILES_KEPT_ASIDE = 3;
  * accept.
  */
 export const MAX_EVENT_LENGTH = 4_000;
-/** Version 0.1.0 wrote all events in one line, which has 4 MiB with the longest node names. */
+/** A journal of 0.1.0 has all events in one line, which has 4 MiB with the longest node names. */
 export const MAX_LINE_LENGTH = 4.5 * MIB;
-/** The memory limit for a parsed line, and for all events together. The longest line of 0.1.0 takes 6.5 MiB. */
+/** The memory limit for a parsed line, and for all events together. That line of 4 MiB takes 6.5 MiB. */
 export const MAX_PARSED_BYTES = 8 * MIB;
 /**
  * The memory limit for the saved state, and again for the saved alerts. A cluster of 32 nodes, or a full webhook outbox,

@@ -105,8 +105,7 @@ async function cpuSecondsOf(
   const beforeMs = processMs(service);
   const answers: string[] = [];
   for (const { expr, stepSeconds, isInstant } of queries) {
-    // The dashboards of earlier versions also use $__interval_ms.
-    const inRange = expr.replaceAll("$__range", `${seconds}s`).replaceAll("$__interval_ms", `${1000 * stepSeconds}`);
+    const inRange = expr.replaceAll("$__range", `${seconds}s`);
     const times = isInstant
       ? { time: `${endSeconds}` }
       : { start: `${endSeconds - seconds}`, end: `${endSeconds}`, step: `${stepSeconds}` };

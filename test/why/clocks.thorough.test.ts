@@ -21,7 +21,7 @@ import {
 /** By true time, in seconds. */
 interface Clocks {
   readonly wall: (at: number) => number;
-  /** Missing in older versions. */
+  /** Missing in old journals. */
   readonly monotonic?: (at: number) => number;
 }
 

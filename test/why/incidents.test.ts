@@ -136,7 +136,7 @@ const cases: readonly (readonly [rule: string, n3: Lines | null, seen: Lines, ca
     "seems-hung: n3",
   ],
   [
-    "a node whose older exporter does not record boots is reported as vanished",
+    "a node whose old journal has no boots is reported as vanished",
     [[150, "corosync-lost", { call: "votequorum_initialize", code: "CS_ERR_LIBRARY" }]],
     left,
     "vanished: n3",
@@ -249,7 +249,7 @@ test("hosts that all go down at once are reported as one power failure", () => {
   assert.deepEqual(found, ["power-failure: n1 n2 n3"]);
 });
 
-test("no fault is reported if older exporters merely cannot connect to corosync after a boot", () => {
+test("no fault is reported if old journals merely show that corosync did not answer after a boot", () => {
   const found = { call: "votequorum_initialize", code: "CS_ERR_LIBRARY" };
   const old: Lines = [[150, "corosync-lost", found]];
   assert.deepEqual(causes({ n1: old, n2: old, n3: old }), []);

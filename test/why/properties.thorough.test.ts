@@ -67,7 +67,7 @@ const line = fc
   ]);
 const lines = fc.array(line, { maxLength: 25, size: "max" });
 
-/** As older versions wrote it: without a monotonic clock, and without rings to compare clocks by. */
+/** As an old journal has it: without a monotonic clock, and without rings to compare clocks by. */
 const oldJournal = lines.map((all) =>
   all.map(([at, kind, { ringId, ...fields } = {}]): Lines[number] => [
     at,

@@ -162,7 +162,7 @@ export function createReceiverEndpoint<To extends ReceiverTarget>(
   return {
     id,
     savedId(ids) {
-      // Versions before 0.5.0 saved receivers that share a URL as `urlId`, `urlId 2`, `urlId 3` and so on. If the
+      // Journals from before 0.5.0 store receivers that share a URL as `urlId`, `urlId 2`, `urlId 3` and so on. If the
       // journal has such IDs and lacks the current one, look this receiver up by its position.
       const { copy = 1 } = config;
       if (ids.includes(id()) || !ids.includes(`${urlId} 2`)) return id();

@@ -177,7 +177,7 @@ function resetNodeHistory(replay: ReplayState, subject: TimelineSeriesKey, isUp:
 
 /**
  * When expected votes rise, treats nodes that were never members as newly added, so that they do not appear as missing
- * before. Journals of older versions have no `node-added` event to show that.
+ * before. Old journals have no `node-added` event to show that.
  */
 function resetNeverJoinedNodes(replay: ReplayState, atMs: number): void {
   for (const nodeId of replay.nodeIds) {

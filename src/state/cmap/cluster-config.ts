@@ -14,7 +14,7 @@ export interface TotemSettings {
   readonly links: readonly number[];
 }
 
-/** An optional field is undefined if its cmap key does not exist, or if an older exporter saved the configuration. */
+/** An optional field is undefined if its cmap key does not exist, or if it comes from an old journal. */
 export interface ClusterConfig {
   readonly clusterName: string;
   readonly configVersion?: number | undefined;

@@ -20,7 +20,7 @@ const OPTION_PREFIX = "quorum.";
 const DEVICE_PREFIX = "quorum.device.";
 
 export function configEdits(from: ClusterConfig, to: ClusterConfig): readonly ConfigEdit[] {
-  // An early version saved no options in its journal.
+  // A configuration that was restored from an old journal can lack the options.
   const areOptionsKnown = Object.keys(from.quorum).length > 0;
   return [
     ...nodeEdits(from, to),

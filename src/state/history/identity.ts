@@ -38,7 +38,7 @@ function rangesWithOtherIdentity(events: readonly KnownEvent[]): readonly EventI
 }
 
 /**
- * Finds the events from under another node ID in journals of older versions, which lack `identity-changed`. A node is
+ * Finds the events from under another node ID in old journals, which lack `identity-changed`. A node is
  * always in its own membership, so a member list without `nodeId` was recorded under another ID.
  */
 function rangesWithOtherNodeId(events: readonly KnownEvent[], nodeId: number): readonly EventIndexRange[] {

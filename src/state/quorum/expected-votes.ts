@@ -52,7 +52,7 @@ export function witnessedChange(before: State, after: State): VotesChange | unde
 
 /**
  * The change that was made while corosync was stopped or had not joined, if the later state reveals one. It counts, but
- * is no event of the journal, because `why` of each version would take its time for that of the change.
+ * is no event of the journal, because `why` would take its time for that of the change.
  */
 export function missedChange(before: State, after: State): VotesChange | undefined {
   const { settledExpectedVotes: from } = before.known;

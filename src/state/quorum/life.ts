@@ -7,8 +7,8 @@ type CorosyncIdentity = Pick<State, "life" | "socketInode">;
 
 /**
  * Returns the identity of the corosync that was just connected. Its `life` differs from the known one if it is another
- * process. The inode becomes part of `life` only if the process ID repeats, so that versions which save no inode still
- * recognise a running corosync after a downgrade.
+ * process. The inode becomes part of `life` only if the process ID repeats, so that a `life` that an old journal stores
+ * without an inode still matches the running corosync.
  */
 export function identifyCorosync(
   known: CorosyncIdentity,

@@ -86,9 +86,9 @@ function hasReliableRecordOfLoss(node: NodeId, loss: LossPeriod, timeline: Timel
   const { startMs, endMs, foundBy = [] } = loss;
   if (!wasStartRecordedBy(loss, node) && !foundBy.includes(node)) return false;
   if (timeline.recordingStarts.has(node)) return true;
-  // An older exporter records its own start, but not when it connected to corosync. After a boot or a restart of the
-  // exporter, it is then unknown since when corosync ran. So rely on such a journal only if it has no boot or gap from
-  // shortly before the loss until its end.
+  // An old journal has the start of the exporter, but not when it connected to corosync. After a boot or a restart of
+  // the exporter, it is then unknown since when corosync ran. So rely on such a journal only if it has no boot or gap
+  // from shortly before the loss until its end.
   const fromMs = startMs - maxRejoinDelayMs(timeline.timersAt(startMs));
   return (
     timeline.recordingDowntimes.has(node) &&

@@ -29,7 +29,7 @@ export function isSignOfLife({ event }: EntryWithEvent): boolean {
   return signOfLifeEventKinds.includes(event.kind);
 }
 
-/** Whether the event has a CLOCK_MONOTONIC timestamp. Older versions record only the wall clock. */
+/** Whether the event has a CLOCK_MONOTONIC timestamp. The events of old journals have only the wall clock. */
 export function hasMonotonicTime({ event }: EntryWithEvent): boolean {
   return event.monotonicSeconds !== undefined;
 }

@@ -40,7 +40,7 @@ export function configuredNodesAt(timeline: Timeline, atMs: number): readonly No
   const { configChanges, expectedVotes, nodeLists } = timeline;
   const removals = configChanges.all.filter(({ edit }) => edit.subject === "node" && edit.action === "removed");
   const removedLater = removals.filter(({ startMs }) => startMs > atMs).flatMap(({ edit }) => edit.nodeId ?? []);
-  // A host that boots with a shorter list records no removal. Nor do older exporters, but they see expected votes fall.
+  // A host that boots with a shorter list records no removal. Old journals have none either, only falling votes.
   const lastDecreaseMs = latestEndMs(expectedVotes.during(-Infinity, atMs).filter(({ isDecrease }) => isDecrease));
   const removedIds = new Set(removals.map(({ edit }) => edit.nodeId));
   const mayBeRemoved = ({ nodes, startMs }: Period) =>

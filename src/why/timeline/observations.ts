@@ -55,7 +55,7 @@ interface NodeScanState {
    * `prolongStall()`.
    */
   isAwaitingRing?: boolean;
-  /** Whether this node's journal has had a ring ID so far. Early versions of the exporter record none. */
+  /** Whether this node's journal has had a ring ID so far. Old journals have none. */
   recordsRings?: boolean;
   /** The latest entry in which another node recorded that this node joined. */
   lastJoin?: JournalEntry;

@@ -94,7 +94,7 @@ test("a line break in a cluster or node name does not add a line to the message"
   assert.doesNotMatch(body, /^All clear/m);
 });
 
-test("an outage that version 0.3.0 has announced is not announced again", () => {
+test("an outage that a journal of 0.3.0 stores as announced is not announced again", () => {
   const problem = {
     subject: "node/1",
     name: "node1",

@@ -149,7 +149,7 @@ test("a corosync that starts with quorum is a side only if it stays alone for lo
   assert.equal(isSplitBesideNode1(periodsOf([1, 9, [2]], [10, 9, [2]], [16, 9, [2]])), true);
 });
 
-test("a period of version 0.9.0, which has no ring sequence, makes no split brain", () => {
+test("a period from a journal of 0.9.0, which has no ring sequence, makes no split brain", () => {
   const period = { members: [2], fromMs: 0, untilMs: 60_000, followsFailure: true, isRestored: false };
   assert.equal(isSplitBesideNode1([period]), false);
 });

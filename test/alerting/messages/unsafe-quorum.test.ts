@@ -75,7 +75,7 @@ test("no all-clear is sent while quorum is forced on another node", () => {
   assert.equal(phone.during(1, healthy).length, 1);
 });
 
-test("the list that earlier releases read has no kind of problem that they refuse, and a new one reads all", () => {
+test("forced quorum is exported outside `problems`, as the API promises, and is imported again", () => {
   const phone = startPhone();
   phone.during(1, { ...withoutQuorum, symptoms: [lost, forced] });
   const exported = exportMessageLog(phone.log(), MINUTE);

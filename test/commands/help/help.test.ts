@@ -43,7 +43,7 @@ const SERVER_FLAGS = [
 ];
 const CLIENT_FLAGS = ["--url", "--http.config.file"];
 
-/** As `--help` of 0.3.0 prints them. */
+/** Users have these in their units and scripts. */
 const releasedFlags: Readonly<Record<ProgramMode, readonly string[]>> = {
   exporter: [
     ...SERVER_FLAGS,
@@ -67,7 +67,7 @@ const releasedFlags: Readonly<Record<ProgramMode, readonly string[]>> = {
   qnetd: [...SERVER_FLAGS, "--qnetd.socket"],
 };
 
-test("--help, command reference and man page list the same flags for each command, including all flags of release 0.3.0", () => {
+test("--help, command reference and man page list the same flags for each command, including those that were released", () => {
   const reference = readFileSync("docs/reference/commands.md", "utf8");
   const man = manPage("1.2.3").replaceAll("\\-", "-");
   for (const mode of ["exporter", ...commandNames] as const) {

@@ -111,7 +111,7 @@ test("the stream sends missed events first, and then each new one", async (t) =>
   assert.ok(stream.text.startsWith(`id: 4\nevent: total-votes-changed\ndata: ${JSON.stringify(events[3])}\n\n`));
 });
 
-test("event kinds that are newer than version 0.1.0 are served only if the kind parameter asks for them", async (t) => {
+test("event kinds outside the default list are served only if the kind parameter asks for them", async (t) => {
   const time = "2026-02-03T02:20:00.000Z";
   const history = () =>
     ["token-lost", "of-a-newer-version", "quorum-lost"].map((kind, index) => ({ id: index + 1, time, kind }));

@@ -30,7 +30,7 @@ for (const [what, checks, installation, expected] of [
   ["a file that is there, or cannot be read", [true], { ...withoutConf, conf: "present" }, false],
   ["an empty file", [true], { ...withoutConf, conf: "empty" }, false],
   ["a file that corosync has run without", [true, false], withoutConf, false],
-  ["a file that an older exporter has not looked for", [], withoutConf, false],
+  ["a file that the journal says nothing about", [], withoutConf, false],
   ["a file that a container does not see", [true], { hasProgram: false, isContainer: true, conf: "missing" }, false],
 ] as const) {
   test(`${what} ${expected ? "counts" : "does not count"} as deleted, also after a boot`, () => {
