@@ -92,7 +92,7 @@ test("program files that are replaced under the running service change nothing",
     `notify: [{ url: "${MAIL_URL}" }]
 webhooks: [{ url: "https://127.0.0.1:1/", tls_config: { insecure_skip_verify: true } }]`,
   );
-  assert.deepEqual([error, receivers?.length], [undefined, 2]);
+  assert.deepEqual([error, receivers.length], [undefined, 2]);
 });
 
 test("a reload that needs a missing library is refused, and names the library", needs("addon"), async (t) => {

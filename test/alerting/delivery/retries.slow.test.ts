@@ -62,7 +62,7 @@ test("status 403 is reported and retried once a minute, so that the page is not 
   await cluster.play("receiver up", "wait 60");
   assert.deepEqual(cluster.lines, [FIRING]);
   const { id, ...rest } = status() ?? assert.fail();
-  assert.doesNotMatch(id ?? assert.fail(), /secret/);
+  assert.doesNotMatch(id, /secret/);
   assert.deepEqual(rest, { kind: "webhook", name: "http://webhook", error: null, pending: 0, sent: 1, failed: 2 });
 });
 

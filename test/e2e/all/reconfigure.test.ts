@@ -110,7 +110,7 @@ for (const [index, [what, steps, told]] of rows.entries()) {
       evidence,
     );
     assert.ok(
-      incidents.every(({ isOngoing }) => isOngoing === false),
+      incidents.every(({ isOngoing }) => !isOngoing),
       evidence,
     );
   });

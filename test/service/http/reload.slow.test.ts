@@ -25,5 +25,5 @@ test("a reload that outlasts the timeout of idle connections still returns its r
   await pipe.close();
 
   const { value, failure } = await answer;
-  assert.deepEqual([failure, value?.error, value?.receivers?.length], [undefined, undefined, 1]);
+  assert.deepEqual([failure, value?.error, value?.receivers.length], [undefined, undefined, 1]);
 });

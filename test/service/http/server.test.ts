@@ -116,7 +116,7 @@ test("many open connections neither lock out Prometheus nor exhaust memory", asy
 test("the control socket needs no login, is only for this user, and can send a test alert", async (t) => {
   const folder = folderOf(t, { "web.yml": `basic_auth_users: { carol: ${"$2y$10$" + "a".repeat(53)} }` });
   const socketPath = join(folder, "control.sock");
-  const results = [{ url: "http://10.0.0.9:9093", error: "refused", kind: "alertmanager", severity: "info" }];
+  const results = [{ url: "http://10.0.0.9:9093", error: "refused", kind: "alertmanager" }];
   const { get } = await serve(
     t,
     { webConfigFile: join(folder, "web.yml"), controlSocket: socketPath },
