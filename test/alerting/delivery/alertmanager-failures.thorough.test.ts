@@ -240,7 +240,7 @@ test("a clock difference of more than a minute to Alertmanager is logged once an
   const url = `http://127.0.0.1:${await listen(t, server)}`;
   const { pager, log } = await page(t, [{ url }]);
   await until("an answer", () => bodies.length > 0);
-  assert.deepEqual(await pager.test("info"), [{ url, kind: "alertmanager", severity: "info" }]);
+  assert.deepEqual(await pager.test("info"), [{ url, kind: "alertmanager" }]);
   assert.equal(pager.alertmanagers()[0]?.clockSkewSeconds, 300);
   assert.equal(log.filter((line) => line.includes("clock")).length, 1);
   const [{ startsAt }] = JSON.parse(bodies[0] ?? "") as [{ startsAt: string }];
