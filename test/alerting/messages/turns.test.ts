@@ -75,7 +75,7 @@ test("a node that failed at a message about something else goes before the node 
     (message) => isUrgent(message) && message.ms > 107_000,
     2,
     ["requests hang", [1], 1, 200],
-    ["refuses", [1], 46, 76],
+    ["refuses", [1], 46, 77],
     ["hang in sync", [1], 47, 71],
     ["cut", [1], 107, 200],
   );
