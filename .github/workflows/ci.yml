@@ -17,7 +17,7 @@ jobs:
     steps:
       - uses: actions/checkout@v7
         with:
-          # The tests build earlier releases.
+          # The tests build the last release.
           fetch-depth: 0
           persist-credentials: false
 

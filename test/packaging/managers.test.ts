@@ -2,7 +2,6 @@
 // rpm runs on Debian, where it knows of no other package, so the dependencies of the .rpm are not checked.
 // @needs lab
 import assert from "node:assert/strict";
-import { readFileSync } from "node:fs";
 import { test } from "node:test";
 import { type Cluster, startCluster } from "../../lab/cluster.ts";
 import { startAlertmanager } from "../../lab/monitoring.ts";
@@ -10,21 +9,20 @@ import { run } from "../../lab/process.ts";
 import { until } from "../../lab/until.ts";
 import { bootDebian, type Debian } from "./debian.ts";
 import { buildPackages } from "./packages.ts";
-import { buildRelease } from "./release.ts";
+import { buildRelease, hasRelease, needsRelease, RELEASE_FOLDER } from "./release.ts";
 import { scrapeShows } from "./scrape.ts";
-
-/** Version 0.9.0, which comes after 0.10.0 if versions are compared as text. */
-const RELEASE = "14de2238";
-const RELEASE_FOLDER = `build/releases/${RELEASE}`;
 
 /** The unit lets systemctl wait only 10 s for a start, which a busy host can exceed. The tests wait for a scrape. */
 const RESTART = "systemctl stop votequorum-exporter; systemctl start --no-block votequorum-exporter";
 
-const { version } = JSON.parse(readFileSync("package.json", "utf8")) as { readonly version: string };
+/** This is lower than the revision of any commit, so the release is the older package even if both have one version. */
+const RELEASE_REVISION = "0";
 
 await buildPackages();
-await buildRelease(RELEASE);
-await run(`sh ${RELEASE_FOLDER}/scripts/package.sh 0`);
+if (hasRelease) {
+  await buildRelease();
+  await run(`sh ${RELEASE_FOLDER}/scripts/package.sh ${RELEASE_REVISION}`);
+}
 
 /** Resolves when the cluster has all its votes. */
 async function bootFirstNode(cluster: Cluster): Promise<Debian> {
@@ -63,30 +61,34 @@ const managers = [
 ];
 
 for (const { suffix, install, flagsFile } of managers) {
-  test(`an upgrade from the .${suffix} of 0.9.0 during an incident keeps the flags, the count and the alert`, async () => {
-    await using cluster = await startCluster({ nodes: 3, start: false });
-    const node = cluster.node(1);
-    const debian = await bootFirstNode(cluster);
-    const silent = { route: { receiver: "none" }, receivers: [{ name: "none" }] };
-    const { url } = await startAlertmanager(cluster, JSON.stringify(silent));
-    await debian.upload(`${RELEASE_FOLDER}/build/packages/*.${suffix}`, `/tmp/old.${suffix}`);
-    await debian.upload(`build/packages/*.${suffix}`, `/tmp/new.${suffix}`);
-    await debian.run(`
+  test(
+    `an upgrade from the .${suffix} of the last release during an incident keeps the flags, the count and the alert`,
+    needsRelease,
+    async () => {
+      await using cluster = await startCluster({ nodes: 3, start: false });
+      const node = cluster.node(1);
+      const debian = await bootFirstNode(cluster);
+      const silent = { route: { receiver: "none" }, receivers: [{ name: "none" }] };
+      const { url } = await startAlertmanager(cluster, JSON.stringify(silent));
+      await debian.upload(`${RELEASE_FOLDER}/build/packages/*.${suffix}`, `/tmp/old.${suffix}`);
+      await debian.upload(`build/packages/*.${suffix}`, `/tmp/new.${suffix}`);
+      await debian.run(`
       ${install} /tmp/old.${suffix}
       echo 'ARGS="--alertmanager.url=${url}"' >${flagsFile}
       ${RESTART}`);
-    await scrapeShows(node, { quorate: true, losses: 0 });
-    await node.cut();
-    const page = await until("a page", async () => (await quorumAlerts(url))[0]);
+      await scrapeShows(node, { quorate: true, losses: 0 });
+      await node.cut();
+      const page = await until("a page", async () => (await quorumAlerts(url))[0]);
 
-    await debian.run(`${install} /tmp/new.${suffix}`);
-    await until("the new version has sent the alert again", async () => {
-      const scrape = await scrapeShows(node, { quorate: false, losses: 1 });
-      assert.equal(scrape.all("votequorum_exporter_build_info")[0]?.labels["version"], version);
-      return Number(scrape.value("votequorum_alerts_sent_total")) > 0;
-    });
-    assert.deepEqual(await quorumAlerts(url), [page]);
-  });
+      await debian.run(`${install} /tmp/new.${suffix}`);
+      await until("the new version has sent the alert again", async () => {
+        const scrape = await scrapeShows(node, { quorate: false, losses: 1 });
+        assert.equal(scrape.value("votequorum_exporter_build_info", { revision: RELEASE_REVISION }), undefined);
+        return Number(scrape.value("votequorum_alerts_sent_total")) > 0;
+      });
+      assert.deepEqual(await quorumAlerts(url), [page]);
+    },
+  );
 }
 
 interface Alert {

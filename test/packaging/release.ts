@@ -1,18 +1,27 @@
-// An earlier release, built from its commit.
+// The last release, built from its commit.
+import { spawnSync } from "node:child_process";
 import { resolve } from "node:path";
+import type { TestOptions } from "node:test";
 import { run } from "../../lab/process.ts";
 
+/** Each release moves this on: see docs/contribute/releasing.md. */
+const COMMIT = "7b2aade0";
+
+export const RELEASE_FOLDER = resolve(`build/releases/${COMMIT}`);
+
+/** A clone without history lacks it. */
+export const hasRelease = spawnSync("git", ["cat-file", "-e", COMMIT]).status === 0;
+
+/** Options that skip a test where the release cannot be built. */
+export const needsRelease: TestOptions = { skip: !hasRelease && "needs the Git history, for the last release" };
+
 /** Returns its launcher. Tests that run side by side share one build. */
-export async function buildRelease(commit: string): Promise<string> {
-  const folder = resolve(`build/releases/${commit}`);
-  await run(`mkdir -p ${folder}
-    exec 8>${folder}.lock
+export async function buildRelease(): Promise<string> {
+  await run(`mkdir -p ${RELEASE_FOLDER}
+    exec 8>${RELEASE_FOLDER}.lock
     flock 8
-    [ ! -e ${folder}/dist/main.js ] || exit 0
-    git archive ${commit} | tar -x -C ${folder}
-    # The launcher of the first release only works where the package installs it.
-    sed -i 's|/usr/lib/votequorum-exporter|${folder}|; s|/usr/bin/node|node|' ${folder}/packaging/start.sh
-    chmod +x ${folder}/packaging/start.sh
-    sh ${folder}/scripts/bootstrap.sh run`);
-  return `${folder}/packaging/start.sh`;
+    [ ! -e ${RELEASE_FOLDER}/dist/main.js ] || exit 0
+    git archive ${COMMIT} | tar -x -C ${RELEASE_FOLDER}
+    sh ${RELEASE_FOLDER}/scripts/bootstrap.sh run`);
+  return `${RELEASE_FOLDER}/packaging/start.sh`;
 }

@@ -4,6 +4,7 @@ import { parseArgs } from "node:util";
 import { playWithNtfy } from "../../alerting/messages/play.ts";
 import { messageIncidents } from "../../alerting/messages/rows.ts";
 import { smallClusters } from "../../alerting/messages/small-clusters.ts";
+import { hasRelease } from "../../packaging/release.ts";
 import { incidents as alertmanagerIncidents } from "./incidents.ts";
 import { play } from "./play.ts";
 import { renumberIncident, renumberMessageIncident } from "./renumber.ts";
@@ -11,7 +12,9 @@ import { type ChosenSetup, SETUPS } from "./setups.ts";
 import { webhookIncidentsFor } from "./webhook-incidents.ts";
 
 function incidentsFor(seed: number) {
-  const withNtfy = [...messageIncidents, ...smallClusters.flatMap(({ rows }) => rows)];
+  const withNtfy = [...messageIncidents, ...smallClusters.flatMap(({ rows }) => rows)].filter(
+    ({ variant }) => variant !== "mixed" || hasRelease,
+  );
   return [
     ...alertmanagerIncidents.map((each) => renumberIncident(each, seed)),
     ...webhookIncidentsFor(seed),
@@ -22,6 +25,7 @@ type Incident = ReturnType<typeof incidentsFor>[number];
 
 const HELP = `Plays incidents on real corosync clusters, with Prometheus, two Alertmanagers and the shipped rules and routes,
 or with only a webhook or ntfy. Rows named ntfy-* need ntfy on the PATH, or its path in NTFY.
+Rows named *-mixed build the last release, and are left out in a clone without history.
 Prints the notifications next to the expected ones. Playing all of them takes about five hours.
 Usage: npm run incidents -- [--parallel=N] [--seed=N] [--setup=SETUP[@FOLDER] …] [NAME …]
   --parallel=N   how many at once, default 4; each is a cluster of up to 7 nodes

@@ -40,7 +40,7 @@ export function renumberMessageIncident(incident: MessageIncident, seed: number)
   };
 }
 
-/** Two variants silence the exporter that would send first. After a cut between two nodes, qnetd votes for the lower ID. */
+/** Two variants are about the exporter that sends first. After a cut between two nodes, qnetd votes for the lower ID. */
 function isAboutLowestId({ variant, mode, steps }: MessageIncident): boolean {
   const isTie = mode === "qdevice" && steps.some((step) => step.startsWith("cut "));
   return variant === "first-dead" || variant === "mixed" || isTie;
