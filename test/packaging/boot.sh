@@ -31,6 +31,7 @@ mount --rbind /dev dev
 mount -t tmpfs memory dev/shm
 mount -t tmpfs memory run
 mount -t tmpfs memory tmp
+mount -t tmpfs memory var/tmp
 # Only what a test starts: no services of the host, no login on its terminals, no packages from elsewhere.
 rm -rf usr/sbin/policy-rc.d etc/systemd/system/*.wants etc/apt/sources.list etc/apt/sources.list.d/*
 # A setting of the host, such as force-confold, could hide a question that dpkg asks our users.
