@@ -105,7 +105,7 @@ async function startIdleNode(t: TestContext, { receivers, deps, hasQdevice = fal
     await clock.runUntil(clock.nowMs());
   }
 
-  store.apply([connected(0), ...membership(0, ALL), read(0), pollWithDevice(0, hasQdevice ? ALL : [])]);
+  store.apply([connected(-1), ...membership(0, ALL), read(0), pollWithDevice(0, hasQdevice ? ALL : [])]);
   store.restore(undefined);
   await wait(IDLE_AT_SECONDS);
   assert.ok(!updateSeconds.includes(IDLE_AT_SECONDS), "alerting is idle");
