@@ -43,8 +43,9 @@ export function reportedLossOf(loss: LossPeriod, timeline: Timeline): readonly R
   if (loss.startMs === 0) return [];
   const runs = splitAtStops(loss, timeline);
   const lost = runs.filter(({ begin }) => begin === "loss");
+  // A host that shuts down stops corosync-qdevice first. The moment without quorum after that has no recorded beginning.
   const waits = runs.filter(
-    ({ begin, isPartOfShutdown }) => begin === "start" || (begin !== "loss" && !isPartOfShutdown),
+    ({ begin, isPartOfShutdown }) => begin === "start" || (begin === "unknown" && !isPartOfShutdown),
   );
   const mayBeColdStart = lost.every(({ isPartOfShutdown }) => isPartOfShutdown);
   const isUsual = (some: readonly InquoratePeriod[]) => isUsualStart(some, mayBeColdStart, timeline);
