@@ -172,6 +172,30 @@ test("restarts in quick succession do not hide how long a node was without quoru
   assert.match(said(3, [0, "cut", [3]], ...restarts, [20, "heal", [3]]), /n3 lost quorum for up to 100 s/);
 });
 
+test("waits that are each as short as a start are told if together they are longer", () => {
+  const cut: readonly Step[] = [[0, "cut", [3]], restart(10, 3), restart(12, 3), [12, "heal", [3]]];
+  assert.match(said(3, ...cut), /n3 lost quorum for up to 34 s; other/);
+  const coldStart: readonly Step[] = [[0, "reset", ALL], [600, "start", [1]], restart(55, 1), [50, "start", ALL]];
+  const incidents = findIncidents(recordsOf(3, play(3, coldStart).journals));
+  assert.equal(Math.max(...incidents.map(({ lostMs }) => lostMs)), 105_000);
+});
+
+test("a survivor that is restarted twice while it waits for its peer has both waits in the headline", () => {
+  const restarted = (seconds: number): Lines => [
+    [seconds, "corosync-lost", ended],
+    [seconds + 1, "corosync-back"],
+    [seconds + 1, "observation-started", { quorate: false, members: [1] }],
+  ];
+  const n1 = merged(before(150, absence(100, "n2")), restarted(200), restarted(226), [
+    [275, "node-joined", { nodeName: "n2" }],
+    [275, "quorum-gained"],
+  ]);
+  assert.match(
+    prose(reportOf(clusterOf({ n1, n2: null }, totemOf(3), true))),
+    /UTC n1 was without quorum for (up to )?73 s after corosync started(?! \(until)/,
+  );
+});
+
 test("a wait for quorum is told afterwards, also if the node had quorum until corosync was stopped", () => {
   const steps: readonly Step[] = [
     [0, "stop", [3]],

@@ -53,7 +53,7 @@ export function diagnosticCommands(manager: ClusterManager, wereAllDown: boolean
   const commands = diagnosticCommandsByManager[manager];
   // Pacemaker keeps its history of fencing in memory, so only its log is left after all nodes were down.
   const isHistoryLost = manager === "pacemaker" && wereAllDown;
-  return isHistoryLost ? { ...commands, fencingHistory: '"journalctl -t pacemaker-fenced"' } : commands;
+  return isHistoryLost ? { ...commands, fencingHistory: '"journalctl -t pacemaker-fenced" on each node' } : commands;
 }
 
 export const wordingsByCause: Readonly<Record<Cause, (subject: FaultTextParams) => CauseWording>> = {

@@ -48,10 +48,7 @@ export function reportedLossOf(loss: LossPeriod, timeline: Timeline): readonly R
     ({ begin, isPartOfShutdown }) => begin === "start" || (begin === "unknown" && !isPartOfShutdown),
   );
   const mayBeColdStart = lost.every(({ isPartOfShutdown }) => isPartOfShutdown);
-  const isUsual = (some: readonly InquoratePeriod[]) => isUsualStart(some, mayBeColdStart, timeline);
-  // The start that brought quorum back is judged by itself, because it takes its time after any outage.
-  const unusual = waits.filter((wait) => wait.end !== "regained" || !isUsual([wait]));
-  const [first, ...others] = [...lost, ...(isUsual(unusual) ? [] : unusual)];
+  const [first, ...others] = isUsualStart(waits, mayBeColdStart, timeline) ? lost : [...lost, ...waits];
   return first ? [{ nodes: loss.nodes, startMs: loss.startMs, endMs: loss.endMs, parts: [first, ...others] }] : [];
 }
 
