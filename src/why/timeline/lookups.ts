@@ -65,7 +65,7 @@ export function runStateOf(
   return isCovered ? "ran" : "unknown";
 }
 
-/** Whether corosync ran on the node throughout, with an exporter new enough to have recorded any boot or pause. */
+/** Whether corosync ran on the node throughout, by a journal that would have recorded any boot or pause. */
 export function wasRunningAndRecording(timeline: Timeline, node: NodeId, fromMs: number, untilMs: number): boolean {
   return timeline.recordingDowntimes.has(node) && runStateOf(timeline, node, fromMs, untilMs) === "ran";
 }

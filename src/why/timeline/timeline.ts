@@ -22,9 +22,9 @@ export interface Timeline {
   /** The nodes whose journal was read. */
   readonly answering: readonly NodeId[];
   readonly nodeLists: NodeListHistory;
-  /** The answering nodes whose exporter is new enough to record boots and pauses. */
+  /** The answering nodes whose journal records boots and pauses, which an old journal does not. */
   readonly recordingDowntimes: ReadonlySet<NodeId>;
-  /** The nodes whose exporter is new enough to record `observation-started` on connecting to corosync. */
+  /** The nodes whose journal has `observation-started` for each connection to corosync. An old journal lacks it. */
   readonly recordingStarts: ReadonlySet<NodeId>;
   /** The nodes on which corosync has not been started since their last boot. */
   readonly notStarted: readonly NodeId[];
