@@ -111,7 +111,7 @@ function describeRun(
   const startMs = begin === "loss" ? run.startMs : (observed[0]?.startMs ?? run.startMs);
   const period = { nodes, startMs, endMs: end === "unknown" ? (observed.at(-1)?.endMs ?? startMs) : run.endMs };
   const { leastMs, mostMs } = possibleDurationRange(period, timeline);
-  const observedMs = observed.reduce((sum, part) => sum + periodLengthMs(part), 0);
+  const observedMs = sumOf(observed, periodLengthMs);
   const beganInGap = begin === "unknown" || (begin === "loss" && gaps.some((gap) => gap.startMs < startMs));
   const followsStall = nodes.some((node) => timeline.stalls.of(node, startMs - QUORUM_LAG_MS, startMs).length > 0);
   return {
