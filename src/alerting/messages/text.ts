@@ -273,7 +273,7 @@ function problemDetailSentences(
   const wereWatched = problems.every(({ lastedMs }) => lastedMs !== null);
   switch (kind) {
     case "no-quorum":
-      return quorumLossSentences(isAlone ? "It" : self.name, votes, view);
+      return quorumLossSentences(isAlone ? "It" : self.name, view.areVotesOutdated ? "too few votes" : votes, view);
     case "stuck":
       // A stuck corosync usually goes on reporting quorum, but not if it is stuck in the first sync after its start.
       // The words "even if" fit both cases.

@@ -49,6 +49,8 @@ export interface ClusterView {
   readonly nodes: readonly ClusterViewNode[];
   /** The current quorum, or undefined while corosync does not answer. */
   readonly quorum: CurrentQuorum | undefined;
+  /** Whether corosync has answered no poll since its last quorum callback, so that `quorum` has the earlier votes. */
+  readonly areVotesOutdated?: boolean;
   /** Whether the cluster works on this node. */
   readonly isWorking: boolean;
   /**
@@ -143,6 +145,7 @@ export function buildClusterView(sources: ClusterViewSources): ClusterView | und
     self: nodeOf(ownId),
     nodes,
     quorum,
+    areVotesOutdated: state.sync === "ended",
     isWorking: availability.isWorking,
     isSteady: availability.condition === "gone" && now.monotonicMs - departures.joinedAtMs >= FLAP_WINDOW_MS,
     hasJustResumed: now.monotonicMs - availability.failures.endedAtMs < NOT_ANSWERING_AFTER_MS,

@@ -52,6 +52,14 @@ test("a node that had quorum has lost it, even if the missing nodes were only ju
   assert.match(messageIn(run([connected(2_000), ...alone(2_000, false)], restarted(founder, 1_500)).state), loss);
 });
 
+test("a message about a loss states no votes from before it, if corosync is slow to answer the next poll", () => {
+  const all = [1, 2, 3];
+  const whole = [connected(1_000), nodelist(1_000, all), quorum(1_000, true), cmap(1_000), poll(1_000, all)];
+  const { state } = run([...whole, nodelist(1_500, [1]), quorum(1_500, false)]);
+  assert.match(messageIn(state), /It cannot reach node2 and node3, has too few votes, and may be fenced/);
+  assert.match(messageIn(run([poll(2_000, [1])], state).state), /, has 1 of 3 votes, and may be fenced/);
+});
+
 test("the all-clear has one sentence about a node whose ID has changed during the incident", () => {
   const over: TrackedProblem = { ...lost, phase: "over", lastedMs: 6_000 };
   const { body } = allClearText([{ ...over, subject: "node/2", lastedMs: null }, over], [], working);
