@@ -126,9 +126,14 @@ function summary(tally: Tally, fileCount: number): string {
   const { passed, failures, skippedTests, skippedFiles, skipReasons } = tally;
   const result = `Tests: ${passed} passed, ${failures.length} failed, ${skippedTests} skipped`;
   if (skipReasons.size === 0) return result;
+  const reasons = [...skipReasons].sort();
+  const advice = [...new Set(reasons.map(adviceFor))].join("; ");
+  return `${result}, and ${skippedFiles} of ${fileCount} files skipped (${reasons.join(", ")}). To run them: ${advice}.`;
+}
+
+function adviceFor(reason: string): string {
   // This reason is given only if the compiler and the headers are there, so the build itself has failed.
-  const advice = skipReasons.has("needs the native addons")
-    ? "correct the error in build/addons.log"
-    : '"npm test" as root on Debian, outside a container or in a privileged one';
-  return `${result}, and ${skippedFiles} of ${fileCount} files skipped (${[...skipReasons].sort().join(", ")}). To run them: ${advice}.`;
+  if (reason === "needs the native addons") return "correct the error in build/addons.log";
+  if (reason === "needs the Git history, for the last release") return "use a full clone";
+  return '"npm test" as root on Debian, outside a container or in a privileged one';
 }

@@ -24,6 +24,13 @@ test("tests with missing prerequisites are skipped, and the last line says how m
   assert.equal(status, 0);
 });
 
+test("in a clone without history, the last line also says how to run the tests of the last release", (t) => {
+  const source = `import { needsRelease } from "${resolve("test/packaging/release.ts")}"; test("a", needsRelease, () => {});`;
+  const { status, stdout } = runTests(t, source, { GIT_DIR: folderOf(t, {}) });
+  assert.match(stdout, /To run them: "npm test" as root.*; use a full clone\.\n$/);
+  assert.equal(status, 0);
+});
+
 test("with TEST_STRICT=1, as in CI, a skipped test fails the run", (t) => {
   assert.equal(runTests(t, ONE_SKIPPED, { TEST_STRICT: "1" }).status, 1);
 });
