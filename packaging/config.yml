@@ -9,6 +9,7 @@
 #heartbeats: [url: "https://hc-ping.com/YOUR-UUID"]
 
 # Phone, chat or mailbox: ntfy, Gotify, Slack, Discord, Telegram or SMTP.
+# The terms of ntfy.sh forbid it as the only or main way for critical alerts.
 notify:
 #  - url: https://ntfy.sh/YOUR-TOPIC
 #  - url: ntfy+https://ntfy.example.com/YOUR-TOPIC
