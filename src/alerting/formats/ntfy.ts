@@ -38,6 +38,8 @@ export function ntfyErrorAdvice(refusal: ErrorResponse): string | undefined {
   if (code === "42909") return `ntfy has seen too many failed logins from this address: ${CHECK_LOGIN_ADVICE}`;
   if (code === "40301")
     return 'this topic needs write access: add :TOKEN@ before the host, or grant it with "ntfy access"';
+  if (code === "40303")
+    return "this account has not accepted the server's terms: log in to its web app, and accept them";
   if (code === "40010") return "ntfy reserves this name for its own pages: choose another topic";
   if (/^400\d\d$/.test(code))
     return `ntfy's error ${code}: check the topic, and remove parameters such as email or call that the server does not support`;

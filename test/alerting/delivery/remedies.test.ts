@@ -15,11 +15,12 @@ type Row = readonly [status: number, body: string | object, remedy: RegExp];
 
 const telegramError = (code: number, description: string) => ({ ok: false, error_code: code, description });
 
-/** ntfy's answers are those of version 2.21; the others are from each service's documentation, source or bug tracker. */
+/** ntfy's answers are those of version 2.21, except 40303. The others are from each service's documents or source. */
 const answers: Readonly<Record<WebService, readonly Row[]>> = {
   ntfy: [
     [401, { code: 40101, http: 401 }, /does not know this login/],
     [403, { code: 40301, http: 403 }, /needs write access/],
+    [403, { code: 40303, http: 403 }, /has not accepted the server's terms/],
     [400, { code: 40010, http: 400 }, /choose another topic/],
     [400, { code: 40001, http: 400 }, /error 40001.+remove parameters/],
     [429, { code: 42909, http: 429 }, /failed logins from this address: check USER:PASSWORD@/],
