@@ -111,11 +111,13 @@ function worstFindingHeadline(findings: readonly NodeFinding[]): Conclusion | un
   );
   // For a risk, write "as seen on", because the node that reports it is often not the one that causes it.
   const where = effect === "outage" || effect === "fault" ? " on" : ", as seen on";
-  // If all links flap, each node names different ones. So name only what at least half of these nodes agree on.
+  // If all links flap, each node names different ones. So name what at least half of these nodes agree on, or
+  // else only what the first one sees. If a switch has died, that still names its link.
   const isShared = ({ subject }: NodeFinding) =>
     2 * effective.filter((each) => each.code === worst.code && each.subject === subject).length >= names.size;
-  const subjects = subjectsOf(effective.filter(isShared), worst.code);
-  const text = `${headline}${where} ${[...names].join(", ")}${subjects && `: ${subjects}`}${nothingFailedSuffix(findings)}`;
+  const shared = subjectsOf(effective.filter(isShared), worst.code);
+  const example = worst.subject === undefined ? "" : `; on ${worst.name}: ${worst.subject}`;
+  const text = `${headline}${where} ${[...names].join(", ")}${shared ? `: ${shared}` : example}${nothingFailedSuffix(findings)}`;
   return { code: worst.code, severity: severityOf(worst), text };
 }
 
