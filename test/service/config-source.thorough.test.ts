@@ -2,7 +2,7 @@
 import assert from "node:assert/strict";
 import { execFileSync } from "node:child_process";
 import { existsSync, rmSync, statSync, symlinkSync, writeFileSync } from "node:fs";
-import { join } from "node:path";
+import { join, relative } from "node:path";
 import { test, type TestContext } from "node:test";
 import { allReceivers } from "../../src/config/receivers/receivers-file.ts";
 import { UsageError } from "../../src/config/usage-error.ts";
@@ -127,4 +127,14 @@ test("a start with an emptied config.yml warns once that the receivers are gone,
   }
   assert.deepEqual(counts, [0, 0, 0, 1, 1]);
   assert.match(String(host.warnings), /config\.yml is empty or missing, .* receivers .* are gone/);
+});
+
+test("the default file keeps its last valid copy, without a warning, if a flag names it by a relative path", async (t) => {
+  const host = hostWith(t, VALID);
+  await host.start();
+  const started = await host.start(`--alertmanager.config.file=${relative(".", host.path())}`);
+  assert.deepEqual(urlsOf(started), [URL]);
+  assert.deepEqual(host.warnings, []);
+  writeFileSync(host.path(), "{");
+  assert.deepEqual(urlsOf(await host.start()), [URL]);
 });
