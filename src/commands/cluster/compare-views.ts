@@ -187,7 +187,7 @@ function reportUnansweredNodes(silent: readonly NodeStatus[], views: readonly No
   const unreachable = silent.filter(({ status }) => status === null);
   const mayBeQuorate = views.every(({ quorum }) => !quorum.quorate) && unreachable.length > 0;
   const text = mayBeQuorate
-    ? `no answer from ${joinNodeNames(unreachable)}: there may be quorum, so run this there as well`
-    : `no answer from ${joinNodeNames(silent)}: "?" means unknown, not down`;
+    ? `no data from ${joinNodeNames(unreachable)}: there may be quorum, so run this there as well`
+    : `no data from ${joinNodeNames(silent)}: "?" means unknown, not down`;
   return { code: "no-answer", severity: "warning", text };
 }

@@ -179,7 +179,7 @@ for (const awaySeconds of [900, 200_000]) {
       fault("stop exporter", [1], awaySeconds, { afterSeconds: 60 }),
       fault("stop exporter", [2, 3], 90, { afterSeconds: 600 }),
     ]);
-    const quiet = awaySeconds > 1_800 ? ["2 prod: the exporter of a node is down"] : [];
+    const quiet = awaySeconds > 1_800 ? ["2 prod: the exporter of a node does not report"] : [];
     assert.deepEqual(titles, [LOST, "3 prod: all 3 nodes are back", ...quiet]);
   });
 }

@@ -132,7 +132,7 @@ const titles: readonly Title[] = [
     isTrue: (scene) => isInHistory(scene, LEFT) && scene.titled.every((id) => !isListedAsBefore(scene, id)),
   },
   {
-    form: "the exporter of a node is down",
+    form: "the exporter of a node does not report",
     priority: QUIET,
     isTrue: ({ message }) => message.body.includes("its exporter has not"),
   },
