@@ -30,7 +30,8 @@ export function createLog({ logLevel, logFormat }: Pick<ServerConfig, "logLevel"
   let dropped = 0;
   output.on("drop", () => {
     dropped += 1;
-    // After an error such as a full disk, the stream tries again only when it accepts a write. An empty one always fits.
+    // After an error such as a full disk, only a new write makes the stream flush its buffer again. A full buffer drops
+    // every line, so write an empty string, which still fits.
     output.write("");
   });
   output.on("drain", () => {

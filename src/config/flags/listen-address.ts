@@ -10,7 +10,7 @@ export type ListenAddress =
   /** A socket that systemd passes with `--web.systemd-socket`. */
   | { readonly kind: "systemd"; readonly fd: number };
 
-/** The kernel allows no longer path for a Unix socket. */
+/** Linux limits the path of a Unix socket to 108 bytes, including the terminating null byte. */
 const MAX_SOCKET_PATH_BYTES = 107;
 /** The file descriptor of the first socket that systemd passes, see sd_listen_fds(3). */
 const FIRST_SYSTEMD_FD = 3;

@@ -63,7 +63,10 @@ export function missedChange(before: State, after: State): VotesChange | undefin
   return isCounted ? undefined : { from, to };
 }
 
-/** Whether the start of corosync does not explain the next reading: it is over, or the value has changed without a join. */
+/**
+ * While corosync starts, its expected votes can change by themselves as nodes join. Returns true if that cannot explain
+ * the next reading, because the start was already over, or because the number of members has stayed the same.
+ */
 function isBeyondStart(last: ExpectedVotesReading, next: ExpectedVotesReading): boolean {
   return last.isSettled || (next.votes !== last.votes && next.memberCount === last.memberCount);
 }

@@ -63,8 +63,9 @@ export function trackMembershipChange(
 }
 
 /**
- * Whether the last round ran into the consensus timeout, although no node left or joined. A node that reaches only some
- * of the members causes that, and tries again after its own timeout, so the pause until then is part of the change.
+ * A node that reaches only some of the members keeps trying to join. Each attempt ends in a consensus timeout with the
+ * same members as before, and the next follows about one such timeout later. Returns true during that pause, so that
+ * all attempts count as one membership change.
  */
 function isAwaitingRetry(state: State, { since, settledMs, consensusTimeouts = Infinity }: MemberChange): boolean {
   const hasTimedOut = (state.stats?.totem.consensusTimeouts ?? 0) > consensusTimeouts;
