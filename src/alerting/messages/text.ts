@@ -199,16 +199,16 @@ function cleanStopLine(
   view: ClusterView,
 ): readonly string[] {
   const nodes = view.nodes.filter(({ subject }) => over.some(({ stopped }) => stopped?.includes(subject)));
-  // Each problem lists in `stopped` the clean stops that one node saw. Say that all nodes were down only if one such
-  // list has all nodes. Joining the lists would be wrong: two nodes that are rebooted in turn each see the other stop,
-  // but are never down together.
-  const wereAllDown = over.some(({ stopped }) =>
+  // Each problem lists in `stopped` the clean stops that one node saw. One list with all nodes is what a shutdown of
+  // the cluster leaves, whereas two nodes that are rebooted in turn each list only the other. Even so, do not say that
+  // all were down at once: a stopped node may have started again, cut off from the node that made the list.
+  const wereAllStopped = over.some(({ stopped }) =>
     isEveryNode(
       nodes.filter(({ subject }) => stopped?.includes(subject)),
       view,
     ),
   );
-  if (wereAllDown) return ["All nodes were down after a clean stop."];
+  if (wereAllStopped) return ["Each node was down after a clean stop."];
   // Leave out a node that had failed before it was stopped, because its stop would make the failure read like planned
   // work. Such a node has vanished for the others, or lists itself, which it does only while it has no quorum.
   const failed = [...over, ...lasting].filter(

@@ -54,6 +54,11 @@ const examples: Readonly<Record<string, Example>> = {
     route: "nowhere",
     says: /^node3 had no quorum\.$/m,
   },
+  "an all-clear does not say that all nodes were down at once, because a stopped node may have returned cut off": {
+    history: historyOf(2, ["stop corosync", [2], 60, 80], ["cut", [2], 70, 170], ["shut down", [1], 110, 140]),
+    route: "management network",
+    says: /^Each node was down after a clean stop\.$/m,
+  },
   "a node's absence is reported without a duration if no exporter saw it begin": {
     history: historyOf(3, ["stop exporter", [1, 2], 30, 400], ["shut down", [3], 60, 1_300]),
     says: /^node3 was away\.$/m,

@@ -191,7 +191,7 @@ test("a shutdown of all nodes is reported as a shutdown, when it begins and when
   );
   assert.deepEqual(titles, [LOST, "3 prod: all 3 nodes are back"]);
   assert.match(firstBody, /node1 and node2 were stopped cleanly/);
-  assert.match(lastBody, /^All nodes were down after a clean stop/);
+  assert.match(lastBody, /^Each node was down after a clean stop/);
 });
 
 test("a service that stores messages without confirming them is not flooded, however large the cluster", async () => {

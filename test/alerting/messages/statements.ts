@@ -172,7 +172,7 @@ const sentences: readonly Statement[] = [
   },
   { form: `(${NODES}) (?:was|were) stopped cleanly`, isTrue: (scene, names) => wereStopped(scene, nodesIn(names)) },
   { form: "The vote of the quorum device is missing", isTrue: (scene) => !own(scene).hasQdeviceVote },
-  { form: "All nodes were down after a clean stop", isTrue: wereAllDown },
+  { form: "Each node was down after a clean stop", isTrue: (scene) => wereStopped(scene, listed(scene)) },
   {
     form: String.raw`corosync does not answer on node(\d+), which may be fenced`,
     isTrue: (scene, id) => lacksCorosync(scene, Number(id)),
@@ -503,13 +503,6 @@ function wereStopped(scene: Scene, nodeIds: readonly number[]): boolean {
 
 function isStoppedCleanly(moment: Moment, nodeId: number): boolean {
   return factsOf(moment, nodeId).corosync === "stopped" && modelOf(moment, nodeId).host !== "reset";
-}
-
-function wereAllDown(scene: Scene): boolean {
-  return (
-    wereStopped(scene, listed(scene)) &&
-    lately(scene, ({ nodes }) => nodes.every(({ corosync }) => corosync !== "works"), Infinity)
-  );
 }
 
 /** Whether it took the token with it, the last time that the sender's exporter saw it leave. */
