@@ -15,7 +15,7 @@ import { isDownSinceReset } from "../../state/health/down-reason.ts";
 import { forcedVotesText } from "../../state/health/quorum-findings.ts";
 import { sidesText } from "../../state/health/split-brain.ts";
 import type { Change } from "../../state/quorum/change.ts";
-import type { CurrentQuorum } from "../../state/quorum/current.ts";
+import { areVotesOutdated, type CurrentQuorum } from "../../state/quorum/current.ts";
 import { hasFlag } from "../../state/quorum/flags.ts";
 import { currentForcedVotes } from "../../state/quorum/forced.ts";
 import { displayName } from "../../state/quorum/names.ts";
@@ -49,7 +49,7 @@ export interface ClusterView {
   readonly nodes: readonly ClusterViewNode[];
   /** The current quorum, or undefined while corosync does not answer. */
   readonly quorum: CurrentQuorum | undefined;
-  /** Whether corosync has answered no poll since its last quorum callback, so that `quorum` has the earlier votes. */
+  /** Whether corosync has answered no poll since its last callback, so that `quorum` has the earlier votes. */
   readonly areVotesOutdated?: boolean;
   /** Whether the cluster works on this node. */
   readonly isWorking: boolean;
@@ -145,7 +145,7 @@ export function buildClusterView(sources: ClusterViewSources): ClusterView | und
     self: nodeOf(ownId),
     nodes,
     quorum,
-    areVotesOutdated: state.sync === "ended",
+    areVotesOutdated: areVotesOutdated(state),
     isWorking: availability.isWorking,
     isSteady: availability.condition === "gone" && now.monotonicMs - departures.joinedAtMs >= FLAP_WINDOW_MS,
     hasJustResumed: now.monotonicMs - availability.failures.endedAtMs < NOT_ANSWERING_AFTER_MS,

@@ -2,7 +2,7 @@
 // tells the reader to do something that can stop a service.
 import type { Change } from "../../state/quorum/change.ts";
 import type { Instant } from "../../instant.ts";
-import { type CurrentQuorum, lastExit } from "../../state/quorum/current.ts";
+import { areVotesOutdated, type CurrentQuorum, lastExit } from "../../state/quorum/current.ts";
 import { isDownSinceReset } from "../../state/health/down-reason.ts";
 import { findingsAboutQuorum, nonMemberNames, quorumSummaryText } from "../../state/health/explain.ts";
 import type { Severity } from "../../state/health/finding.ts";
@@ -182,7 +182,7 @@ function nodeListText(names: readonly string[], { config }: State): string {
 }
 
 function describeQuorumLoss(
-  { phase, beganAt }: Alert,
+  { phase }: Alert,
   { self }: DescriptionNames,
   { state, quorum, now, explainer, corosyncFailures }: AlertFacts,
 ): string {
@@ -200,8 +200,7 @@ function describeQuorumLoss(
   if (quorum === undefined) {
     return `${self} lost quorum, and now corosync does not answer.`;
   }
-  const areVotesOutdated = (state.polledAt?.monotonicMs ?? 0) < beganAt.monotonicMs;
-  if (phase.kind === "firing" && areVotesOutdated) return `${self} has lost quorum.`;
+  if (phase.kind === "firing" && areVotesOutdated(state)) return `${self} has lost quorum.`;
   const absent = nonMemberNames(quorum);
   // After a short loss, quorum can be back by the time Alertmanager sends its first notification. The text therefore
   // has to mention the loss, and not just the present state.

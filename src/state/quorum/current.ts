@@ -208,3 +208,8 @@ function isCmapCurrent(state: State, readAt: Instant | undefined, now: Instant):
 function isNoOlderThan(at: Instant | undefined, ms: number, now: Instant): boolean {
   return at !== undefined && now.monotonicMs - at.monotonicMs <= ms;
 }
+
+/** A callback brings the new members or quorum, but no votes. Until the next poll, the votes are those from before it. */
+export function areVotesOutdated({ sync, polledAt, calledBackAt }: State): boolean {
+  return sync === "ended" || (polledAt?.monotonicMs ?? 0) < calledBackAt.monotonicMs;
+}

@@ -57,6 +57,7 @@ test("a message about a loss states no votes from before it, if corosync is slow
   const whole = [connected(1_000), nodelist(1_000, all), quorum(1_000, true), cmap(1_000), poll(1_000, all)];
   const { state } = run([...whole, nodelist(1_500, [1]), quorum(1_500, false)]);
   assert.match(messageIn(state), /It cannot reach node2 and node3, has too few votes, and may be fenced/);
+  assert.match(messageIn(run([nodelist(1_600, [1])], state).state), /, has too few votes, /);
   assert.match(messageIn(run([poll(2_000, [1])], state).state), /, has 1 of 3 votes, and may be fenced/);
 });
 
