@@ -5,7 +5,7 @@ import type { TestOptions } from "node:test";
 import { run } from "../../lab/process.ts";
 
 /** Each release moves this on: see docs/contribute/releasing.md. */
-const COMMIT = "7b2aade0";
+const COMMIT = "d92065a8";
 
 export const RELEASE_FOLDER = resolve(`build/releases/${COMMIT}`);
 
