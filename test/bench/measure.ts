@@ -37,12 +37,6 @@ export function quantile(values: readonly number[], share: number): number {
   return sorted[Math.ceil(share * sorted.length) - 1] ?? NaN;
 }
 
-interface ThreadUsage {
-  /** CPU time. */
-  readonly ms: number;
-  readonly wakeUps: number;
-}
-
 /** CPU time of the whole process, including the threads that have ended. */
 export function processMs({ pid }: Service): number {
   return Number(execFileSync("build/cpu-time", [String(pid)], { encoding: "utf8" }));
@@ -51,18 +45,13 @@ export function processMs({ pid }: Service): number {
 /** Of all threads that it has now. */
 export function countWakeUps({ pid }: Service): number {
   return readdirSync(`/proc/${pid}/task`)
-    .map((thread) => usageOf(`/proc/${pid}/task/${thread}`).wakeUps)
+    .map((thread) => countTimeSlices(`/proc/${pid}/task/${thread}`))
     .reduce((a, b) => a + b);
 }
 
-export function mainThreadMs({ pid }: Service): number {
-  return usageOf(`/proc/${pid}/task/${pid}`).ms;
-}
-
-/** From the scheduler, because the clock ticks in `stat` are too coarse. */
-function usageOf(thread: string): ThreadUsage {
-  const [ns, , timeSlices] = readFileSync(`${thread}/schedstat`, "utf8").split(" ");
-  return { ms: Number(ns) / 1e6, wakeUps: Number(timeSlices) };
+function countTimeSlices(thread: string): number {
+  const [, , timeSlices] = readFileSync(`${thread}/schedstat`, "utf8").split(" ");
+  return Number(timeSlices);
 }
 
 /** CPU time of the child processes that have ended. */

@@ -12,7 +12,6 @@ import { secure, SECURED_FLAG } from "../helpers/secure.ts";
 import {
   childrenMs,
   countWakeUps,
-  mainThreadMs,
   privateMiB,
   processMs,
   quantile,
@@ -97,9 +96,9 @@ export async function measureSmallClusters(options: MinuteOptions): Promise<Sect
   ];
   return {
     title: "A minute",
-    text: `The total is the CPU time of a quiet minute in the exporter and its child processes, plus what they cause in corosync's main thread; 600 ms are 1% of a core. It is the mean of minutes ${from} to ${to} after the start, with 3 nodes, default timeouts and a scrape every 15 s. The receivers are ntfy, a heartbeat and an Alertmanager. Resident memory, which \`top\` shows, includes the shared code of Node.js. The ratios depend on the processor.\n\n\`--no-collector.cmap\` keeps quorum, votes, their counters and the pages about them. It gives up the metrics and findings about links and the token, the [early warnings](../alerting/alerts.md#early-warnings), and the detection of a lost token. So the exporter cannot tell a node that failed from one that was stopped, and reports it only after 10 minutes.`,
+    text: `The total is the CPU time of a quiet minute in the exporter and its child processes, plus what they cause in corosync; 600 ms are 1% of a core. It is the mean of minutes ${from} to ${to} after the start, with 3 nodes, default timeouts and a scrape every 15 s. The receivers are ntfy, a heartbeat and an Alertmanager. Resident memory, which \`top\` shows, includes the shared code of Node.js. The ratios depend on the processor.\n\n\`--no-collector.cmap\` keeps quorum, votes, their counters and the pages about them. It gives up the metrics and findings about links and the token, the [early warnings](../alerting/alerts.md#early-warnings), and the detection of a lost token. So the exporter cannot tell a node that failed from one that was stopped, and reports it only after 10 minutes.`,
     details:
-      "The three clusters have one link and run side by side. Each exporter has a node of its own, and no two are scraped at once. ntfy and the heartbeat use HTTPS. With TLS, all exporters also have a password. corosync's time is what its main thread uses more than after the exporter has ended, or 0 if that is lost in the noise. Requests count on lasting connections only.",
+      "The three clusters have one link and run side by side. Each exporter has a node of its own, and no two are scraped at once. ntfy and the heartbeat use HTTPS. With TLS, all exporters also have a password. corosync's time is what all its threads use more than after the exporter has ended, or 0 if that is lost in the noise. Requests count on lasting connections only.",
     table: await measureSideBySide(setups, options),
   };
 }
@@ -202,7 +201,7 @@ async function measureNode(
   const own = perMinute(() => processMs(service));
   const wakeUps = perMinute(() => countWakeUps(service));
   const children = perMinute(() => childrenMs(service));
-  const watched = perMinute(() => mainThreadMs(node.corosync));
+  const watched = perMinute(() => processMs(node.corosync));
   const times = await scrapeLikePrometheus(url, access, to - from, slot);
   const watchedMs = watched();
   const costs = {
@@ -216,7 +215,7 @@ async function measureNode(
   };
   await service.stop();
 
-  const unwatched = perMinute(() => mainThreadMs(node.corosync));
+  const unwatched = perMinute(() => processMs(node.corosync));
   await sleep(UNWATCHED_SHARE * (to - from) * MINUTE_MS);
   // corosync's own time varies by more than a few requests cost, and no exporter saves it any.
   return { ...costs, corosyncMs: Math.max(0, watchedMs - unwatched()) };
