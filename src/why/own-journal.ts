@@ -71,13 +71,10 @@ export function faultsOfMissingNodes(
     .map((fault) => ({ cause: fault.cause, nodeIds: fault.nodes, message: presentText(fault, nameOf) }));
 }
 
-/**
- * Explains a fault without the sequels that may have been undone. This host is running, so a shutdown is over. A restart
- * or reload of corosync takes lowered expected votes back, and while they hold, a finding says so.
- */
+/** Explains a fault without the shutdowns that followed it, which are over because this host is running. */
 function presentText(fault: Fault, nameOf: NodeNameLookup): string {
   const resets = fault.boots.filter(({ kind }) => kind === "reset");
-  return explainFault({ ...fault, boots: resets, forcedQuorum: [] }, nameOf).message;
+  return explainFault({ ...fault, boots: resets }, nameOf).message;
 }
 
 /**

@@ -30,6 +30,9 @@ export const RESET_TIME_TOLERANCE_MS = CROSS_NODE_SKEW_MS + SAVE_INTERVAL_MS;
 /** votequorum reports a change of quorum up to this long after the change of members or votes that causes it. */
 export const QUORUM_LAG_MS = 3_000;
 
+/** A shorter time without quorum is a step in a change of members or votes. */
+export const MOMENT_MS = 1_000;
+
 /** A fault that recurs within this time after it ended is flapping. All its occurrences are reported as one fault. */
 export const FAULT_REPEAT_WINDOW_MS = 20_000;
 

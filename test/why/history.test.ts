@@ -157,7 +157,8 @@ test("a node that boots and reaches neither of two separated nodes gets another 
   ]);
   assert.deepEqual(
     faultLines(incidentsOf({ n1: merged(cutFrom("n2"), meets("n3")), n2: cutFrom("n1"), n3: merged(n3, meets("n1")) })),
-    ["reset: n3", "apart: n1 n2"],
+    // The reset is listed by the time from which n3 waited for quorum.
+    ["apart: n1 n2", "reset: n3"],
   );
 });
 

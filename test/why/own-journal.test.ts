@@ -107,7 +107,8 @@ test("a missing node and a reset are explained without the forced quorum or the 
   const reset = recorded([...forced, [200, "host-booted", { since: 150, wasStopped: false }], ...started]);
   const stopUnseen = recorded([...forced, [200, "host-booted", { since: 150, wasStopped: true }], ...started]);
   const texts = [shutDown, reset, stopUnseen].map((events) => explainMissingNodes([2, 3], state, events));
-  for (const text of [...texts, explainReset(state, reset)]) {
+  assert.match(explainReset(state, reset).join(), /^node1 went down without a clean shutdown: (?!.*restored)/);
+  for (const text of texts) {
     assert.match(text.join(), /^node1 lost contact with all other nodes/);
     assert.doesNotMatch(text.join(), /restored|shut down|booted/);
   }

@@ -19,7 +19,7 @@ import { play, recordsOf, reportOf, type Step } from "./simulated-cluster.ts";
 const ALL = [1, 2, 3];
 
 const prose = (text: string) => text.replace(/\s+/g, " ");
-const said = (size: number, ...steps: readonly Step[]) => reportOf(recordsOf(size, play(size, steps).journals));
+const said = (size: number, ...steps: readonly Step[]) => reportOf(recordsOf(play(size, steps)));
 
 /** What is said if n3 is cut off for good at 100 s, and records this afterwards. */
 function saidOfCut(later: Lines): string {
@@ -35,10 +35,10 @@ const deadSwitch = (all: readonly number[]): readonly Step[] => [
   [60, "start", all],
 ];
 
-test("if the switch dies and watchdogs reset all nodes, the headline tells of the loss of quorum first", () => {
+test("if the switch dies and watchdogs reset all nodes, the loss of quorum is told beside the outage", () => {
   assert.match(
     prose(said(3, ...deadSwitch(ALL), [1, "heal", ALL])),
-    /UTC All nodes lost quorum for up to 63 s; then all nodes were down 12:01:40 /,
+    /UTC No node had quorum for 125 s\. All nodes were down for a part of that time .* All nodes lost quorum for up to 63 s, until they/,
   );
 });
 
@@ -53,16 +53,16 @@ test("nodes that boot while the switch is still dead are reported as without quo
   );
 });
 
-test("a reset for lack of quorum is told after the loss, also if it is an incident of its own", () => {
+test("a reset for lack of quorum is told after the loss, however long the watchdog takes", () => {
   const afterSeconds = (seconds: number) =>
     prose(said(3, [0, "shut down", [1, 2]], [seconds, "reset", [3]], [30, "start", ALL]));
-  assert.match(afterSeconds(55), /UTC n3 lost quorum for up to 60 s; then all nodes were down .* n3 went down/);
+  assert.match(afterSeconds(55), /12:01:40 n3 lost quorum for up to 60 s, until it went down\. 12:02:30 n3 went down/);
   assert.match(afterSeconds(75), /12:01:40 n3 lost quorum for up to 80 s, until it went down\. 12:02:50 n3 went down/);
 });
 
 test("if the switch is back for all ports but one, only that node is said to be still without quorum", () => {
   const text = prose(said(3, [0, "cut", ALL], [20, "heal", [1, 2]]));
-  assert.match(text, /UTC All nodes lost quorum \(still going on for n3\)/);
+  assert.match(text, /UTC No node had quorum for 20 s\. n3 lost quorum \(still going on\)/);
   assert.match(text, /n1 and n2 lost quorum for up to 20 s, and then regained it\./);
 });
 
@@ -74,14 +74,20 @@ test("a loss of quorum ends when corosync stops, although the node has quorum ag
     [240, "start", [3]],
     [60, "start", [1, 2]],
   ]);
-  assert.doesNotMatch(reportOf(recordsOf(3, journals)), /quorum/);
+  assert.doesNotMatch(reportOf(recordsOf({ nodeIds: ALL, journals })), /(lost|without) quorum/);
   // Without the journal of n1, as after its replacement, nothing shows that all nodes were down.
   const { n2 = [], n3 = [] } = journals;
-  assert.match(reportOf(recordsOf(3, { n2, n3 })), /^ {2}n3 lost quorum for 100 ms \(until corosync stopped there\)$/m);
+  assert.match(
+    reportOf(recordsOf({ nodeIds: ALL, journals: { n2, n3 } })),
+    /^ {2}n3 lost quorum \(until corosync stopped there\)$/m,
+  );
 });
 
 test("a short loss before a clean stop is told if a failure caused it", () => {
-  assert.match(said(3, [0, "cut", ALL], [5, "stop", ALL]), /All nodes lost quorum for up to 5 s; now all nodes are/);
+  assert.match(
+    said(3, [0, "cut", ALL], [5, "stop", ALL]),
+    /All nodes lost quorum for up to 5 s, until corosync stopped/,
+  );
 });
 
 test("a node whose corosync was stopped is not said to be still without quorum", () => {
@@ -124,7 +130,7 @@ test("nothing is claimed about the time in which the journal of a node has a gap
 
 test("nothing is claimed about a node whose journal is missing", () => {
   const { n1 = [], n2 = [] } = play(3, [...deadSwitch(ALL), [1, "heal", ALL]]).journals;
-  const text = prose(reportOf(recordsOf(3, { n1, n2 })));
+  const text = prose(reportOf(recordsOf({ nodeIds: ALL, journals: { n1, n2 } })));
   assert.match(text, /UTC n1 and n2 lost quorum for up to 63 s/);
   assert.doesNotMatch(text, /all nodes/i);
 });
@@ -142,7 +148,10 @@ test("a sentence about quorum on another day than the incident has its date", ()
 test("with 32 nodes, the text stays short and still says which nodes have quorum again", () => {
   const all = Array.from({ length: 32 }, (_, index) => index + 1);
   const onePort = said(32, [0, "cut", all], [20, "heal", all.slice(1)]);
-  assert.match(prose(onePort), /\(still going on for n1\).* All nodes except n1 lost quorum for up to 20 s, and then/);
+  assert.match(
+    prose(onePort),
+    /n1 lost quorum \(still going on\).* All nodes except n1 lost quorum for up to 20 s, and then/,
+  );
   for (const text of [onePort, said(32, ...deadSwitch(all))]) assert.ok(text.split("\n").length <= 12, text);
 });
 
@@ -153,7 +162,7 @@ test("a node that loses quorum again and again gets one sentence for all losses 
   ];
   const text = prose(said(3, ...flap, ...flap, ...flap, [5, "cut", [3]]));
   assert.deepEqual(text.match(/\d n3 lost quorum.*?\./g), [
-    "2 n3 lost quorum for up to 5 s at a time, and then regained it.",
+    "2 n3 lost quorum 3 times, for up to 5 s at a time, and then regained it.",
     "3 n3 lost quorum (still going on).",
   ]);
 });
@@ -162,8 +171,8 @@ const restart = (afterSeconds: number, ...nodeIds: readonly number[]): Step => [
 
 test("the headline counts the parts of a loss together, without the time in which corosync did not run", () => {
   const steps: readonly Step[] = [[0, "cut", [3]], restart(30, 3), [30, "stop", [3]], [500, "start", [3]]];
-  const cluster = recordsOf(3, play(3, [...steps, [30, "heal", [3]]]).journals);
-  assert.match(prose(reportOf(cluster)), /UTC n3 lost quorum for 90 s; other nodes kept it/);
+  const cluster = recordsOf(play(3, [...steps, [30, "heal", [3]]]));
+  assert.match(prose(reportOf(cluster)), /UTC n3 lost quorum for up to 90 s; other nodes kept it/);
   assert.equal(findIncidents(cluster)[0]?.lostMs, 90_000);
 });
 
@@ -176,7 +185,7 @@ test("waits that are each as short as a start are told if together they are long
   const cut: readonly Step[] = [[0, "cut", [3]], restart(10, 3), restart(12, 3), [12, "heal", [3]]];
   assert.match(said(3, ...cut), /n3 lost quorum for up to 34 s; other/);
   const coldStart: readonly Step[] = [[0, "reset", ALL], [600, "start", [1]], restart(55, 1), [50, "start", ALL]];
-  const incidents = findIncidents(recordsOf(3, play(3, coldStart).journals));
+  const incidents = findIncidents(recordsOf(play(3, coldStart)));
   assert.equal(Math.max(...incidents.map(({ lostMs }) => lostMs)), 105_000);
 });
 
@@ -202,7 +211,7 @@ test("a wait for quorum is told afterwards, also if the node had quorum until co
     [100, "cut", [3]],
     [100, "start", [3]],
   ];
-  const cluster = recordsOf(3, play(3, [...steps, [45, "heal", [3]]]).journals);
+  const cluster = recordsOf(play(3, [...steps, [45, "heal", [3]]]));
   assert.match(prose(reportOf(cluster)), /UTC n3 was without quorum for 45 s after corosync started; other nodes kept/);
   const { impact, quorumLost, lostMs } = findIncidents(cluster).at(-1) ?? assert.fail();
   assert.deepEqual([impact.kind, quorumLost, lostMs], ["quorum-lost", [3], 45_000]);
@@ -246,7 +255,7 @@ test("a wait that is older than the journal is told from when the exporter saw i
   ];
   assert.match(
     prose(reportOf(clusterOf({ n1, n2 }, totemOf(3)))),
-    /UTC n1 was without quorum for at least 5 min .* n1 was found without quorum: /,
+    /UTC n1 was without quorum for at least 5 min .* n1 was found without quorum\. /,
   );
 });
 
@@ -263,14 +272,14 @@ test("a moment without quorum gets no line beside a real loss", () => {
     [100.036, "quorum-gained"],
   ]);
   const text = prose(reportOf(clusterOf({ n1: gone, n2, n3: cutOff(100, "n1", "n2") }, totemOf(3))));
-  assert.match(text, /n2 and n3 lost quorum for up to 60 s.* n3 lost quorum for 60 s, and then/);
+  assert.match(text, /UTC n3 lost quorum for 60 s; other nodes kept it/);
   assert.doesNotMatch(text, /36 ms/);
 });
 
 test("after all nodes were reset, the reader is sent to Pacemaker's log, because its history of fencing is empty", () => {
   function stepsAfter(cutIds: readonly number[]): string {
     const { journals } = play(3, [...deadSwitch(cutIds), [1, "heal", ALL]]);
-    return findIncidents(recordsOf(3, journals))
+    return findIncidents(recordsOf({ nodeIds: ALL, journals }))
       .flatMap((incident) => explainIncident(incident, shortName, { facts: [], manager: "pacemaker" }).faults)
       .flatMap(({ nextSteps }) => nextSteps)
       .join();

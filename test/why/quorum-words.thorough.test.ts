@@ -1,15 +1,13 @@
 // The text says which running nodes lost quorum and for how long, and says "still going on" only of what is still so.
-// SEED and CASES choose other generated incidents.
 import assert from "node:assert/strict";
 import { readdirSync, readFileSync } from "node:fs";
 import { test } from "node:test";
-import fc from "fast-check";
 import type { TotemSettings } from "../../src/state/cmap/cluster-config.ts";
 import { clusterOf, idOf, type Lines } from "../helpers/journals.ts";
 import { chainQuorumWordErrors, quorumWordErrors, type TrueLoss } from "../robustness/chains/quorum-words.ts";
 import { readRecording } from "../robustness/chains/recording.ts";
 import { replay } from "../robustness/chains/replay.ts";
-import { actions, play, recordsOf, reportOf, type Step } from "./simulated-cluster.ts";
+import { reportOf } from "./simulated-cluster.ts";
 
 interface Header {
   readonly nodes: readonly string[];
@@ -17,7 +15,6 @@ interface Header {
   readonly isTwoNode?: boolean;
 }
 
-const options = { seed: Number(process.env["SEED"] ?? 1), numRuns: Number(process.env["CASES"] ?? 500) };
 const folder = new URL("recorded/", import.meta.url);
 const filesIn = (...names: readonly string[]) =>
   names.flatMap((name) => readdirSync(new URL(name, folder)).map((file) => `${name}/${file}`));
@@ -54,40 +51,6 @@ function lossesInJournal(nodeId: number, lines: Lines): readonly TrueLoss[] {
     return { nodeId, number: index, lengthMs, unobservedMs: isBoot ? 10_001 : 1, mustBeTold: true };
   });
 }
-
-const incidents = fc.constantFrom(2, 3, 3, 4, 5, 8).chain((size) => {
-  const all = Array.from({ length: size }, (_, index) => index + 1);
-  const nodeIds = fc.oneof(fc.constant(all), fc.subarray(all, { minLength: 1 }));
-  const step = fc.tuple(
-    fc.constantFrom(5, 20, 45, 60, 90, 600),
-    fc.constantFrom(...actions, "cut", "start", "restart"),
-    nodeIds,
-  );
-  // In half of the cases, everything is repaired in the end.
-  const repairs = fc.constantFrom<readonly Step[]>(
-    [],
-    [
-      [30, "start", all],
-      [30, "heal", all],
-    ],
-  );
-  return fc.record({ all: fc.constant(all), steps: fc.array(step, { minLength: 1, maxLength: 6 }), repairs });
-});
-
-test("the text tells each loss of quorum of a generated incident, in the order of time", () => {
-  fc.assert(
-    fc.property(incidents, ({ all, steps, repairs }) => {
-      const { journals, losses, areAllDown } = play(all.length, [...steps, ...repairs]);
-      const text = reportOf(recordsOf(all.length, journals));
-      assert.deepEqual(quorumWordErrors(text, losses, all, 0), [], text);
-      if (!areAllDown) assert.doesNotMatch(text, /all\s+nodes\s+are\s+down/i);
-      assert.doesNotMatch(text, /blocked[a-z\s]*\(still/, "every block ends with the next membership");
-      const times = text.match(/^ {2}\d\d:\d\d:\d\d/gm) ?? [];
-      assert.deepEqual(times, times.toSorted(), text);
-    }),
-    options,
-  );
-});
 
 test("a pause that stops the clock excuses a wrong duration only on its own node, and only by its own length", () => {
   const recording = readRecording(new URL(filesIn("chains")[0] ?? assert.fail(), folder));

@@ -1,20 +1,43 @@
-// A cluster with majority quorum, on which faults are played. It yields the journals, and who really had no quorum.
+// A cluster with majority quorum, on which faults and repairs are played. It yields the journals, and what really
+// happened. Its votes follow a recording of corosync 3.1.7: a node that joins a quorate partition adopts its expected
+// votes without an event, they rise to the number of members, and a reload or a start restores those of the node list.
 import { reportLines } from "../../src/commands/why-report.ts";
-import { findIncidents } from "../../src/why/incidents/incidents.ts";
+import { findIncidents, type Incident } from "../../src/why/incidents/incidents.ts";
 import { mainIncident } from "../../src/why/incidents/selection.ts";
 import type { ClusterRecords } from "../../src/why/records.ts";
 import { clusterOf, ended, type Lines, shortName, totemOf } from "../helpers/journals.ts";
 import { COLD_START_MS, type TrueLoss } from "../robustness/chains/quorum-words.ts";
+import type { View } from "../robustness/chains/recording.ts";
 
-/** `start` boots a host that was reset or shut down, and starts corosync. `restart` is a stop and a start after 1 s. */
-export const actions = ["cut", "heal", "reset", "shut down", "stop", "crash", "start", "restart"] as const;
-export type Step = readonly [afterSeconds: number, action: (typeof actions)[number], nodeIds: readonly number[]];
+export const faultActions = ["cut", "reset", "shut down", "stop", "crash"] as const;
+/**
+ * `start` boots a host that was reset or shut down, and starts corosync. `restart` is a stop and a start after 1 s, and
+ * `reboot` a shutdown and a start after 20 s. `force` and `reload` are run on the first of the nodes that runs. `add` and
+ * `remove` concern the highest node ID. As the runbooks demand, quorum is forced only if no node has it, and the node
+ * list is changed only while the nodes that stay work together.
+ */
+export const adminActions = ["heal", "start", "restart", "reboot", "force", "reload", "add", "remove"] as const;
+type Action = (typeof faultActions)[number] | (typeof adminActions)[number];
+type SimpleAction = Exclude<Action, "restart" | "reboot">;
+export type Step<Kind = Action> = readonly [afterSeconds: number, action: Kind, nodeIds: readonly number[]];
 
-interface Played {
+/** All times count from `START_MS`. */
+export interface Played {
+  /** The nodes that are configured in the end. */
+  readonly nodeIds: readonly number[];
   readonly journals: Readonly<Record<string, Lines>>;
-  readonly losses: readonly TrueLoss[];
-  /** Whether corosync runs on no node in the end. */
-  readonly areAllDown: boolean;
+  /** Only those of the nodes that have a journal. */
+  readonly losses: readonly TimedLoss[];
+  /** What an independent listener on each node would have seen. */
+  readonly views: readonly View[];
+  /** The steps that had an effect, for each node. */
+  readonly done: readonly { readonly action: Action; readonly nodeId: number; readonly atMs: number }[];
+}
+
+export interface TimedLoss extends TrueLoss {
+  readonly fromMs: number;
+  /** Equal for losses that began and ended in the same way. */
+  readonly kind: string;
 }
 
 interface SimulatedNode {
@@ -22,8 +45,9 @@ interface SimulatedNode {
   readonly lines: Lines[number][];
   isCut: boolean;
   peers: readonly number[];
-  down?: { readonly action: Step[1]; readonly at: number };
-  loss?: { readonly at: number; readonly action: Step[1] };
+  expectedVotes: number;
+  down?: { readonly action: Action; readonly at: number };
+  loss?: { readonly at: number; readonly action: Action };
   /** The times in which the node had quorum, and would have it on record after a reset. */
   readonly quorate: { readonly from: number; until: number }[];
   /** Whether the node has lost quorum, and has not had it since, even if corosync was restarted. */
@@ -31,31 +55,51 @@ interface SimulatedNode {
 }
 
 /** The token timeout and the consensus timeout together. */
-const DETECTION_SECONDS = 7;
-const SAVE_INTERVAL_SECONDS = 10;
+export const DETECTION_SECONDS = 7;
+export const SAVE_INTERVAL_SECONDS = 10;
 /** What a start may take while the cluster runs: the token timeout and 10 s. */
 const START_SECONDS = 13;
 
-const isClean = (action: Step[1]) => action === "stop" || action === "shut down";
+const isClean = (action: Action) => action === "stop" || action === "shut down" || action === "remove";
+const isAnswering = ({ down }: SimulatedNode) => down?.action !== "reset" && down?.action !== "shut down";
+const hasQuorum = ({ down, loss }: SimulatedNode) => down === undefined && loss === undefined;
+
+function nodeWithQuorum(id: number, members: readonly number[], at: number): SimulatedNode {
+  return {
+    id,
+    lines: [
+      [at, "exporter-started"],
+      [at, "observation-started", { quorate: true, members }],
+    ],
+    isCut: false,
+    peers: members.filter((peer) => peer !== id),
+    expectedVotes: members.length,
+    quorate: [{ from: at, until: Infinity }],
+    hasLost: false,
+  };
+}
 
 export function play(size: number, steps: readonly Step[]): Played {
   const ids = Array.from({ length: size }, (_, index) => index + 1);
-  const nodes = ids.map((id): SimulatedNode => {
-    const lines: Lines[number][] = [
-      [0, "exporter-started"],
-      [0, "observation-started", { quorate: true, members: ids }],
-    ];
-    const peers = ids.filter((peer) => peer !== id);
-    return { id, lines, isCut: false, peers, quorate: [{ from: 0, until: Infinity }], hasLost: false };
-  });
-  const losses: (() => TrueLoss)[] = [];
-  const isAnswering = ({ down }: SimulatedNode) => down?.action !== "reset" && down?.action !== "shut down";
+  const nodes = ids.map((id) => nodeWithQuorum(id, ids, 0));
+  const losses: (() => TimedLoss)[] = [];
+  const views: View[] = [];
+  const done: Played["done"][number][] = [];
+  let nextId = size + 1;
+  const partitionOf = (node: SimulatedNode) =>
+    nodes.filter((peer) => peer === node || (!peer.down && !peer.isCut && !node.isCut));
 
-  function endLoss(node: SimulatedNode, at: number, action?: Step[1]): void {
+  function listen({ id, down, loss, peers }: SimulatedNode, at: number): void {
+    views.push({ nodeId: id, atMs: at * 1000, ...(!down && { quorate: !loss, members: [id, ...peers] }) });
+  }
+
+  function endLoss(node: SimulatedNode, at: number, action?: Action): void {
     const { loss, hasLost } = node;
     if (loss === undefined) return;
     const seconds = at - loss.at;
-    const isPlanned = isClean(loss.action) && action !== undefined && isClean(action) && seconds < 8;
+    // The manual leaves out a loss of less than 8 s before a clean stop, unless a failure caused it.
+    const isPlanned =
+      (isClean(loss.action) || loss.action === "reload") && action !== undefined && isClean(action) && seconds < 8;
     const unobservedMs = action === "reset" ? SAVE_INTERVAL_SECONDS * 1000 : 0;
     const number = node.quorate.length;
     // Only the journals that can be read in the end show whether a start was a cold start.
@@ -66,7 +110,16 @@ export function play(size: number, steps: readonly Step[]): Played {
         .some(({ quorate }) => quorate.some(({ from, until }) => from < before && before < until));
       const usualMs = hasLost || wasRunning ? START_SECONDS * 1000 : COLD_START_MS;
       const mustBeTold = loss.action === "start" ? seconds * 1000 - unobservedMs > usualMs : !isPlanned;
-      return { nodeId: node.id, number, lengthMs: seconds * 1000, unobservedMs, mustBeTold };
+      const kind = [loss.action === "start", action === "reset", action === undefined, at === Infinity].join();
+      return {
+        nodeId: node.id,
+        number,
+        kind,
+        fromMs: loss.at * 1000,
+        lengthMs: seconds * 1000,
+        unobservedMs,
+        mustBeTold,
+      };
     });
     if (isPlanned) node.hasLost = false;
     delete node.loss;
@@ -77,89 +130,177 @@ export function play(size: number, steps: readonly Step[]): Played {
     if (last?.until === Infinity) last.until = at;
   }
 
-  function apply(node: SimulatedNode, action: Step[1], at: number): void {
-    const { down, lines } = node;
-    if (action === "cut" || action === "heal") node.isCut = action === "cut";
-    else if (action === "start" && down) {
-      // A reset loses the time since the journal was last saved.
-      const savedAt = Math.max(lines.at(-1)?.[0] ?? 0, down.at - (down.at % SAVE_INTERVAL_SECONDS));
-      if (down.action === "reset") lines.push([at, "host-booted", { since: savedAt, wasStopped: false }]);
-      if (down.action === "shut down") lines.push([at, "host-booted", { since: down.at + 1, wasStopped: true }]);
-      if (down.action !== "reset") lines.push([at, "corosync-back"]);
-      lines.push([at, "observation-started", { quorate: false, members: [node.id] }]);
-      node.loss = { at, action };
-      delete node.down;
-    } else if (action !== "start" && !down) {
-      if (action !== "reset")
-        lines.push([at, "corosync-lost", ended], [at, "corosync-exited", { hasCrashed: action === "crash" }]);
-      endLoss(node, at, action);
-      endQuorum(node, action === "reset" ? at - SAVE_INTERVAL_SECONDS : at);
-      node.down = { action, at };
-      node.peers = [];
+  function start(node: SimulatedNode, down: NonNullable<SimulatedNode["down"]>, at: number): void {
+    const { lines } = node;
+    const isReset = down.action === "reset";
+    // A reset loses the time since the journal was last saved.
+    const savedAt = Math.max(lines.at(-1)?.[0] ?? 0, down.at - (down.at % SAVE_INTERVAL_SECONDS));
+    if (!isAnswering(node)) {
+      const since = isReset ? savedAt : down.at + 1;
+      lines.push([at, "host-booted", { since, wasStopped: !isReset }], [at, "exporter-started", { since }]);
+    }
+    if (!isReset) lines.push([at, "corosync-back"]);
+    // The gap begins at the last poll.
+    const since = (isReset ? savedAt : down.at) - 0.5;
+    lines.push([at, "observation-started", { since, quorate: false, members: [node.id] }]);
+    node.loss = { at, action: "start" };
+    node.expectedVotes = nodes.length;
+    delete node.down;
+  }
+
+  function stop(node: SimulatedNode, action: Action, at: number): void {
+    if (action !== "reset")
+      node.lines.push([at, "corosync-lost", ended], [at, "corosync-exited", { hasCrashed: action === "crash" }]);
+    endLoss(node, at, action);
+    endQuorum(node, action === "reset" ? at - SAVE_INTERVAL_SECONDS : at);
+    node.down = { action, at };
+    node.peers = [];
+    listen(node, at);
+  }
+
+  function setExpectedVotes(node: SimulatedNode, to: number, at: number): void {
+    if (to !== node.expectedVotes) node.lines.push([at, "expected-votes-changed", { from: node.expectedVotes, to }]);
+    node.expectedVotes = to;
+  }
+
+  function changeNodeList(action: "added" | "removed", nodeId: number, size: number, at: number): void {
+    const name = shortName(nodeId);
+    for (const node of nodes) {
+      setExpectedVotes(node, size, at);
+      if (action === "added") node.lines.push([at, "node-added", { nodeName: name, isMember: false }]);
+      node.lines.push([at, "config-changed", { since: at - 1, subject: "node", action, name, nodeId }]);
     }
   }
 
-  function formMembership(node: SimulatedNode, action: Step[1], faultAt: number, at: number): void {
-    const { lines } = node;
-    const peers = nodes.filter((peer) => peer !== node && !peer.down && !peer.isCut && !node.isCut).map(({ id }) => id);
-    const left = node.peers.filter((id) => !peers.includes(id)).map((id) => ({ nodeName: shortName(id) }));
-    const joined = peers.filter((id) => !node.peers.includes(id)).map((id) => ({ nodeName: shortName(id) }));
-    const isTokenLost = left.length > 0 && !isClean(action);
-    if (isTokenLost) {
-      for (const peer of left) lines.push([faultAt + 2, "link-down", { ...peer, link: 0 }]);
-      lines.push([faultAt + 3, "token-lost", { since: faultAt }], [at, "token-back", { gapSeconds: at - faultAt }]);
+  /** Returns the nodes on which the step had an effect. */
+  function apply(action: SimpleAction, chosen: readonly SimulatedNode[], at: number): readonly SimulatedNode[] {
+    const running = chosen.filter(({ down }) => !down);
+    const workTogether = (some: readonly SimulatedNode[]) => some.every((node) => hasQuorum(node) && !node.isCut);
+    switch (action) {
+      case "cut":
+      case "heal":
+        for (const node of chosen) node.isCut = action === "cut";
+        return chosen;
+      case "start": {
+        const stopped = chosen.filter(({ down }) => down);
+        for (const node of stopped) if (node.down) start(node, node.down, at);
+        return stopped;
+      }
+      case "force":
+      case "reload": {
+        const members = running.slice(0, action === "force" && nodes.some(hasQuorum) ? 0 : 1).flatMap(partitionOf);
+        for (const node of members) setExpectedVotes(node, action === "force" ? members.length : nodes.length, at);
+        return members;
+      }
+      case "add": {
+        if (!workTogether(nodes)) return [];
+        changeNodeList("added", nextId, nodes.length + 1, at);
+        nodes.push(nodeWithQuorum(nextId, [...nodes.map(({ id }) => id), nextId], at));
+        nextId += 1;
+        return nodes;
+      }
+      case "remove": {
+        const last = nodes.at(-1);
+        if (last === undefined || nodes.length < 3 || !workTogether(nodes.slice(0, -1))) return [];
+        if (!last.down) stop(last, "stop", at);
+        nodes.pop();
+        changeNodeList("removed", last.id, nodes.length, at);
+        return [...nodes, last];
+      }
+      case "reset":
+      case "shut down":
+      case "stop":
+      case "crash":
+        for (const node of running) stop(node, action, at);
+        return running;
     }
-    for (const peer of left) lines.push([at, "node-left", { ...peer, isTokenLost }]);
-    for (const peer of joined) lines.push([at, "link-up", { ...peer, link: 0 }], [at, "node-joined", peer]);
-    node.peers = peers;
-    const isQuorate = peers.length + 1 > size / 2;
+  }
+
+  function formMemberships(action: Action, faultAt: number, at: number): void {
+    const partitions = nodes.filter(({ down }) => !down).map((node) => ({ node, members: partitionOf(node) }));
+    const votes = partitions.map(({ members }) => {
+      const deciding = members.some(hasQuorum) ? members.filter(hasQuorum) : members;
+      return Math.max(members.length, ...deciding.map(({ expectedVotes }) => expectedVotes));
+    });
+    for (const [index, { node, members }] of partitions.entries()) {
+      const peers = members.filter((peer) => peer !== node).map(({ id }) => id);
+      changePeers(node, peers, isClean(action) ? undefined : faultAt, at);
+      const expectedVotes = votes[index] ?? 0;
+      if (expectedVotes > node.expectedVotes) setExpectedVotes(node, expectedVotes, at);
+      node.expectedVotes = expectedVotes;
+      setQuorum(node, members.length > expectedVotes / 2, action, at);
+      listen(node, at);
+    }
+  }
+
+  function setQuorum(node: SimulatedNode, isQuorate: boolean, action: Action, at: number): void {
     if (isQuorate && node.loss) {
-      lines.push([at, "quorum-gained"]);
+      node.lines.push([at, "quorum-gained"]);
       endLoss(node, at);
       node.quorate.push({ from: at, until: Infinity });
       node.hasLost = false;
     } else if (!isQuorate && !node.loss) {
-      lines.push([at, "quorum-lost"]);
+      node.lines.push([at, "quorum-lost"]);
       endQuorum(node, at);
       node.loss = { at, action };
       node.hasLost = true;
     }
   }
 
+  for (const node of nodes) listen(node, 0);
   let now = 100;
-  for (const [afterSeconds, action, nodeIds] of steps.flatMap(splitRestart)) {
+  for (const [afterSeconds, action, nodeIds] of steps.flatMap(simpleSteps)) {
     const faultAt = now + afterSeconds;
-    for (const node of nodes) if (nodeIds.includes(node.id)) apply(node, action, faultAt);
+    // A step for all nodes includes those that were added.
+    const chosen = nodes.filter(({ id }) => nodeIds.includes(id) || nodeIds.length === size);
+    for (const { id } of apply(action, chosen, faultAt)) done.push({ action, nodeId: id, atMs: faultAt * 1000 });
     now = faultAt + (["cut", "reset", "crash"].includes(action) ? DETECTION_SECONDS : 0);
-    for (const node of nodes) if (!node.down) formMembership(node, action, faultAt, now);
+    formMemberships(action, faultAt, now);
   }
   for (const node of nodes) endLoss(node, Infinity);
   const answering = nodes.filter(isAnswering);
   return {
+    nodeIds: nodes.map(({ id }) => id),
     journals: Object.fromEntries(answering.map(({ id, lines }) => [shortName(id), lines])),
     losses: losses.map((loss) => loss()).filter(({ nodeId }) => answering.some(({ id }) => id === nodeId)),
-    areAllDown: nodes.every(({ down }) => down !== undefined),
+    views,
+    done,
   };
 }
 
-function splitRestart(step: Step): readonly Step[] {
-  const [afterSeconds, action, nodeIds] = step;
-  if (action !== "restart") return [step];
+/** @param failedAt when the token stopped, unless the nodes that leave have announced it */
+function changePeers(node: SimulatedNode, peers: readonly number[], failedAt: number | undefined, at: number): void {
+  const { lines } = node;
+  const left = node.peers.filter((id) => !peers.includes(id)).map((id) => ({ nodeName: shortName(id) }));
+  const joined = peers.filter((id) => !node.peers.includes(id)).map((id) => ({ nodeName: shortName(id) }));
+  const isTokenLost = left.length > 0 && failedAt !== undefined;
+  if (isTokenLost) {
+    for (const peer of left) lines.push([failedAt + 2, "link-down", { ...peer, link: 0 }]);
+    lines.push([failedAt + 3, "token-lost", { since: failedAt }], [at, "token-back", { gapSeconds: at - failedAt }]);
+  }
+  for (const peer of left) lines.push([at, "node-left", { ...peer, isTokenLost }]);
+  for (const peer of joined) lines.push([at, "link-up", { ...peer, link: 0 }], [at, "node-joined", peer]);
+  node.peers = peers;
+}
+
+function simpleSteps([afterSeconds, action, nodeIds]: Step): readonly Step<SimpleAction>[] {
+  // Setting up a node takes longer than the exporter needs to read the node list twice.
+  if (action === "add") return [[Math.max(afterSeconds, 20), action, nodeIds]];
+  if (action !== "restart" && action !== "reboot") return [[afterSeconds, action, nodeIds]];
   return [
-    [afterSeconds, "stop", nodeIds],
-    [1, "start", nodeIds],
+    [afterSeconds, action === "restart" ? "stop" : "shut down", nodeIds],
+    [action === "restart" ? 1 : 20, "start", nodeIds],
   ];
 }
 
 /** A node without a journal does not answer. */
-export function recordsOf(size: number, journals: Played["journals"]): ClusterRecords {
-  const names = Array.from({ length: size }, (_, index) => shortName(index + 1));
+export function recordsOf({ nodeIds, journals }: Pick<Played, "nodeIds" | "journals">): ClusterRecords {
+  const names = nodeIds.map(shortName);
   return clusterOf(Object.fromEntries(names.map((name) => [name, journals[name] ?? null])), totemOf(3));
 }
 
 /** What `why` prints about the incidents in these journals. */
-export function reportOf(cluster: ClusterRecords): string {
-  const incidents = findIncidents(cluster);
+export function reportOf(cluster: ClusterRecords, incidents: readonly Incident[] = findIncidents(cluster)): string {
   const question = { sinceMs: 0, nodes: [] };
   return reportLines({
     question,

@@ -70,7 +70,7 @@ test("the headline says that quorum moved if the quorum device switches sides, w
   for (const seconds of [120, 900]) {
     const n1 = merged(gone("n2"), losesVote(seconds));
     const n2 = merged(gone("n1"), losesVote(100), gainsVote(seconds + 5));
-    assert.match(headlines({ n1, n2 }).at(-1) ?? "", /^Quorum moved from n1 to n2 /);
+    assert.match(headlines({ n1, n2 }).at(-1) ?? "", /^No node had quorum for 5 s\. Quorum moved from n1 to n2 /);
   }
 });
 
@@ -183,7 +183,7 @@ test("forced quorum and a later shutdown of that node are told in the order in w
   ];
   const cluster = clusterOf({ n1: gone("n3"), n2: gone("n3"), n3: merged(gone("n1"), gone("n2"), forced) }, totemOf(3));
   const messages = findIncidents(cluster).flatMap((each) => explainIncident(each, shortName).faults);
-  assert.match(messages.map(({ message }) => message).join("\n"), /Quorum was restored on n3 .* Then n3 was shut down/);
+  assert.match(messages.map(({ message }) => message).join("\n"), /Quorum was restored on n3 .*\nn3 was shut down/);
 });
 
 test("the list of incidents gives the expected votes, and says that lowering them restored quorum", () => {
@@ -201,12 +201,10 @@ test("the list of incidents gives the expected votes, and says that lowering the
   };
   assert.deepEqual(summaries(2), [
     "Expected votes were changed from 3 to 5, as seen by n1",
-    "Contact with n3 was lost; quorum was restored on n1 by lowering expected votes from 5 to 2",
+    "Contact with n3 was lost",
+    "Quorum was restored on n1 by lowering expected votes from 5 to 2",
   ]);
-  assert.equal(
-    summaries(3)[1],
-    "Contact with n3 was lost; quorum was restored on n1 by lowering expected votes from 5 to 3",
-  );
+  assert.equal(summaries(3)[2], "Quorum was restored on n1 by lowering expected votes from 5 to 3");
 });
 
 test("lowering expected votes is named if it restored quorum, also long after the fault began", () => {
@@ -217,7 +215,7 @@ test("lowering expected votes is named if it restored quorum, also long after th
   const lowered = [900, "expected-votes-changed", { from: 2, to: 1 }] as const;
   assert.match(
     messages(lowered, [900, "quorum-gained"]).join("\n"),
-    /^Contact with n2 .* Quorum was restored on n1 by lowering expected votes from 2 to 1\.$/,
+    /^Contact with n2 .*\nQuorum was restored on n1 by lowering expected votes from 2 to 1\.$/,
   );
   assert.doesNotMatch(messages(lowered).join(), /restored/);
   const joined = [899.9, "node-joined", { nodeName: "n2" }] as const;
@@ -253,7 +251,7 @@ test("sides for which votequorum has not announced a ring are blocked, and no sp
       [180, "ring-renewed", { ringId: "1.d" }],
       [180, "quorum-lost"],
     ]),
-    /lost quorum .* blocked for at least 87 s/,
+    /^No node has quorum .* blocked for at least 87 s/,
   );
 });
 

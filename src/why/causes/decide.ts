@@ -40,7 +40,6 @@ export function createFaultWithCause(
     uncertainty,
     decisions: [{ rule: name, nodes: extent.nodes, evidence }],
     degradations: [],
-    forcedQuorum: [],
     expectedVotes: [],
     configChanges: [],
   };

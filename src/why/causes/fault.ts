@@ -15,10 +15,10 @@ export interface Fault extends FaultExtent {
   readonly decisions: readonly RuleMatch[];
   /** The signs of a bad network, such as packet loss, that nodes saw in the minute before the fault. */
   readonly degradations: readonly NetworkDegradation[];
-  /** The decreases of expected votes that restored quorum while the fault lasted. */
-  readonly forcedQuorum: readonly ExpectedVotesChange[];
   /** For the cause `expected`, the changes of expected votes that the fault reports. Otherwise empty. */
   readonly expectedVotes: readonly ExpectedVotesChange[];
+  /** For the cause `expected`, whether lowering the votes gave the nodes their quorum back. */
+  readonly hasRestoredQuorum?: boolean;
   /** For the causes `reconfigured` and `removed`, the recorded edits of corosync.conf. Otherwise empty. */
   readonly configChanges: readonly ConfigChange[];
 }

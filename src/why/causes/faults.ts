@@ -3,8 +3,8 @@
 import { indexPeriods } from "../periods.ts";
 import type { Timeline } from "../timeline/timeline.ts";
 import { findMembershipBreakups } from "./breakups.ts";
-import { addDegradationAndForcedQuorum } from "./circumstances.ts";
 import { configChangeFaults } from "./config-changes.ts";
+import { addDegradations } from "./degradations.ts";
 import type { Fault } from "./fault.ts";
 import { addDowntimeFaults } from "./history.ts";
 import { findersOfUnexplainedFaults } from "./leftovers.ts";
@@ -33,5 +33,5 @@ export function findFaults(timeline: Timeline): readonly Fault[] {
   );
   for (const search of [failedToRejoinFaults, missingNodeFaults, configChangeFaults, ...findersOfUnexplainedFaults])
     faults = [...faults, ...search({ faults: indexPeriods(faults), timeline })];
-  return addDegradationAndForcedQuorum(faults, timeline);
+  return addDegradations(faults, timeline);
 }

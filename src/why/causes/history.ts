@@ -35,7 +35,7 @@ export function addDowntimeFaults(
   const undropped = downtimesOfUndroppedNodes([...ofDrops, ...droppedResets], timeline);
 
   const earlier = indexPeriods([...ofDrops, ...droppedResets, ...undropped.filter((each) => !findBootDowntime(each))]);
-  const bootsAfter = groupBy(undropped, (each) => faultBeforeBoot(each, earlier));
+  const bootsAfter = groupBy(undropped, (each) => faultBeforeBoot(each, earlier, timeline));
   const attached = new Set<DowntimeWithEvidence>();
   const withBoots = ofDrops.map((fault) => {
     const boots = firstBootOfEachNode(bootsAfter.get(fault) ?? []);
@@ -121,10 +121,15 @@ function isShortPauseWhileAbsent(downtime: Downtime, absences: PeriodIndex<Fault
 
 /**
  * Finds the fault that led to the boot in `later`. For example, node3 is cut off and then fenced, and the cut is
- * returned. The node must have been dropped for that fault, and must not have rejoined before the boot. No other fault
- * of the node may lie in between, because the fault's text will continue with "Then node3 was reset".
+ * returned. The node must have been dropped for that fault, and must not have rejoined before the boot. Neither another
+ * fault of the node nor a forcing of its quorum may lie in between, because the fault's text will continue with "Then
+ * node3 was reset".
  */
-function faultBeforeBoot(later: DowntimeWithEvidence, faults: PeriodIndex<FaultExtent>): FaultExtent | undefined {
+function faultBeforeBoot(
+  later: DowntimeWithEvidence,
+  faults: PeriodIndex<FaultExtent>,
+  { expectedVotes }: Timeline,
+): FaultExtent | undefined {
   const boot = findBootDowntime(later);
   if (boot === undefined) return undefined;
   const { node, startMs, endMs } = boot;
@@ -133,7 +138,8 @@ function faultBeforeBoot(later: DowntimeWithEvidence, faults: PeriodIndex<FaultE
   const drops = fault.separations.filter(involvesNode(node));
   const wasStillOut = drops.length > 0 && drops.every((each) => each.endMs > endMs - CROSS_NODE_SKEW_MS);
   const isLatestFault = faults.of(node, fault.startMs, endMs).at(-1) === fault;
-  return wasStillOut && isLatestFault ? fault : undefined;
+  const wasForced = expectedVotes.of(node, fault.startMs, startMs).some(({ isDecrease }) => isDecrease);
+  return wasStillOut && isLatestFault && !wasForced ? fault : undefined;
 }
 
 /**

@@ -1,4 +1,4 @@
-// Finds what the faults did to the cluster: losses of quorum, stalls, split brains, moves of quorum from one side to
+// Finds what the faults did to the cluster: losses of quorum, outages, stalls, split brains, moves of quorum from one side to
 // the other, and times in which corosync ran on no node.
 import { groupBy } from "../../groups.ts";
 import { joinAfterStartMs, wasSplitBrain } from "../../state/verdict/past-split-brain.ts";
@@ -11,7 +11,6 @@ import {
 import type { Fault } from "../causes/fault.ts";
 import {
   earliestStartMs,
-  indexPeriods,
   latestEndMs,
   periodLengthMs,
   maxOf,
@@ -23,9 +22,10 @@ import {
   subtractPeriods,
 } from "../periods.ts";
 import type { NodeId } from "../records.ts";
-import { type InquoratePeriod, type ReportedLoss, reportedLossOf } from "../timeline/inquorate.ts";
+import { type ReportedLoss, reportedLossOf } from "../timeline/inquorate.ts";
 import { hadQuorum, undatedPausesIn, withoutLaterNodes } from "../timeline/lookups.ts";
 import { wasStartRecorded, wasStartRecordedBy, type LossPeriod } from "../timeline/losses.ts";
+import type { Outage } from "../timeline/outages.ts";
 import {
   certainlyDownSinceMs,
   type Downtime,
@@ -38,8 +38,7 @@ import { QUORUM_LAG_MS, RECORDING_LAG_MS, CROSS_NODE_SKEW_MS } from "../toleranc
 
 export interface FaultEffects {
   readonly quorumLosses: readonly ReportedLoss[];
-  /** The times without quorum that a reset among the faults ended, whichever fault began them. */
-  readonly untilReset: readonly InquoratePeriod[];
+  readonly outages: readonly Outage[];
   readonly stalls: readonly Period[];
   readonly splitBrains: readonly SplitBrain[];
   readonly moves: readonly QuorumMove[];
@@ -68,7 +67,10 @@ const EXPORTER_RECONNECT_DELAY_MS = 3_000;
  * Assigns each effect, such as a quorum loss, to the fault that caused it. Returns a function that lists the effects of
  * given faults.
  */
-export function indexEffectsByFault(known: KnownFaults): (faults: readonly Fault[]) => FaultEffects {
+export function indexEffectsByFault(
+  known: KnownFaults,
+  outages: PeriodIndex<Outage>,
+): (faults: readonly Fault[]) => FaultEffects {
   const { timeline } = known;
   function byFault<Effect>(
     effects: readonly Effect[],
@@ -78,8 +80,14 @@ export function indexEffectsByFault(known: KnownFaults): (faults: readonly Fault
     return (fault) => groups.get(fault) ?? [];
   }
   const losses = timeline.quorumLosses.all.flatMap((loss) => reportedLossOf(loss, timeline));
-  const quorumLosses = byFault(losses, faultBehindQuorumChange);
-  const endedByReset = indexPeriods(losses.flatMap(({ parts }) => parts).filter(({ end }) => end === "reset"));
+  const faultByOutage = new Map(outages.all.map((outage) => [outage, faultBehindOutage(outage, known)]));
+  const begunOutages = byFault(outages.all, (outage) => faultByOutage.get(outage));
+  // A node that starts during an outage waits because of that outage, and not because of its own earlier stop.
+  const quorumLosses = byFault(losses, (loss) => {
+    const fault = faultBehindQuorumChange(loss, known);
+    const outage = outages.during(loss.startMs, loss.startMs).find(({ startMs }) => startMs < loss.startMs);
+    return outage && fault && fault.startMs < outage.startMs ? (faultByOutage.get(outage) ?? fault) : fault;
+  });
   const stalls = byFault(timeline.stalls.all, faultBehindStall);
   const splitBrains = byFault(
     [...findSplitBrains(timeline), ...findSightedSplitBrains(timeline)],
@@ -92,15 +100,22 @@ export function indexEffectsByFault(known: KnownFaults): (faults: readonly Fault
   );
   return (faults) => ({
     quorumLosses: faults.flatMap(quorumLosses),
-    untilReset: faults
-      .flatMap(({ downtimes }) => downtimes)
-      .filter(({ kind }) => kind === "reset")
-      .flatMap(({ node, startMs }) => endedByReset.of(node, startMs, startMs)),
+    outages: faults.flatMap(begunOutages),
     stalls: faults.flatMap(stalls),
     splitBrains: faults.flatMap(splitBrains),
     moves: faults.flatMap(moves),
     blackouts: faults.flatMap(blackouts),
   });
+}
+
+/** An outage begins when the last node that had quorum goes down or loses it. No fault is behind a gap in a journal. */
+function faultBehindOutage({ nodes, startMs }: Outage, known: KnownFaults): Fault | undefined {
+  const beginning = <Item extends Period>(index: PeriodIndex<Item>) =>
+    nodes.flatMap((node) => index.of(node, startMs, startMs)).find((each) => each.startMs === startMs);
+  const downtime = beginning(known.timeline.downtimes);
+  if (downtime) return faultBehindDowntime(downtime, known);
+  const loss = beginning(known.timeline.quorumLosses);
+  return loss && faultBehindQuorumChange(loss, known);
 }
 
 function findSplitBrains(timeline: Timeline): readonly SplitBrain[] {

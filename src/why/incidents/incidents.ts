@@ -1,29 +1,33 @@
-// Groups faults that began at about the same time into incidents, and adds what they did to the cluster.
+// Runs the analysis, and adds to each group of faults what it did to the cluster.
 import type { Group } from "../../groups.ts";
-import { canBeNetworkFailure, type Fault } from "../causes/fault.ts";
+import type { Fault } from "../causes/fault.ts";
 import { findFaults } from "../causes/faults.ts";
 import { extendUntilNodesReturn } from "../causes/returns.ts";
 import {
   earliestStartMs,
-  groupByTime,
   indexPeriods,
   latestEndMs,
   periodLengthMs,
   maxOf,
   nodesOf,
+  type Period,
+  type PeriodIndex,
+  sortByStart,
   sumOf,
 } from "../periods.ts";
 import type { ClusterRecords, NodeId } from "../records.ts";
 import { buildTimeline } from "../timeline/build.ts";
-import { type InquoratePeriod, possibleDurationRange, type ReportedLoss } from "../timeline/inquorate.ts";
+import { possibleDurationRange, type ReportedLoss } from "../timeline/inquorate.ts";
 import { configuredNodesAt } from "../timeline/lookups.ts";
+import { findOutages, type Outage } from "../timeline/outages.ts";
 import type { Timeline } from "../timeline/timeline.ts";
-import { CROSS_NODE_SKEW_MS, QUORUM_LAG_MS } from "../tolerances.ts";
+import { QUORUM_LAG_MS } from "../tolerances.ts";
 import { type FaultEffects, indexEffectsByFault } from "./effects.ts";
-import { type Impact, wasQuorumKept, worstImpact } from "./impact.ts";
+import { groupFaults } from "./grouping.ts";
+import { type Impact, worstImpact } from "./impact.ts";
 
 export interface Incident {
-  /** When quorum was lost, or else when the first fault began. */
+  /** When a node or the whole cluster was first without quorum, or else when the first fault began. */
   readonly startMs: number;
   /** The end, or Infinity while the incident is ongoing. */
   readonly endMs: number;
@@ -31,11 +35,10 @@ export interface Incident {
   readonly impact: Impact;
   readonly quorumLost: readonly NodeId[];
   readonly losses: readonly ReportedLoss[];
-  /**
-   * The periods of earlier incidents that a reset in this one ended. A watchdog can expire so long after a loss of
-   * quorum that the reset is an incident of its own, which would read like a power failure without them.
-   */
-  readonly earlierInquorate: readonly InquoratePeriod[];
+  /** The times in which certainly no node had quorum, oldest first. Each belongs to the incident that began it. */
+  readonly outages: readonly Period[];
+  /** Their total length. Infinity if one goes on, and undefined if the journals leave open whether there were more. */
+  readonly outageMs: number | undefined;
   /** The nodes that were configured at `startMs`. */
   readonly configured: readonly NodeId[];
   /** The longest of the `losses`, without the time in which corosync did not run. Infinity if one is ongoing. */
@@ -56,80 +59,55 @@ export interface Incident {
   readonly mayBeBlockedLonger: boolean;
 }
 
-/** Faults that begin less than this apart are one incident. */
-const INCIDENT_GAP_MS = 60_000;
-/** Shorter series of stalls can recur for days on a bad network, and must not grow into one incident. */
-const LONG_BLOCK_MS = 30_000;
-
 /** Runs the whole analysis on the journals of all nodes, and returns the incidents, oldest first. */
 export function findIncidents(cluster: ClusterRecords): readonly Incident[] {
   const timeline = buildTimeline(cluster);
-  const faults = indexPeriods(findFaults(timeline));
-  const effectsOf = indexEffectsByFault({ faults, timeline });
-  // Two faults that are up to token + consensus apart can end in the same membership change. If those timeouts are
-  // long, widen the gap to keep such faults in one incident.
-  const gapAt = (atMs: number) => Math.max(INCIDENT_GAP_MS, timeline.timersAt(atMs).detectionMs + CROSS_NODE_SKEW_MS);
-  const observed = faults.all.filter((fault) => !isUnobservedDeparture(fault));
-  const groups = [
-    ...joinBlocksWithRepairs(groupByTime(observed, gapAt)),
-    ...groupByTime(faults.all.filter(isUnobservedDeparture), gapAt),
+  const known = { faults: indexPeriods(findFaults(timeline)), timeline };
+  const outages = findOutages(timeline);
+  const effectsOf = indexEffectsByFault(known, outages);
+  return sortByStart(
+    groupFaults(known, effectsOf).map((faults) => createIncident(faults, effectsOf(faults), outages, timeline)),
+  );
+}
+
+function createIncident(
+  faults: Group<Fault>,
+  effects: FaultEffects,
+  allOutages: PeriodIndex<Outage>,
+  timeline: Timeline,
+): Incident {
+  const { quorumLosses, stalls } = effects;
+  const inquorate = quorumLosses.flatMap(({ parts }) => parts);
+  const outages = sortByStart(effects.outages.filter(({ isCertain }) => isCertain));
+  const critical =
+    inquorate.length > 0
+      ? inquorate
+      : faults.map(({ noticedMs }) => ({ startMs: noticedMs, endMs: noticedMs + QUORUM_LAG_MS }));
+  // While a node is without quorum, a failure of another incident can take it from all others.
+  const meanwhile = [
+    ...effects.outages,
+    ...critical.flatMap(({ startMs, endMs }) => allOutages.during(startMs, endMs)),
   ];
-  return groups
-    .sort((a, b) => a[0].startMs - b[0].startMs)
-    .map((group) => createIncident(group, effectsOf(group), timeline));
-}
-
-/**
- * A node that fails to join blocks the others until somebody stops it. As an incident of its own, that stop would be the
- * latest one, and would be explained instead of the block.
- */
-function joinBlocksWithRepairs(groups: readonly Group<Fault>[]): readonly Group<Fault>[] {
-  const isLongBlock = (fault: Fault) =>
-    fault.uncertainty === "may-be-joining" && fault.endMs < Infinity && periodLengthMs(fault) >= LONG_BLOCK_MS;
-  // A member that was powered off has vanished for as long as it stays off.
-  const mayBeRepair = ({ cause }: Fault) => cause === "vanished" || !canBeNetworkFailure[cause];
-  const joined: [Fault, ...Fault[]][] = [];
-  let blockEndMs = -Infinity;
-  for (const group of groups) {
-    const previous = joined.at(-1);
-    if (previous && group.some(mayBeRepair) && group[0].startMs < blockEndMs + INCIDENT_GAP_MS) previous.push(...group);
-    else joined.push([...group]);
-    blockEndMs = Math.max(blockEndMs, latestEndMs(group.filter(isLongBlock)));
-  }
-  return joined;
-}
-
-/**
- * Whether the fault is about a node that was found missing, and that nobody saw leave. Such a fault starts when another
- * node started and noticed the absence, although the missing node may have been off for days. Because its real start is
- * unknown, the fault shares an incident only with other faults of this kind.
- */
-function isUnobservedDeparture({ cause, uncertainty }: Fault): boolean {
-  return cause === "vanished" && uncertainty === "found-late";
-}
-
-function createIncident(faults: Group<Fault>, effects: FaultEffects, timeline: Timeline): Incident {
-  const { quorumLosses, untilReset, stalls } = effects;
-  const isKept = wasQuorumKept(faults, effects, timeline);
-  const quorumLost = nodesOf(quorumLosses);
+  const isKept = meanwhile.length === 0;
   const longestMs = (limit: "leastMs" | "mostMs") =>
     Math.max(
       0,
       maxOf(quorumLosses, ({ parts }) => sumOf(parts, (part) => possibleDurationRange(part, timeline)[limit])),
     );
-  const lost = quorumLosses.filter(({ parts }) => parts[0].begin === "loss");
-  const startMs = earliestStartMs(lost.length > 0 ? lost : faults);
+  const withoutQuorum = [...inquorate, ...outages];
+  const startMs = earliestStartMs(withoutQuorum.length > 0 ? withoutQuorum : faults);
   return {
     startMs,
     endMs: Math.max(
-      latestEndMs(quorumLosses),
+      latestEndMs([...quorumLosses, ...outages]),
       maxOf(faults, (fault) => faultEndMs(fault, timeline)),
     ),
     faults,
     impact: worstImpact(effects, isKept, timeline),
-    quorumLost,
+    quorumLost: nodesOf(quorumLosses),
     losses: quorumLosses,
-    earlierInquorate: untilReset.filter(({ nodes }) => !nodes.some((node) => quorumLost.includes(node))),
+    outages,
+    outageMs: meanwhile.every(({ isCertain }) => isCertain) ? sumOf(outages, periodLengthMs) : undefined,
     configured: [...new Set(configuredNodesAt(timeline, startMs))],
     lostMs: longestMs("leastMs"),
     maxLostMs: longestMs("mostMs"),

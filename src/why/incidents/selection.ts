@@ -1,4 +1,6 @@
 // Selects the incidents that match the time and nodes that the user asked about, and the one to explain in full.
+import type { Fault } from "../causes/fault.ts";
+import { nodesOf, type Period, sortByStart } from "../periods.ts";
 import type { NodeId, NodeNameLookup } from "../records.ts";
 import type { Incident } from "./incidents.ts";
 
@@ -26,16 +28,24 @@ export function selectIncidents(
     .filter((incident) => nodes.length === 0 || involvedNodes(incident).some(isAsked));
 }
 
-function involvedNodes({ faults, quorumLost }: Incident): readonly NodeId[] {
+function involvedNodes(incident: Incident): readonly NodeId[] {
+  const { faults, quorumLost } = incident;
   const edited = faults
     .flatMap(({ configChanges }) => configChanges)
     .flatMap(({ edit }) => ("nodeId" in edit ? edit.nodeId : []));
-  return [...quorumLost, ...faults.flatMap(({ nodes }) => nodes), ...edited];
+  return [...quorumLost, ...faults.flatMap((fault) => affectedNodes(fault, incident)), ...edited];
+}
+
+/** A fault with the cause `alone` names the node that remained, although it may be the others that failed. */
+function affectedNodes({ cause, nodes, separations }: Fault, { configured }: Incident): readonly NodeId[] {
+  if (cause !== "alone") return nodes;
+  return separations.length > 0 ? nodesOf(separations) : configured;
 }
 
 /**
- * Picks the incident to explain in full. The first choice is the latest incident whose impact is ongoing, the second is
- * the latest for which `matters` is true, and the third is the latest of all.
+ * Picks the incident to explain in full. If nodes were asked about, that is the one in which they were last out.
+ * Otherwise the first choice is the latest incident whose impact is ongoing, the second is the latest for which
+ * `matters` is true, and the third is the latest of all.
  *
  * The first choice requires an ongoing impact, and not just an ongoing fault. Otherwise the incident of a node that
  * stays off, such as a spare, would be picked over later incidents for days.
@@ -43,10 +53,39 @@ function involvedNodes({ faults, quorumLost }: Incident): readonly NodeId[] {
 export function mainIncident(selected: readonly Incident[], { sinceMs, nodes }: IncidentQuery): Incident | undefined {
   const matters = (incident: Incident) =>
     nodes.length > 0 || affectsQuorum(incident) || (incident.endMs === Infinity && incident.startMs >= sinceMs);
-  return selected.findLast(isImpactOngoing) ?? selected.findLast(matters) ?? selected.at(-1);
+  return (
+    latestAbsence(selected, nodes) ??
+    selected.findLast(isImpactOngoing) ??
+    selected.findLast(matters) ??
+    selected.at(-1)
+  );
 }
 
-export function isImpactOngoing({ impact, lostMs, blockedMs }: Incident): boolean {
+/** The incident in which one of the nodes last left or went down. If it was without quorum by then, that came first. */
+function latestAbsence(incidents: readonly Incident[], asked: readonly NodeId[]): Incident | undefined {
+  const ofAsked = (periodsOf: (incident: Incident) => readonly Period[]) =>
+    sortByStart(
+      incidents.flatMap((incident) =>
+        periodsOf(incident)
+          .filter(({ nodes }) => nodes.some((node) => asked.includes(node)))
+          .map(({ startMs, endMs }) => ({ startMs, endMs, incident })),
+      ),
+    );
+  const loss = ofAsked(({ losses }) => losses).at(-1);
+  const fault = ofAsked((incident) =>
+    incident.faults
+      .filter(keepsNodesOut)
+      .flatMap((each) => [{ ...each, nodes: affectedNodes(each, incident) }, ...each.boots]),
+  ).at(-1);
+  return (loss && (!fault || fault.startMs < loss.endMs) ? loss : fault)?.incident;
+}
+
+function keepsNodesOut({ cause, separations, downtimes }: Fault): boolean {
+  return separations.length > 0 || downtimes.length > 0 || cause === "vanished" || cause === "alone";
+}
+
+export function isImpactOngoing({ impact, lostMs, outageMs, blockedMs }: Incident): boolean {
+  if (outageMs === Infinity) return true;
   switch (impact.kind) {
     case "split-brain":
       return impact.lengthMs === Infinity;

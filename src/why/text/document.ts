@@ -19,6 +19,7 @@ export function incidentDocument(incident: Incident, labelOf: NodeNameLookup, na
     quorumLost: sortedNodeLabels(incident.quorumLost, labelOf),
     lostMs: finiteOrNull(incident.lostMs),
     ...(incident.maxLostMs > incident.lostMs && { maxLostMs: incident.maxLostMs }),
+    outageMs: finiteOrNull(incident.outageMs ?? Infinity),
     isKept: incident.isKept,
     impact: incident.impact.kind,
     blockedMs: finiteOrNull(incident.blockedMs),

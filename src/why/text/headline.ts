@@ -4,20 +4,26 @@ import { keepsRingUnstable } from "../causes/fault.ts";
 import type { Incident } from "../incidents/incidents.ts";
 import { isImpactOngoing } from "../incidents/selection.ts";
 import type { NodeNameLookup, NodeId } from "../records.ts";
-import { durationSuffix, headlineLossText, ONGOING_SUFFIX } from "./quorum-text.ts";
+import { durationSuffix, headlineLossText, headlineOutageText, ONGOING_SUFFIX, toldLosses } from "./quorum-text.ts";
 
 export function incidentHeadline(incident: Incident, nameOf: NodeNameLookup): string {
-  const text = impactText(incident, nameOf);
+  const text = [headlineOutageText(incident), impactText(incident, nameOf)].filter((part) => part !== "").join(". ");
   // The impact on the cluster can be over while a node is still off or a link still down, and the headline has to say
   // so.
   const isFaultLeft = incident.endMs === Infinity && !isImpactOngoing(incident);
-  return isFaultLeft ? `${text} (not everything is back yet)` : text;
+  return text + otherNodesClause(incident) + (isFaultLeft ? " (not everything is back yet)" : "");
+}
+
+function otherNodesClause(incident: Incident): string {
+  const { impact, isKept, blockedMs } = incident;
+  if (impact.kind !== "quorum-lost") return "";
+  if (blockedMs === 0) return isKept ? "; other nodes kept it" : "";
+  return `; ${isKept ? "other nodes kept it, but were" : "the cluster was also"} blocked${blockedDurationSuffix(incident)}`;
 }
 
 function impactText(incident: Incident, nameOf: NodeNameLookup): string {
-  const { impact, isKept, blockedMs } = incident;
+  const { impact, blockedMs } = incident;
   const names = (nodes: readonly NodeId[]) => listText(nodes.map(nameOf));
-  const loss = headlineLossText(incident, nameOf);
   const isOnce = incident.faults.every(({ times }) => times === 1);
   switch (impact.kind) {
     case "split-brain": {
@@ -27,20 +33,14 @@ function impactText(incident: Incident, nameOf: NodeNameLookup): string {
       return `Split brain: ${separationText(sides, names)}, and ${sides.length > 2 ? "all" : "both"} sides had quorum${length}`;
     }
     case "all-down":
-      if (loss !== "")
-        return `${loss}; ${impact.isOngoing ? `now all nodes are down${ONGOING_SUFFIX}` : "then all nodes were down"}`;
-      return impact.isOngoing
-        ? `All nodes are down: corosync runs on none of them${ONGOING_SUFFIX}`
+      if (impact.isOngoing) return `All nodes are down: corosync runs on none of them${ONGOING_SUFFIX}`;
+      return headlineOutageText(incident) !== "" && toldLosses(incident).length > 0
+        ? "All nodes were down for a part of that time"
         : "All nodes were down: corosync ran on none of them";
     case "quorum-moved":
       return `Quorum moved from ${names(impact.from)} to ${names(impact.to)} with the vote of the quorum device`;
-    case "quorum-lost": {
-      const isEverywhere = incident.configured.every((node) => incident.quorumLost.includes(node));
-      const lost = impact.wasNoneLeft && !isEverywhere ? `${loss}, so no node had it` : loss;
-      if (blockedMs === 0) return isKept ? `${lost}; other nodes kept it` : lost;
-      const others = isKept ? "other nodes kept it, but were" : "the cluster was also";
-      return `${lost}; ${others} blocked${blockedDurationSuffix(incident)}`;
-    }
+    case "quorum-lost":
+      return headlineLossText(incident, nameOf);
     case "quorum-kept":
       if (blockedMs === Infinity) return `The cluster is blocked although it reports quorum${ONGOING_SUFFIX}`;
       return blockedMs > 0

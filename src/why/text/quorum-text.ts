@@ -1,13 +1,14 @@
-// Says which nodes were without quorum, and for how long: briefly for the headline, and in full if that is not enough.
+// Says when the cluster and each node were without quorum: the worst of it for the headline, and each time in a note.
 import { type Group, groupBy } from "../../groups.ts";
 import { abbreviatedListText, durationText, listText } from "../../text.ts";
-import { SAME_QUORUM_LOSS_WINDOW_MS } from "../incidents/impact.ts";
 import type { Incident } from "../incidents/incidents.ts";
-import { earliestStartMs, groupByTime, maxOf, minOf, nodesOf, sortByStart, sumOf } from "../periods.ts";
+import { maxOf, minOf, nodesOf, periodLengthMs, sortByStart, sumOf } from "../periods.ts";
 import type { NodeId, NodeNameLookup } from "../records.ts";
 import type { InquoratePeriod } from "../timeline/inquorate.ts";
+import { CROSS_NODE_SKEW_MS, MOMENT_MS } from "../tolerances.ts";
+import { findSeries, groupAlikeSeries } from "./series.ts";
 
-/** A sentence about nodes that were without quorum. It has no full stop. */
+/** A sentence about a time without quorum. It has no full stop. */
 export interface QuorumNote {
   readonly startMs: number;
   readonly summary: string;
@@ -15,13 +16,27 @@ export interface QuorumNote {
   readonly isInHeadline: boolean;
 }
 
+/** The parts of one node's loss, between which corosync did not run. */
+type Loss = readonly InquoratePeriod[];
+
 export const ONGOING_SUFFIX = " (still going on)";
 /** A headline names this many nodes, and counts the others. */
 const MAX_HEADLINE_NAMES = 5;
-/** A shorter time without quorum is a step in a change of members, and not worth a sentence of its own. */
-const MIN_NOTE_MS = 1_000;
 
-/** Returns a text such as "node3 lost quorum for 60 s", or "" if the headline has no room for the incident's losses. */
+/** Returns a text such as "No node had quorum for 5 s", or "" if the incident has no outage to tell. */
+export function headlineOutageText(incident: Incident): string {
+  const { outages, outageMs, impact } = incident;
+  if (impact.kind === "all-down" && impact.isOngoing) return "";
+  if (outageMs === Infinity) return `No node has quorum${ONGOING_SUFFIX}`;
+  const totalMs = sumOf(outages, periodLengthMs);
+  // An outage of less than a moment is told only if there is nothing else to say.
+  const isOnlyEffect = impact.kind === "quorum-lost" && incident.losses.length === 0;
+  if (totalMs < MOMENT_MS && !isOnlyEffect) return "";
+  const duration = durationSuffix(totalMs, outageMs === undefined ? "at least " : "");
+  return `No node had quorum${duration}${outages.length > 1 ? " in total" : ""}`;
+}
+
+/** Returns a text such as "node3 lost quorum for 60 s", or "" if the outage says as much. */
 export function headlineLossText(incident: Incident, nameOf: NodeNameLookup): string {
   const periods = lossesInHeadline(incident).flatMap(joinParts);
   const [first] = periods;
@@ -33,91 +48,93 @@ export function headlineLossText(incident: Incident, nameOf: NodeNameLookup): st
   const { is, has, was, waits } = verbsFor(nodes);
   const areLosses = periods.every(({ begin }) => begin === "loss");
   const areWaits = periods.every(({ begin }) => begin === "start");
-  const subject = `${who} ${areLosses ? "lost" : `${was} without`} quorum${areAll && incident.isKept ? " in turn" : ""}`;
-  const still = nodesOf(periods.filter(({ end }) => end === "ongoing"));
-  if (still.length === nodes.length && areWaits) {
+  if (first.end === "ongoing") {
+    if (!areWaits) return `${who} ${areLosses ? "lost" : `${is} without`} quorum${ONGOING_SUFFIX}`;
     const awaited = incident.impact.kind === "quorum-lost" ? incident.impact.awaited : [];
     const wait = awaited.length > 0 ? `, and ${waits} for ${names(awaited)}` : "";
     return `${who} ${has} had no quorum since corosync started${wait}${ONGOING_SUFFIX}`;
   }
-  if (still.length === nodes.length) return (areLosses ? subject : `${who} ${is} without quorum`) + ONGOING_SUFFIX;
-  if (still.length > 0) return `${subject} (still going on for ${names(still)})`;
-  const isRepeated = incident.faults.some(({ times }) => times > 1);
-  const hasOneEnd = incident.impact.kind === "quorum-lost" && periods.every(({ end }) => end === first.end);
+  const subject = `${who} ${areLosses ? "lost" : `${was} without`} quorum${areAll && incident.isKept ? " in turn" : ""}`;
+  const hasOneEnd = periods.every(({ end }) => end === first.end);
   const until = hasOneEnd && (first.end === "reset" || first.end === "exit") ? ` (${endText(first.end, nodes)})` : "";
+  const isRepeated =
+    toldLosses(incident).filter((parts) => nodesOf(parts).some((node) => nodes.includes(node))).length > nodes.length;
   return subject + lengthSuffix(periods, isRepeated) + (areWaits ? " after corosync started" : "") + until;
 }
 
-/** Returns a note for each set of nodes that fared alike, oldest first, or none if the headline says as much. */
+/** Returns a note for each time without quorum, oldest first, or none if the headline says as much. */
 export function quorumNotes(incident: Incident, nameOf: NodeNameLookup): readonly QuorumNote[] {
-  const periods = [...incident.earlierInquorate, ...reportedLosses(incident).flat()];
-  const groups = groupAlikePeriods(periods);
-  const nodes = nodesOf(periods);
-  const areNamed = nodes.length <= MAX_HEADLINE_NAMES || areAllNodes(nodes, incident);
-  const inHeadline = lossesInHeadline(incident);
-  if (groups.length === 1 && areNamed && inHeadline.flat().length === periods.length) return [];
-  // While a loss goes on, the headline says only that, and gives no duration for those that are over.
-  const ongoing = inHeadline.filter((parts) => parts.at(-1)?.end === "ongoing");
-  const told = new Set(areNamed ? (ongoing.length > 0 ? ongoing : inHeadline).flat() : []);
-  return sortByStart(
-    groups
-      .filter((group) => group.some(({ mostMs }) => mostMs >= MIN_NOTE_MS))
-      .map((group) => ({
-        startMs: earliestStartMs(group),
-        summary: noteText(group, incident, nameOf),
-        isInHeadline: group.every((period) => told.has(period)),
-      })),
+  const inHeadline = new Set(lossesInHeadline(incident).flat());
+  const areNamed = (nodes: readonly NodeId[]) => nodes.length <= MAX_HEADLINE_NAMES || areAllNodes(nodes, incident);
+  const periods = toldLosses(incident)
+    .flat()
+    .filter(({ mostMs }) => mostMs >= MOMENT_MS);
+  const ofNodes = [...groupBy(periods, ({ nodes, begin, end }) => `${nodes.join()} ${begin} ${end}`).values()];
+  const lossNotes = groupAlikeSeries(ofNodes.flatMap(findSeries)).map((group) => ({
+    startMs: group[0][0].startMs,
+    summary: lossNoteText(group, incident, nameOf),
+    isInHeadline: areNamed(nodesOf(group.flat())) && group.flat().every((period) => inHeadline.has(period)),
+  }));
+  const outageNotes = findSeries(incident.outages.filter((outage) => periodLengthMs(outage) >= MOMENT_MS)).map(
+    (series) => ({
+      startMs: series[0].startMs,
+      summary: outageNoteText(series.map(periodLengthMs)),
+      isInHeadline: true,
+    }),
   );
+  // The headline stands below the time of the incident, and gives neither another time nor a count.
+  const unlessInHeadline = (notes: readonly QuorumNote[], count: number) =>
+    notes.length === 1 &&
+    count === 1 &&
+    notes.every((note) => note.isInHeadline && note.startMs < incident.startMs + MOMENT_MS)
+      ? []
+      : notes;
+  return sortByStart([
+    ...unlessInHeadline(lossNotes, periods.length / nodesOf(periods).length),
+    ...unlessInHeadline(outageNotes, incident.outages.length),
+  ]);
 }
 
-/** Returns the parts of each loss. */
-function reportedLosses({ impact, losses }: Incident): readonly (readonly InquoratePeriod[])[] {
+/** Leaves out the moment without quorum that the last nodes have when the whole cluster is stopped. */
+export function toldLosses({ impact, losses }: Incident): readonly Loss[] {
   const isPlanned = ({ begin, isPartOfShutdown }: InquoratePeriod) =>
     impact.kind === "all-down" && begin === "loss" && isPartOfShutdown;
-  return losses.map(({ parts }) => parts.filter((part) => !isPlanned(part)));
+  return losses.map(({ parts }) => parts.filter((part) => !isPlanned(part))).filter((parts) => parts.length > 0);
 }
 
-function lossesInHeadline(incident: Incident): readonly (readonly InquoratePeriod[])[] {
-  const { impact } = incident;
-  const losses = reportedLosses(incident);
-  if (impact.kind === "all-down")
-    return losses.map((parts) => parts.filter(({ startMs }) => startMs <= impact.startMs));
-  return impact.kind === "quorum-lost" ? losses : [];
+/** The losses that go on, or else the longest ones. Those that lasted no longer than the outage add nothing to it. */
+function lossesInHeadline(incident: Incident): readonly Loss[] {
+  if (incident.impact.kind !== "quorum-lost") return [];
+  const losses = toldLosses(incident);
+  const ongoing = losses.filter((parts) => parts.at(-1)?.end === "ongoing");
+  if (ongoing.length > 0)
+    return incident.outageMs === Infinity && areAllNodes(nodesOf(ongoing.flat()), incident) ? [] : ongoing;
+  const lengthMs = (parts: Loss) => sumOf(parts, ({ leastMs }) => leastMs);
+  const longestMs = maxOf(losses, lengthMs);
+  const outageMs = sumOf(incident.outages, periodLengthMs);
+  if (outageMs >= MOMENT_MS && longestMs < outageMs + CROSS_NODE_SKEW_MS) return [];
+  return losses.filter((parts) => lengthMs(parts) > longestMs - CROSS_NODE_SKEW_MS);
 }
 
 /** The node never had quorum between the parts of one loss, so their durations count together. */
-function joinParts(parts: readonly InquoratePeriod[]): readonly InquoratePeriod[] {
+function joinParts(parts: Loss): readonly InquoratePeriod[] {
   const [first, last] = [parts[0], parts.at(-1)];
   if (first === undefined || last === undefined) return [];
   const [leastMs, mostMs] = [sumOf(parts, (part) => part.leastMs), sumOf(parts, (part) => part.mostMs)];
   return [{ ...first, endMs: last.endMs, end: last.end, leastMs, mostMs }];
 }
 
-/**
- * Groups the periods that ended in the same way, began at about the same time, and lasted about as long. A flapping
- * network can cause hundreds, so the periods of one node that began and ended in the same way stay together.
- */
-function groupAlikePeriods(periods: readonly InquoratePeriod[]): readonly (readonly InquoratePeriod[])[] {
-  const lengthMs = (own: Group<InquoratePeriod>) => (own[0].end === "ongoing" ? 0 : maxOf(own, (each) => each.leastMs));
-  return [...groupBy(periods, ({ begin, end }) => `${begin} ${end}`).values()]
-    .map((alike) => [...groupBy(alike, ({ nodes }) => nodes[0]).values()])
-    .flatMap((byNode) => groupNearValues(byNode, earliestStartMs, () => SAME_QUORUM_LOSS_WINDOW_MS))
-    .flatMap((byNode) => groupNearValues(byNode, lengthMs, (ms) => Math.max(SAME_QUORUM_LOSS_WINDOW_MS, ms / 2)))
-    .map((byNode) => byNode.flat());
+function outageNoteText(lengthsMs: readonly number[]): string {
+  const longestMs = maxOf(lengthsMs, (ms) => ms);
+  if (longestMs === Infinity) return `No node has quorum${ONGOING_SUFFIX}`;
+  return `No node had quorum${seriesSuffix(lengthsMs.length, durationSuffix(longestMs, lengthsMs.length > 1 ? "up to " : ""))}`;
 }
 
-function groupNearValues<Item>(
-  items: readonly Item[],
-  valueOf: (item: Item) => number,
-  gapAt: (value: number) => number,
-): readonly (readonly Item[])[] {
-  const values = items.map((item) => ({ item, startMs: valueOf(item) }));
-  return groupByTime(values, gapAt).map((group) => group.map(({ item }) => item));
-}
-
-function noteText(periods: readonly InquoratePeriod[], incident: Incident, nameOf: NodeNameLookup): string {
+/** @param group one series for each node */
+function lossNoteText(group: Group<Group<InquoratePeriod>>, incident: Incident, nameOf: NodeNameLookup): string {
+  const periods = group.flat();
   const nodes = nodesOf(periods);
-  const { begin = "unknown", end = "unknown" } = periods[0] ?? {};
+  const [[{ begin, end }]] = group;
   const others = incident.configured.filter((node) => !nodes.includes(node));
   const isMost = nodes.length > Math.max(MAX_HEADLINE_NAMES, others.length);
   const some = isMost ? `All nodes except ${listText(others.map(nameOf))}` : listText(nodes.map(nameOf));
@@ -131,14 +148,17 @@ function noteText(periods: readonly InquoratePeriod[], incident: Incident, nameO
     };
     return `${who} ${what[begin]}${ONGOING_SUFFIX}`;
   }
-  const length = lengthSuffix(periods);
-  const duration = length !== "" && periods.length > nodes.length ? `${length} at a time` : length;
+  const duration = seriesSuffix(group[0].length, lengthSuffix(periods));
   const what = {
     loss: `lost quorum${duration}`,
     start: `${was} without quorum${duration} after corosync started again`,
     unknown: `${was} without quorum${duration}`,
   };
   return `${who} ${what[begin]}, ${endText(end, nodes)}`;
+}
+
+function seriesSuffix(times: number, duration: string): string {
+  return times > 1 ? ` ${times} times,${duration} at a time` : duration;
 }
 
 function verbsFor(nodes: readonly NodeId[]): Readonly<Record<"is" | "has" | "was" | "waits", string>> {

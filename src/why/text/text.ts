@@ -193,6 +193,7 @@ export function explainFault(
     links: listText(fault.links.map(linkName)),
     edits: listText([...new Set(fault.configChanges.map(({ edit }) => configEditText(edit)))]),
     votes: listText([...new Set(fault.expectedVotes.map(({ from, to }) => `from ${from} to ${to}`))]),
+    hasRestoredQuorum: fault.hasRestoredQuorum === true,
     commands: diagnosticCommands(manager, wereAllDown),
     hasWatchdogEvidence: facts.some(({ kind }) => kind === "watchdog"),
   });
@@ -225,7 +226,7 @@ export function explainFault(
     cause,
     startMs,
     endMs,
-    summary: wording.summary + laterResetClause(fault, subject) + forcedQuorumClause(fault, subject),
+    summary: wording.summary + laterResetClause(fault, subject),
     message: sentences.join(" "),
     nextSteps,
     quotes: [...new Set(facts.flatMap(({ quotes }) => quotes))],
@@ -243,25 +244,13 @@ function laterResetClause(fault: Fault, subject: (nodes: readonly NodeId[]) => F
   return `, and ${nodes} ${was} reset`;
 }
 
-/**
- * Returns a clause for a fault's summary if quorum was restored by lowering expected votes. Lists of incidents show
- * only the summary, and would otherwise omit this. The clause avoids the word "forced", because administrators also
- * lower expected votes to correct a value that was too high.
- */
-function forcedQuorumClause({ forcedQuorum }: Fault, subject: (nodes: readonly NodeId[]) => FaultTextParams): string {
-  const [first] = forcedQuorum;
-  if (first === undefined) return "";
-  const { nodes } = subject(nodesOf(forcedQuorum));
-  return `; quorum was restored on ${nodes} by lowering expected votes from ${first.from} to ${first.to}`;
-}
-
-/** The boots and the forcing of quorum that followed a fault, in the order in which they happened. */
+/** The boots that followed a fault, in the order in which they happened. */
 function faultSequels(
   fault: Fault,
   subject: (nodes: readonly NodeId[]) => FaultTextParams,
   facts: readonly SystemLogFact[],
 ): readonly FaultSequel[] {
-  const { cause, forcedQuorum } = fault;
+  const { cause } = fault;
   const boots = fault.boots.filter(hasKnownTime);
   const wasFenced = (node: NodeId) => facts.some((fact) => fact.nodeId === node && isFencing(fact));
   const sequels = (["reset", "rebooted", "shut-down"] as const).flatMap((kind): FaultSequel[] => {
@@ -270,12 +259,6 @@ function faultSequels(
     const when = { downMs: earliestStartMs(downtimes), bootedMs: minOf(downtimes, ({ endMs }) => endMs) };
     return [bootSequel(kind, cause, subject(nodesOf(downtimes)), when)];
   });
-  const [forced] = forcedQuorum;
-  if (forced) {
-    const { nodes } = subject(nodesOf(forcedQuorum));
-    const sentence = `Quorum was restored on ${nodes} by lowering expected votes from ${forced.from} to ${forced.to}.`;
-    sequels.push({ atMs: forced.startMs, sentence });
-  }
   return sequels.sort((a, b) => a.atMs - b.atMs);
 }
 

@@ -20,6 +20,7 @@ export interface FaultTextParams {
   readonly edits: string;
   /** For example "from 3 to 5". Empty unless the fault is a change of expected votes. */
   readonly votes: string;
+  readonly hasRestoredQuorum: boolean;
   readonly commands: DiagnosticCommands;
   /** Whether the system log points to a watchdog as what reset one of the nodes. */
   readonly hasWatchdogEvidence: boolean;
@@ -170,10 +171,14 @@ export const wordingsByCause: Readonly<Record<Cause, (subject: FaultTextParams) 
     nextSteps: [`corosync-qnetd, and "systemctl status corosync-qdevice" on ${nodes}`],
   }),
   // corosync passes expected votes on to all members, so no journal shows on which node they were set.
-  expected: ({ nodes, votes }) => ({
-    summary: `Expected votes were changed ${votes}, as seen by ${nodes}`,
-    nextSteps: ['corosync.conf, and who ran "corosync-quorumtool -e"'],
-  }),
+  expected: ({ nodes, votes, hasRestoredQuorum }) =>
+    hasRestoredQuorum
+      ? // This avoids the word "forced", because administrators also lower expected votes that were too high.
+        { summary: `Quorum was restored on ${nodes} by lowering expected votes ${votes}`, nextSteps: [] }
+      : {
+          summary: `Expected votes were changed ${votes}, as seen by ${nodes}`,
+          nextSteps: ['corosync.conf, and who ran "corosync-quorumtool -e"'],
+        },
   quorum: ({ nodes }) => ({
     summary: `${nodes} lost quorum for an unknown reason`,
     nextSteps: [`"journalctl -u corosync" on ${nodes}`],
@@ -240,13 +245,8 @@ function unobservedStartWording(subject: FaultTextParams, cause: Cause): CauseWo
       detail: ": corosync has not been started there, or has exited, or the host or its network has failed",
     };
   }
-  if (cause === "quorum") {
-    return {
-      ...wordingsByCause.quorum(subject),
-      summary: `${nodes} ${was} found without quorum`,
-      detail: ": too few nodes had been started, or quorum was lost while the exporter did not run",
-    };
-  }
+  if (cause === "quorum")
+    return { ...wordingsByCause.quorum(subject), summary: `${nodes} ${was} found without quorum` };
   if (cause === "alone") {
     return {
       summary: `${nodes} has not reached any other node`,

@@ -5,7 +5,14 @@ import { earliestStartMs, indexPeriods, periodLengthMs, type Period, subtractPer
 import { CROSS_NODE_SKEW_MS, QUORUM_LAG_MS, RECORDING_LAG_MS } from "../tolerances.ts";
 import { hadQuorum, runStateOf, undatedPausesIn, withoutLaterNodes } from "./lookups.ts";
 import { type LossPeriod, wasStartRecorded } from "./losses.ts";
-import { certainlyDownSinceMs, type Downtime, hasKnownTime, isHangOrPause, type Timeline } from "./timeline.ts";
+import {
+  certainlyDownSinceMs,
+  type Downtime,
+  hasKnownTime,
+  isHangOrPause,
+  isHostReboot,
+  type Timeline,
+} from "./timeline.ts";
 
 /** A quorum loss of the timeline that is worth telling, with the parts of it in which corosync ran. */
 export interface ReportedLoss extends Period {
@@ -44,9 +51,9 @@ export function reportedLossOf(loss: LossPeriod, timeline: Timeline): readonly R
   const runs = splitAtStops(loss, timeline);
   const lost = runs.filter(({ begin }) => begin === "loss");
   // A host that shuts down stops corosync-qdevice first. The moment without quorum after that has no recorded beginning.
-  const waits = runs.filter(
-    ({ begin, isPartOfShutdown }) => begin === "start" || (begin === "unknown" && !isPartOfShutdown),
-  );
+  const waits = runs
+    .filter(({ begin, isPartOfShutdown }) => begin === "start" || (begin === "unknown" && !isPartOfShutdown))
+    .filter((wait) => wait.end === "ongoing" || !isAssumedFromBoot(wait, timeline));
   const mayBeColdStart = lost.every(({ isPartOfShutdown }) => isPartOfShutdown);
   const [first, ...others] = isUsualStart(waits, mayBeColdStart, timeline) ? lost : [...lost, ...waits];
   return first ? [{ nodes: loss.nodes, startMs: loss.startMs, endMs: loss.endMs, parts: [first, ...others] }] : [];
@@ -68,13 +75,21 @@ function stopsOf({ nodes, startMs, endMs }: Period, { downtimes }: Timeline): re
   return nodes.flatMap((node) => downtimes.of(node, startMs, endMs)).filter((each) => !isHangOrPause(each));
 }
 
-/** A loss that its node did not see begin may also be older than the journal. Only a stop before it shows a start. */
+/**
+ * If a node was found without quorum, corosync had either just been started, or had lost quorum while the exporter was
+ * not watching. It counts as started only if the journal shows that it was down just before.
+ */
 function beginOfLoss(loss: LossPeriod, timeline: Timeline): InquoratePeriod["begin"] {
   if (wasStartRecorded(loss)) return "loss";
   const { nodes, startMs } = loss;
   const gaps = nodes.flatMap((node) => timeline.gaps.of(node, startMs - RECORDING_LAG_MS, startMs));
   const unobserved = { nodes, startMs: earliestStartMs([loss, ...gaps]) - RECORDING_LAG_MS, endMs: startMs };
   return stopsOf(unobserved, timeline).some((stop) => stop.startMs < startMs) ? "start" : "unknown";
+}
+
+/** An old journal does not show when corosync was started after a boot, so it may not have run at all in this time. */
+function isAssumedFromBoot({ nodes, startMs }: Period, { downtimes, recordingStarts }: Timeline): boolean {
+  return nodes.some((node) => !recordingStarts.has(node) && downtimes.of(node, startMs, startMs).some(isHostReboot));
 }
 
 /** Whether these waits of one node together took no longer than a start does. */

@@ -47,7 +47,10 @@ export function configuredNodesAt(timeline: Timeline, atMs: number): readonly No
     startMs <= lastDecreaseMs || nodes.some((node) => removedIds.has(originalNodeId(node)));
   const stillListed = nodesOf(nodeLists.listed.during(atMs, atMs).filter((listing) => !mayBeRemoved(listing)));
   // A list has each ID only once, so a former node is not configured beside the one that has its ID now.
-  return [...nodeIdsAt(timeline, atMs), ...removedLater, ...stillListed.map(originalNodeId)];
+  return [
+    ...withoutLaterNodes(timeline, [...timeline.nodeIds, ...removedLater], atMs),
+    ...stillListed.map(originalNodeId),
+  ];
 }
 
 /** Whether corosync ran on a node, by that node's own journal. */

@@ -11,12 +11,11 @@ import type { ClusterRecords, CurrentNodeView, NodeId } from "../records.ts";
 import { RECORDING_LAG_MS, CROSS_NODE_SKEW_MS } from "../tolerances.ts";
 import { type LossHistory, type LossTracker, type TokenStateBeforeDrop, createLossTracker } from "./losses.ts";
 import type { NodeListHistory } from "./node-lists.ts";
-import type { ConfigChange, NetworkDegradation, Downtime, TokenStall, ExpectedVotesChange } from "./timeline.ts";
+import type { ConfigChange, NetworkDegradation, Downtime, Gap, TokenStall, ExpectedVotesChange } from "./timeline.ts";
 
 interface Observations {
   readonly downtimes: readonly Downtime[];
-  /** Times about which a node's journal says nothing. */
-  readonly gaps: readonly Period[];
+  readonly gaps: readonly Gap[];
   readonly stalls: readonly TokenStall[];
   readonly degradations: readonly NetworkDegradation[];
   readonly expectedVotes: readonly ExpectedVotesChange[];
@@ -67,7 +66,7 @@ interface NodeScanState {
 
 interface JournalScanState {
   readonly downtimes: Downtime[];
-  readonly gaps: Period[];
+  readonly gaps: Gap[];
   readonly stalls: TokenStall[];
   readonly degradations: NetworkDegradation[];
   readonly expectedVotes: ExpectedVotesChange[];
@@ -282,7 +281,7 @@ function applyJournalEntry(reading: JournalScanState, entry: JournalEntry): void
     case "exporter-started":
       // The gap begins at `sinceMs`, when the previous exporter process last saved the journal. If that time is
       // unknown, as after a full disk, the gap begins at the node's previous event.
-      reading.gaps.push(periodEndingAtEntry(entry, sinceMs ?? node.lastEntryMs ?? 0));
+      reading.gaps.push({ ...periodEndingAtEntry(entry, sinceMs ?? node.lastEntryMs ?? 0), isUnwatched: true });
       if (hasMonotonicTime(entry)) node.waitingSinceMs ??= atMs;
       handleExporterRestart(node, entry);
       break;
@@ -417,8 +416,9 @@ function handleCorosyncLost(
   endStall(node, atMs);
   if (call === "votequorum_initialize" || code === "CS_ERR_ACCESS") {
     // Record a gap rather than a downtime, because an exporter that cannot connect does not know whether corosync runs.
-    node.silence = period;
-    reading.gaps.push(period);
+    const gap: WithMutableEnd<Gap> = { ...period, isUnwatched: code === "CS_ERR_ACCESS" };
+    node.silence = gap;
+    reading.gaps.push(gap);
     return;
   }
   const downtime: WithMutableEnd<Downtime> = {

@@ -43,8 +43,7 @@ export interface Timeline {
   readonly timersAt: TotemTimersLookup;
 
   readonly downtimes: PeriodIndex<Downtime>;
-  /** Times about which a node's journal says nothing. */
-  readonly gaps: PeriodIndex<Period>;
+  readonly gaps: PeriodIndex<Gap>;
   /**
    * Pauses in which a node's clock stopped too, and whose start is unknown. Each period is the range somewhere within
    * which the pause happened.
@@ -101,6 +100,12 @@ export type DowntimeKind =
   | "hung"
   /** corosync measured a pause, or the node's clock lost time. */
   | "paused";
+
+/** A time about which a node's journal says nothing. */
+export interface Gap extends Period {
+  /** Whether the exporter did not run or was refused, and so could not even have noticed a start of corosync. */
+  readonly isUnwatched?: boolean;
+}
 
 /** One node dropped another from its membership, or each dropped the other. */
 export interface NodePairSeparation extends LossPeriod {

@@ -48,6 +48,7 @@ const harmless: IncidentDocument = {
   faults: [],
   quorumLost: [],
   lostMs: 0,
+  outageMs: 0,
   isKept: true,
   impact: "unknown",
   blockedMs: 0,

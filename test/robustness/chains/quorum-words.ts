@@ -21,10 +21,12 @@ interface Subject extends TrueLoss {
   readonly parts: readonly TrueLoss[];
 }
 
-interface LossStatement {
+export interface LossStatement {
   readonly words: string;
-  /** A note is about one part of a loss, and a headline about all of them, or about those before all nodes were down. */
-  readonly scope: "part" | "whole" | "beginning";
+  /** A note is about one part of a loss, and a headline about all of them. */
+  readonly scope: "part" | "whole";
+  /** How many losses in a row each node had. */
+  readonly times: number;
   readonly nodeIds: readonly number[];
   /** Whether the list of nodes ends with "and 3 more". */
   readonly isAbbreviated: boolean;
@@ -38,17 +40,25 @@ interface LossStatement {
 /** No rule pages for a shorter wait, which the first nodes of a cold start may therefore have without a word. */
 export const COLD_START_MS = 60_000;
 
-const MS_BY_UNIT: Readonly<Record<string, number>> = { ms: 1, s: 1_000, min: 60_000, h: 3_600_000 };
+export const MS_BY_UNIT: Readonly<Record<string, number>> = {
+  ms: 1,
+  s: 1_000,
+  min: 60_000,
+  h: 3_600_000,
+  days: 86_400_000,
+};
 const NAMES = String.raw`(?:[a-z]+\d+(?:, | and )?)+(?:\d+ more)?`;
+const DURATION = String.raw`(?<qualifier>up to |at least )?(?<amount>\d+) (?<unit>ms|s|min|h|days)\b`;
+const LENGTH = String.raw`(?: (?<times>\d+) times,)?(?: for ${DURATION}| \((?<ongoing>still going on)\))?`;
 const LOSS = new RegExp(
   String.raw`(?<who>All nodes(?: except ${NAMES})?|${NAMES}) (?:lost|(?:has|have) (?:had no|been without)|(?:is|are|was|were) without) quorum(?! for an unknown)` +
-    String.raw`(?: in turn| since corosync started(?: again|, and waits? for ${NAMES})?)?` +
-    String.raw`(?: for (?<qualifier>up to |at least )?(?<amount>\d+) (?<unit>ms|s|min|h)\b` +
-    String.raw`| \((?<ongoing>still going on)(?: for (?<still>${NAMES}))?\))?` +
-    String.raw`(?: after corosync started(?: again)?| at a time)*` +
-    String.raw`(?:(?<note>, (?:until|and then|and no end))|(?<allDown>; (?:then|now) all))?`,
+    String.raw`(?: in turn| since corosync started(?: again|, and waits? for ${NAMES})?)?${LENGTH}` +
+    String.raw`(?: after corosync started(?: again)?| at a time)*(?<note>, (?:until|and then|and no end))?`,
   "g",
 );
+export const OUTAGE = new RegExp(`No node ha[ds] quorum${LENGTH}`, "g");
+export const SPLIT_BRAIN = new RegExp(`sides had quorum${LENGTH}`, "g");
+export const BLOCK = new RegExp(`blocked${LENGTH}`, "g");
 
 /** Returns what the text says falsely about losses of quorum, and the losses that it leaves out. */
 export function quorumWordErrors(
@@ -85,6 +95,7 @@ export function quorumWordErrors(
         subjectsOf(said, losses).some((subject) => subject.parts.includes(loss) && fits(said, subject)),
     );
   return [
+    ...unreadableSentences(text).map((sentence) => `"${sentence}" cannot be judged`),
     ...statements.filter((said) => !isTrue(said)).map(({ words }) => `"${words}" is not true`),
     ...losses
       .filter((loss) => loss.mustBeTold && !isTold(loss))
@@ -92,11 +103,27 @@ export function quorumWordErrors(
   ];
 }
 
+/** The paragraphs labelled "Now" repeat the findings of `status`, and are not a part of any incident. */
+function proseOf(text: string): string {
+  return text.replace(/^ {2}Now .*/ms, "").replace(/\s+/g, " ");
+}
+
+/** A new way to word a duration must not escape the judges. */
+function unreadableSentences(text: string): readonly string[] {
+  return proseOf(text)
+    .split(/\. | \d\d:\d\d:\d\d /)
+    .filter((sentence) => /\bquorum\b/i.test(sentence))
+    .filter((sentence) => {
+      const rest = [LOSS, OUTAGE, SPLIT_BRAIN, BLOCK].reduce((left, form) => left.replace(form, ""), sentence);
+      return new RegExp(`${DURATION}|\\d+ times(?! in a row)`).test(rest);
+    });
+}
+
 function subjectsOf({ scope }: LossStatement, losses: readonly TrueLoss[]): readonly Subject[] {
   return losses.flatMap((loss, index) => {
     if (scope === "part") return { ...loss, parts: [loss] };
     const isSameLoss = ({ nodeId, number }: TrueLoss) => nodeId === loss.nodeId && number === loss.number;
-    if (scope === "whole" && losses.slice(index + 1).some((later) => isSameLoss(later) && later.mustBeTold)) return [];
+    if (losses.slice(index + 1).some((later) => isSameLoss(later) && later.mustBeTold)) return [];
     const parts = losses.slice(0, index + 1).filter(isSameLoss);
     const sum = (msOf: (part: TrueLoss) => number) => parts.reduce((total, part) => total + msOf(part), 0);
     // A part that may be left out of the text may also be left out of the sum.
@@ -110,25 +137,22 @@ function subjectsOf({ scope }: LossStatement, losses: readonly TrueLoss[]): read
   });
 }
 
-function lossStatements(text: string, all: readonly number[]): readonly LossStatement[] {
+export function lossStatements(text: string, all: readonly number[]): readonly LossStatement[] {
   const idsIn = (names: string) => [...names.matchAll(/[a-z](\d+)/g)].map(([, id]) => Number(id));
-  // The paragraphs labelled "Now" repeat the findings of `status`, and are not a part of any incident.
-  const prose = text.replace(/^ {2}Now .*/ms, "").replace(/\s+/g, " ");
-  return [...prose.matchAll(LOSS)].flatMap(({ 0: words, groups = {} }): readonly LossStatement[] => {
-    const { who = "", qualifier, amount, unit = "", ongoing, still, note, allDown } = groups;
+  return [...proseOf(text).matchAll(LOSS)].map(({ 0: words, groups = {} }): LossStatement => {
+    const { who = "", qualifier, amount, unit = "", ongoing, note, times = 1 } = groups;
     const unitMs = MS_BY_UNIT[unit] ?? 0;
-    const headlineScope = allDown === undefined ? "whole" : "beginning";
-    const said: LossStatement = {
+    const lengthMs = amount === undefined ? undefined : Number(amount) * unitMs;
+    return {
       words,
-      scope: note === undefined ? headlineScope : "part",
+      scope: note === undefined ? "whole" : "part",
+      times: Number(times),
       nodeIds: who.startsWith("All") ? all.filter((id) => !idsIn(who).includes(id)) : idsIn(who),
       isAbbreviated: who.endsWith("more"),
-      lengthMs: amount === undefined ? undefined : Number(amount) * unitMs,
+      lengthMs: ongoing === undefined ? lengthMs : Infinity,
       qualifier,
       roundingMs: unitMs / 2,
     };
-    if (still !== undefined) return [said, { ...said, nodeIds: idsIn(still), lengthMs: Infinity }];
-    return [ongoing === undefined ? said : { ...said, lengthMs: Infinity }];
   });
 }
 

@@ -8,7 +8,10 @@ export interface Span {
 }
 
 /** The times in which the latest views of all nodes satisfy a condition. */
-export function spansWhere({ views }: Truth, holds: (latest: readonly View[]) => boolean): readonly Span[] {
+export function spansWhere(
+  { views }: Pick<Truth, "views">,
+  holds: (latest: readonly View[]) => boolean,
+): readonly Span[] {
   const latest = new Map<number, View>();
   const spans: Span[] = [];
   let fromMs: number | undefined;
@@ -28,7 +31,7 @@ export function absences(truth: Truth, nodeId: number): readonly Span[] {
   return spansWhere(truth, (views) => views.some(({ members }) => members?.includes(nodeId) === false));
 }
 
-export function spansOf(truth: Truth, nodeId: number, holds: (view: View) => boolean): readonly Span[] {
+export function spansOf(truth: Pick<Truth, "views">, nodeId: number, holds: (view: View) => boolean): readonly Span[] {
   return spansWhere(truth, (views) => views.some((view) => view.nodeId === nodeId && holds(view)));
 }
 
