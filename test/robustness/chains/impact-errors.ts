@@ -59,3 +59,17 @@ export function* impactErrors(
   );
   if (incident.isKept && withoutAny) yield `no node had quorum ${spanText(withoutAny.fromMs, withoutAny.untilMs)}`;
 }
+
+/** Each time in which the listeners saw no quorum belongs to one incident, so the sums have to agree. */
+export function* outageErrors(incidents: readonly IncidentDocument[], truth: Truth): Generator<string> {
+  // The time before the cluster first had quorum is no outage.
+  const outages = spansWhere(truth, (views) => views.every(({ quorate }) => quorate !== true)).filter(
+    ({ untilMs }) => untilMs > 0,
+  );
+  const trueMs = outages.reduce((sum, span) => sum + lengthMs(span), 0);
+  const saidMs = incidents.reduce((sum, { outageMs }) => sum + (outageMs ?? 0), 0);
+  const marginMs = TOLERANCE_MS * Math.max(1, outages.length);
+  const isComplete = incidents.every(({ outageMs }) => outageMs !== null);
+  if (saidMs > trueMs + marginMs || (isComplete && saidMs < trueMs - marginMs))
+    yield `no node had quorum for ${secondsText(trueMs)}, and not for ${secondsText(saidMs)}`;
+}

@@ -86,6 +86,7 @@ const lies: Record<string, Partial<IncidentDocument>> = {
   "a quorum loss on a node that kept quorum": { quorumLost: ["node1", "node3"] },
   "a quorum loss as shorter than it was": { lostMs: 0 },
   "a quorum loss whose minimum and maximum duration are both too short": { lostMs: 0, maxLostMs: 30_000 },
+  "an outage while two nodes had quorum": { outageMs: 54_000 },
   "a split brain that never happened": { impact: "split-brain" },
   "that all nodes were down, although two kept running": { impact: "all-down" },
 };

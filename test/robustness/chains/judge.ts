@@ -12,7 +12,7 @@ import {
   type UndatedPart,
 } from "./claims.ts";
 import { faultErrors, toldTooOften } from "./fault-errors.ts";
-import { impactErrors } from "./impact-errors.ts";
+import { impactErrors, outageErrors } from "./impact-errors.ts";
 import { type Injection, injectionText, type Truth } from "./recording.ts";
 import { lengthMs, overlap, spansWhere } from "./views.ts";
 
@@ -31,6 +31,7 @@ export function judge(truth: Truth, incidents: readonly IncidentDocument[]): Jud
     ...incidents.flatMap((incident, index) =>
       [...impactErrors(incident, incidents.slice(index + 1), truth)].map((text) => `"${incident.headline}": ${text}`),
     ),
+    ...outageErrors(incidents, truth),
     ...toldTooOften(claims),
   ];
   const open: string[] = [];
