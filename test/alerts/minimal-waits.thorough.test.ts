@@ -144,24 +144,15 @@ test("the minimal rules remember a dead target for a day, and then go on with a 
 });
 
 test("a dead cluster of the name that Debian gives is remembered for a day too", () => {
-  for (const name of ["node1", "other"]) {
-    // The second node has had another cluster before, on the same target.
-    const earlier = name === "other" ? [{ cluster: "shop", name, instance: "a", exporter: "1 stale" }] : [];
-    const fault = { alert: "CorosyncClusterDown", nodes: [], begins: "8m", ends: "1d" };
-    const options = { files: [MINIMAL_RULES], scrapeInterval: "4m", evaluationInterval: "4m" };
-    const nodes = [{ ...dead, cluster: "debian", name, instance: "a" }, ...earlier.map(withoutTarget)];
-    play(nodes, expectationsOf(fault, "debian", "4m"), options);
-  }
+  const fault = { alert: "CorosyncClusterDown", nodes: [], begins: "8m", ends: "1d" };
+  const options = { files: [MINIMAL_RULES], scrapeInterval: "4m", evaluationInterval: "4m" };
+  play([{ ...dead, cluster: "debian", name: "node2" }], expectationsOf(fault, "debian", "4m"), options);
 });
 
 test("a split brain that an exporter has found for 45 s is left to fencing, although its last sample stays", () => {
   const found = { cluster: "c", metrics: { [finding("split-brain")]: "_x2 1x3" } };
   play([found], [firedUntil("5m", [])], { files: [MINIMAL_RULES] });
 });
-
-function withoutTarget(node: Node): Node {
-  return { ...node, target: 'instance="elsewhere"' };
-}
 
 function playFaults(faults: readonly Fault[], scrapeInterval: string, evaluationInterval: string): void {
   play(

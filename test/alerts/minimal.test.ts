@@ -25,8 +25,8 @@ test("the minimal rules are at most 20 alerts, none of which reads a rule or run
   }
 });
 
-test("no expression of the minimal rules has more than 600 characters without its indentation", () => {
-  for (const { alert, expr } of rules) assert.ok(expr.trim().replace(/\s+/g, " ").length <= 600, alert);
+test("no expression of the minimal rules has more than 510 characters without its indentation", () => {
+  for (const { alert, expr } of rules) assert.ok(expr.trim().replace(/\s+/g, " ").length <= 510, alert);
 });
 
 test("promtool takes none of the minimal rules of the same name for a duplicate", needs("prometheus"), () => {

@@ -16,6 +16,8 @@ export interface Node {
   readonly instance?: string;
   /** The labels of `up`, if not just the same instance. */
   readonly target?: string;
+  /** Further labels of the target, which all its series have. */
+  readonly labels?: string;
   readonly up?: string;
   /** The values of `votequorum_up`, and by default of `votequorum_quorate`. */
   readonly exporter?: string;
@@ -26,10 +28,11 @@ export interface Node {
 export function seriesOf(node: Node): readonly InputSeries[] {
   const { cluster, name = "n1", instance = `${name}.${cluster}`, up = HEALTHY, exporter = HEALTHY } = node;
   const { target = `instance="${instance}"` } = node;
-  const labels = `job="v",instance="${instance}",cluster_name="${cluster}",node_name="${name}"`;
+  const common = node.labels === undefined ? 'job="v"' : `job="v",${node.labels}`;
+  const labels = `${common},instance="${instance}",cluster_name="${cluster}",node_name="${name}"`;
   const metrics = { votequorum_up: exporter, votequorum_quorate: exporter, ...node.metrics };
   return [
-    { series: `up{job="v",${target}}`, values: up },
+    { series: `up{${common},${target}}`, values: up },
     ...Object.entries(metrics).map(([metric, values]) => ({
       series: metric.includes("{") ? metric.replace("{", `{${labels},`) : `${metric}{${labels}}`,
       values,
