@@ -103,17 +103,20 @@ const minutes: readonly Fault[] = [
   ticket("VotequorumExporterDown", { 'votequorum_node_state{exported_state="member"}': ON }),
 ];
 
-/** With scrapes every 4 minutes, of which a day has 360. */
-const dead = { up: "1 0x400", exporter: "1 stale" };
-const seesDead = { name: "n2", up: "1x400", exporter: "1x400" };
+/**
+ * With scrapes every 2 minutes, of which a day has 720. The last good one falls between two evaluations, because only
+ * Prometheus 2 counts a sample that is exactly a day old.
+ */
+const dead = { up: "1x1 0x800", exporter: "1x1 stale" };
+const seesDead = { name: "n2", up: "1x800", exporter: "1x800" };
 const days: readonly Fault[] = [
   { alert: "CorosyncClusterDown", nodes: [dead], begins: "8m", ends: "1d" },
   {
     alert: "CorosyncNodeLost",
     matcher: 'node_name="racked", rack="r1"',
     nodes: [
-      { ...dead, name: "racked", exporter: NO_EXPORTER, metrics: { 'votequorum_up{rack="r1"}': "1 stale" } },
-      { ...seesDead, metrics: { [sees("racked")]: "0x400" } },
+      { ...dead, name: "racked", exporter: NO_EXPORTER, metrics: { 'votequorum_up{rack="r1"}': dead.exporter } },
+      { ...seesDead, metrics: { [sees("racked")]: "0x800" } },
     ],
     begins: "12m",
     ends: "1d",
@@ -122,14 +125,14 @@ const days: readonly Fault[] = [
   {
     alert: "VotequorumExporterDown",
     matcher: 'reason="never-scraped"',
-    nodes: [{ ...dead, up: "1 0x379 stale", instance: "old:10064" }],
+    nodes: [{ ...dead, up: "1x1 0x757 stale", instance: "old:10064" }],
     begins: "1d16m",
     ends: "1d80m",
   },
   {
     alert: "VotequorumExporterDown",
     matcher: 'reason="member-not-scraped"',
-    nodes: [dead, { ...seesDead, metrics: { [sees("n1")]: "1x379 0x20" } }],
+    nodes: [dead, { ...seesDead, metrics: { [sees("n1")]: "1x759 0x40" } }],
     begins: "1d16m",
     ends: "1d92m",
   },
@@ -140,12 +143,12 @@ test("each minimal alert begins after its wait, and outlasts the last sample of 
 });
 
 test("the minimal rules remember a dead target for a day, and then go on with a ticket that needs no memory", () => {
-  playFaults(days, "4m", "4m");
+  playFaults(days, "2m", "4m");
 });
 
 test("a dead cluster of the name that Debian gives is remembered for a day too", () => {
   const fault = { alert: "CorosyncClusterDown", nodes: [], begins: "8m", ends: "1d" };
-  const options = { files: [MINIMAL_RULES], scrapeInterval: "4m", evaluationInterval: "4m" };
+  const options = { files: [MINIMAL_RULES], scrapeInterval: "2m", evaluationInterval: "4m" };
   play([{ ...dead, cluster: "debian", name: "node2" }], expectationsOf(fault, "debian", "4m"), options);
 });
 
