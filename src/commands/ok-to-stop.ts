@@ -83,8 +83,7 @@ async function queryStopVerdict(
 function defaultClusterNote({ clusterName, config, findings }: StatusDocument): string | undefined {
   const finding = findings.find((each) => hasCode(each, "default-cluster"));
   // A host without its old journal has no finding, so only its configuration shows the default cluster.
-  const nodes = (config?.nodes ?? []).map((node) => ({ ...node, votes: 1 }));
-  const isDefault = isStockConfig({ clusterName: clusterName ?? "", nodes, hasQdevice: false, quorum: {} });
+  const isDefault = isStockConfig({ clusterName, nodes: config?.nodes ?? [] });
   if (finding === undefined && !isDefault) return undefined;
   const other = finding?.subject === undefined ? "another cluster" : `the cluster "${finding.subject}"`;
   return `This answer is only about Debian's default cluster of one node, whose stop affects no other host. To ask about ${other}, run "votequorum-exporter ok-to-stop" on one of its members.`;

@@ -11,7 +11,13 @@ export function replacedByStockCluster({ config, formerConfig }: State): Cluster
     : undefined;
 }
 
-export function isStockConfig(config: ClusterConfig | undefined): boolean {
+/** What the configuration and the status of the API have in common. */
+interface NamedNodeList {
+  readonly clusterName: string | null;
+  readonly nodes: readonly { readonly addresses: readonly string[] }[];
+}
+
+export function isStockConfig(config: NamedNodeList | undefined): boolean {
   return config?.clusterName === "debian" && config.nodes.flatMap(({ addresses }) => addresses).join() === "127.0.0.1";
 }
 
