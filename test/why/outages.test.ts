@@ -161,3 +161,19 @@ test("the text stays short if a node is reset again and again while it has no qu
   assert.match(text, /\(\d+ more; --json has all faults\)/);
   assert.ok(text.split("\n").length < 400);
 });
+
+test("after a power failure, the answer is about that, and not about the node that was found missing afterwards", () => {
+  const text = prose(reportOf(played([0, "reset", ALL], [30, "start", [1, 2]])));
+  assert.match(text, /^\S+ \S+ UTC corosync was down on n1 and n2;.* Other incidents .* n3 was found missing/);
+});
+
+test("a note says that a reinstalled node has no record of an earlier outage", () => {
+  const { n1 = [], n2 = [] } = play(3, cutWithRestart).journals;
+  const n3: Lines = [
+    [600, "exporter-started"],
+    [601, "observation-started", { quorate: true, members: ALL }],
+  ];
+  const text = prose(reportOf(recordsOf({ nodeIds: ALL, journals: { n1, n2, n3 } })));
+  assert.match(text, /Note The journal of n3 begins at 2026-01-31 12:10:00 UTC/);
+  assert.doesNotMatch(reportOf(played(...cutWithRestart, [600, "add", ALL])), /journal of/);
+});

@@ -72,6 +72,6 @@ function joinBlocksWithRepairs(groups: readonly Group<Fault>[]): readonly Group<
  * node started and noticed the absence, although the missing node may have been off for days. Because its real start is
  * unknown, the fault shares an incident only with other faults of this kind.
  */
-function isUnobservedDeparture({ cause, uncertainty }: Fault): boolean {
+export function isUnobservedDeparture({ cause, uncertainty }: Fault): boolean {
   return cause === "vanished" && uncertainty === "found-late";
 }

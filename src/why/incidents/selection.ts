@@ -2,6 +2,7 @@
 import type { Fault } from "../causes/fault.ts";
 import { nodesOf, type Period, sortByStart } from "../periods.ts";
 import type { NodeId, NodeNameLookup } from "../records.ts";
+import { isUnobservedDeparture } from "./grouping.ts";
 import type { Incident } from "./incidents.ts";
 
 export interface IncidentQuery {
@@ -44,19 +45,26 @@ function affectedNodes({ cause, nodes, separations }: Fault, { configured }: Inc
 
 /**
  * Picks the incident to explain in full. If nodes were asked about, that is the one in which they were last out.
- * Otherwise the first choice is the latest incident whose impact is ongoing, the second is the latest for which
- * `matters` is true, and the third is the latest of all.
+ * Otherwise the first choice is the latest incident whose impact is ongoing, the second is the latest important
+ * one, and the third is the latest of all.
  *
  * The first choice requires an ongoing impact, and not just an ongoing fault. Otherwise the incident of a node that
  * stays off, such as a spare, would be picked over later incidents for days.
  */
 export function mainIncident(selected: readonly Incident[], { sinceMs, nodes }: IncidentQuery): Incident | undefined {
-  const matters = (incident: Incident) =>
-    nodes.length > 0 || affectsQuorum(incident) || (incident.endMs === Infinity && incident.startMs >= sinceMs);
+  const important = selected.filter(
+    (incident) =>
+      nodes.length > 0 ||
+      affectsQuorum(incident) ||
+      (incident.impact.kind === "unknown" && incident.impact.down.length > 1) ||
+      (incident.endMs === Infinity && incident.startMs >= sinceMs),
+  );
   return (
     latestAbsence(selected, nodes) ??
     selected.findLast(isImpactOngoing) ??
-    selected.findLast(matters) ??
+    // After a power failure, a node that stays off is found missing when the others boot.
+    important.findLast(({ faults }) => !faults.every(isUnobservedDeparture)) ??
+    important.at(-1) ??
     selected.at(-1)
   );
 }
