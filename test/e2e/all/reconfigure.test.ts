@@ -4,6 +4,7 @@
 import assert from "node:assert/strict";
 import { writeFile } from "node:fs/promises";
 import { after, before, test } from "node:test";
+import { setTimeout as sleep } from "node:timers/promises";
 import { type Cluster, startCluster } from "../../../lab/cluster.ts";
 import { corosyncConf, type CorosyncOptions } from "../../../lab/corosync.ts";
 import { type Exporter, startExporters, untilConfigured } from "../../../lab/exporter.ts";
@@ -12,6 +13,7 @@ import { until } from "../../../lab/until.ts";
 import type { Cause, IncidentDocument } from "../../../src/api/incidents.ts";
 import type { StatusDocument } from "../../../src/api/status.ts";
 import type { RecordedEvent } from "../../../src/state/quorum/recorded-event.ts";
+import { RECORDING_LAG_MS } from "../../../src/why/tolerances.ts";
 import { replayIncidents } from "../../robustness/chains/replay.ts";
 
 interface Settings extends CorosyncOptions {
@@ -40,6 +42,8 @@ let settings: Settings = { nodes: 3, links: 1 };
 
 const stop4: Step = () => cluster.node(4).corosync.stop();
 const kill4: Step = () => cluster.node(1).run("corosync-cfgtool -k 4");
+// `why` tells of nodes that leave within seconds in one sentence, and a fast host removes the second node4 that soon.
+const outlastRemoval: Step = () => sleep(2 * RECORDING_LAG_MS);
 const startDevice: Step = () => Promise.all(qdevices.map((each) => each.start()));
 // Like systemctl, this accepts a corosync-qdevice that has exited, as it can after a reload without its device.
 const stopDevice: Step = () => Promise.all(qdevices.filter(({ pid }) => pid !== undefined).map((each) => each.stop()));
@@ -49,7 +53,7 @@ const rows: readonly Row[] = [
   ["a node is added", [reload({ nodes: 4 }), start4], "node4 was added"],
   ["pcs or crmsh removes a node", [stop4, reload({ nodes: 3 })], "node4 left, and was removed"],
   ["its ID is used again", [reload({ nodes: 4 }), start4], "node4 was added"],
-  ["pvecm removes a node", [kill4, reload({ nodes: 3 })], "node4 left, and was removed"],
+  ["pvecm removes a node", [outlastRemoval, kill4, reload({ nodes: 3 })], "node4 left, and was removed"],
   ["a link is added", [reload({ links: 2 })], "link 1 was added"],
   ["a link gets a priority", [reload({ replace: priority })], "link 1 was changed"],
   ["a link is removed", [reload({ links: 1, replace: undefined })], "link 1 was removed"],
