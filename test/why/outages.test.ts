@@ -128,7 +128,10 @@ test("why NODE leads with a later reset of that node, also while another node is
 
 test("why NODE on the last node says that a dead node is still out", () => {
   const cluster = played([0, "reset", [2, 3]], [5, "force", [1]]);
-  assert.match(leadFor(2, cluster), /n1 lost contact with all other nodes\..* Still out: n2 and n3\./);
+  assert.match(
+    leadFor(2, cluster),
+    /n1 lost contact with all other nodes\..* It still has no contact with n2 and n3\./,
+  );
 });
 
 test("a node that comes and goes later does not change an earlier stop of all nodes", () => {
