@@ -1,5 +1,5 @@
-// Finds what the faults did to the cluster: losses of quorum, outages, stalls, split brains, moves of quorum from one side to
-// the other, and times in which corosync ran on no node.
+// Finds what the faults did to the cluster: losses of quorum, outages, stalls, split brains, moves of quorum from one
+// side to the other, and times in which corosync ran on no node.
 import { groupBy } from "../../groups.ts";
 import { joinAfterStartMs, wasSplitBrain } from "../../state/verdict/past-split-brain.ts";
 import {

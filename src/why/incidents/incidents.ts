@@ -79,14 +79,15 @@ function createIncident(
   const { quorumLosses, stalls } = effects;
   const inquorate = quorumLosses.flatMap(({ parts }) => parts);
   const outages = sortByStart(effects.outages.filter(({ isCertain }) => isCertain));
-  const critical =
+  // Some node has to have quorum while others lack it, or if none does, when each fault is noticed.
+  const timesToCover =
     inquorate.length > 0
       ? inquorate
       : faults.map(({ noticedMs }) => ({ startMs: noticedMs, endMs: noticedMs + QUORUM_LAG_MS }));
   // While a node is without quorum, a failure of another incident can take it from all others.
   const meanwhile = [
     ...effects.outages,
-    ...critical.flatMap(({ startMs, endMs }) => allOutages.during(startMs, endMs)),
+    ...timesToCover.flatMap(({ startMs, endMs }) => allOutages.during(startMs, endMs)),
   ];
   const isKept = meanwhile.length === 0;
   const longestMs = (limit: "leastMs" | "mostMs") =>
