@@ -17,7 +17,7 @@ test("status --cluster on an isolated node does not report its peers as down, an
   await says(
     cutOff,
     "status --cluster",
-    /^VOTEQUORUM CRITICAL: no quorum on node1 \| .* - No answer from node2, node3: there may be quorum, .* 2$/,
+    /^VOTEQUORUM CRITICAL: no quorum on node1 \| .* - No data from node2, node3: there may be quorum, .* 2$/,
   );
   await says(cutOff, "doctor", /FAIL .*no quorum, 1 of 3 votes.* 1$/);
 
