@@ -1,10 +1,10 @@
 // `ok-to-stop`: the first word and the exit code are for scripts, the rest is for people.
 import { ownNodeId } from "../api/node-names.ts";
 import { NO_EXPORTER_RUNBOOK } from "../api/runbooks.ts";
-import type { StatusDocument } from "../api/status.ts";
 import { explainFailures, failureText } from "../peers/failure.ts";
 import { findExporter, type FindExporterResult } from "../peers/find-exporter.ts";
 import { explainUnreadableCorosync } from "./cluster/compare.ts";
+import { defaultClusterNote } from "./cluster/default-cluster.ts";
 import { okToStop, answerByVerdictCode, stopWarnings, type StopVerdict } from "./cluster/ok-to-stop.ts";
 import { clusterRunbook } from "./cluster/runbook.ts";
 import { fetchAllNodeStatuses, type NodeStatusResult } from "../peers/peers.ts";
@@ -14,8 +14,6 @@ import { findQnetdOnThisNode } from "./doctor/qnetd-route.ts";
 import type { Environment } from "../config/flags/command-line.ts";
 import { wrapParagraph } from "./help/layout.ts";
 import { runbookLines } from "./help/manual.ts";
-import { hasCode } from "../state/health/table.ts";
-import { isStockConfig } from "../state/quorum/stock-cluster.ts";
 import { printable } from "../text.ts";
 import type { Command } from "../runtime/command.ts";
 
@@ -37,7 +35,7 @@ export const command: Command<"ok-to-stop"> = {
     const { code, reason, advice, notes } = await queryStopVerdict(found, nodes, line.words, env);
     const answer = answerByVerdictCode[code];
     // Advice on how to keep quorum does not apply to the default cluster, which has to stop before its host can join.
-    const lead = (exporter && defaultClusterNote(exporter.status)) ?? advice;
+    const lead = (exporter && defaultClusterNote(exporter.status, "ok-to-stop")) ?? advice;
     const details = lead === undefined ? notes : [lead, ...notes];
     if (line.flags.json) {
       const json = { answer, reason, advice: details.join(" "), code };
@@ -77,16 +75,6 @@ async function queryStopVerdict(
     return { code: verdict.code, reason: `${summary}.`, notes };
   }
   return { ...verdict, notes: [...notesOn(verdict, nodes), ...explainFailures(nodes)] };
-}
-
-/** On a new or reinstalled host, the answer would otherwise be taken for one about the real cluster. */
-function defaultClusterNote({ clusterName, config, findings }: StatusDocument): string | undefined {
-  const finding = findings.find((each) => hasCode(each, "default-cluster"));
-  // A host without its old journal has no finding, so only its configuration shows the default cluster.
-  const isDefault = isStockConfig({ clusterName, nodes: config?.nodes ?? [] });
-  if (finding === undefined && !isDefault) return undefined;
-  const other = finding?.subject === undefined ? "another cluster" : `the cluster "${finding.subject}"`;
-  return `This answer is only about Debian's default cluster of one node, whose stop affects no other host. To ask about ${other}, run "votequorum-exporter ok-to-stop" on one of its members.`;
 }
 
 function notesOn({ code }: StopVerdict, nodes: readonly NodeStatusResult[]): readonly string[] {

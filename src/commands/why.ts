@@ -16,13 +16,15 @@ import { mainIncident, selectIncidents } from "../why/incidents/selection.ts";
 import type { Command } from "../runtime/command.ts";
 import type { NodeStatus } from "./cluster/compare.ts";
 import { detectKnownCause } from "./cluster/compare-settings.ts";
+import { defaultClusterNote } from "./cluster/default-cluster.ts";
 import { clusterRunbook } from "./cluster/runbook.ts";
 import { detectSplitBrain } from "./cluster/split-brain.ts";
 import { installedClusterManager } from "./doctor/cluster-manager.ts";
+import { wrapParagraph } from "./help/layout.ts";
 import { runbookLines } from "./help/manual.ts";
 import { readLogFacts } from "./why-log.ts";
 import { presentStateNotes } from "./why-now.ts";
-import { debugLines, defaultClusterLines, reportLines } from "./why-report.ts";
+import { debugLines, reportLines } from "./why-report.ts";
 
 export const command: Command<"why"> = {
   flags: flagTable.why,
@@ -72,7 +74,8 @@ export const command: Command<"why"> = {
     const splitBrain = detectSplitBrain(answers);
     const knownCause = detectKnownCause(answers);
     const report = { question, incidents, main, journals, log, present, splitBrain, knownCause, manager, nameOf };
-    defaultClusterLines(exporter.status).forEach(print);
+    const scope = defaultClusterNote(exporter.status, "why");
+    if (scope !== undefined) [...wrapParagraph("", scope), ""].forEach(print);
     reportLines(report).forEach(print);
     if (line.flags.debug) debugLines(report).forEach(print);
     runbookLines(clusterRunbook(answers, exporter.status)).forEach(print);
