@@ -79,7 +79,8 @@ function createIncident(
   const { quorumLosses, stalls } = effects;
   const inquorate = quorumLosses.flatMap(({ parts }) => parts);
   const outages = sortByStart(effects.outages.filter(({ isCertain }) => isCertain));
-  // Some node has to have quorum while others lack it, or if none does, when each fault is noticed.
+  // Quorum was kept only if some node had it whenever another lacked it. If no node recorded a loss, the moments at
+  // which the faults were noticed count instead.
   const timesToCover =
     inquorate.length > 0
       ? inquorate
