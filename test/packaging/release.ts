@@ -5,7 +5,7 @@ import type { TestOptions } from "node:test";
 import { run } from "../../lab/process.ts";
 
 /** Each release moves this on: see docs/contribute/releasing.md. */
-const COMMIT = "d92065a8";
+const COMMIT = "a34bb9f5";
 
 export const RELEASE_FOLDER = resolve(`build/releases/${COMMIT}`);
 

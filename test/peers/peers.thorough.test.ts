@@ -7,8 +7,6 @@ import https from "node:https";
 import net, { type AddressInfo, type Server } from "node:net";
 import { join } from "node:path";
 import { test, type TestContext } from "node:test";
-import * as v from "valibot";
-import { messageLogSchema } from "../../src/api/messages.ts";
 import { findNodesByName } from "../../src/api/node-names.ts";
 import { explainFailures } from "../../src/peers/failure.ts";
 import { findExporter } from "../../src/peers/find-exporter.ts";
@@ -148,14 +146,6 @@ test("a peer's status keeps the unknown fields of a newer version, and its clock
   assert.match(JSON.stringify(json), /"colour":"red"/);
   // Both times are whole milliseconds.
   assert.ok(Math.abs(clock.offsetMs - 90_000) <= clock.uncertaintyMs + 2);
-});
-
-test("a peer's status is read without eventKinds, and its messages without serial", async (t) => {
-  const { exporter } = await askPeer(t, http.createServer(answers({ ...second, eventKinds: undefined })));
-  assert.equal(exporter?.status.nodeId, 2);
-  const entry = { subject: "node/1", topic: "outage", atMs: -1 };
-  // The last release requires it in what this node passes on.
-  assert.deepEqual(v.parse(messageLogSchema, { problems: [], sent: [entry] }).sent, [{ ...entry, serial: 1 }]);
 });
 
 test("the login comes from the client file, or else from ~/.netrc", async (t) => {

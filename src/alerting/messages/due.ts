@@ -287,5 +287,5 @@ function sentLogEntries(
   subjects: ItemsWithSubject,
   { nowMs }: MessageInput,
 ): readonly SentMessage[] {
-  return subjects.map(({ subject }) => ({ subject, topic, atMs: nowMs, serial: 1 }));
+  return subjects.map(({ subject }) => ({ subject, topic, atMs: nowMs }));
 }

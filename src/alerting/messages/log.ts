@@ -19,8 +19,6 @@ import { type ClusterView, isJustAdded } from "./view.ts";
 
 const WARNING_REPEAT_INTERVAL_MS = 86_400_000;
 
-type LogEntry = Pick<SentMessage, "subject" | "topic" | "atMs">;
-
 export const emptyMessageLog: MessageLog = { problems: [], sent: [], unconfirmed: [] };
 
 export function updateMessageLog(
@@ -50,7 +48,7 @@ export function messageLogAfterLeaving(log: MessageLog, { reason, isFinal }: Lea
 
 /** Forgets what was announced about some subjects, so that it holds back no message about their next failure. */
 function withoutAnnouncements(log: MessageLog, isForgotten: (subject: string) => boolean): MessageLog {
-  const isKept = ({ subject, topic }: LogEntry) => !isOutageOrFaultTopic(topic) || !isForgotten(subject);
+  const isKept = ({ subject, topic }: SentMessage) => !isOutageOrFaultTopic(topic) || !isForgotten(subject);
   return { ...log, sent: log.sent.filter(isKept), unconfirmed: log.unconfirmed.filter(isKept) };
 }
 
@@ -114,7 +112,7 @@ export function countUnconfirmed(
   return Math.max(0, ...entries.map(({ subject, topic }) => findLogEntry(unconfirmed, subject, topic)?.attempts ?? 0));
 }
 
-export function findLogEntry<Entry extends LogEntry>(
+export function findLogEntry<Entry extends SentMessage>(
   entries: readonly Entry[],
   subject: string,
   topic: MessageTopic,
@@ -190,7 +188,7 @@ export function isAboutUnsafeQuorum({ kind }: TrackedProblem): boolean {
  */
 export function resumeMessageLog(saved: ExportedMessageLog, gapMs: number, nowMs: number): MessageLog {
   const log = importMessageLog(saved, nowMs - Math.max(0, gapMs));
-  const isKept = ({ topic }: LogEntry) => {
+  const isKept = ({ topic }: SentMessage) => {
     if (topic === "warning") return true;
     // If the clock was set back, the age of the entry is unknown, so drop it. An old entry could otherwise look recent,
     // spread to the peers, and keep all nodes from sending a message that is due.
@@ -235,7 +233,7 @@ function shiftLogTimes(log: MessageLog, byMs: number): MessageLog {
 }
 
 /** The newest entry for each subject and topic, oldest first. */
-function latestPerSubjectAndTopic<Kept extends LogEntry>(entries: readonly Kept[]): readonly Kept[] {
+function latestPerSubjectAndTopic<Kept extends SentMessage>(entries: readonly Kept[]): readonly Kept[] {
   const newestFirst = [...entries].sort((a, b) => a.atMs - b.atMs).reverse();
   return newestFirst.filter((each) => findLogEntry(newestFirst, each.subject, each.topic) === each).reverse();
 }
@@ -265,7 +263,7 @@ function pruneExpiredEntries(log: MessageLog, nowMs: number): MessageLog {
  * entry has to expire, because another node may send the all-clear without this node noticing, and the next failure
  * must then be announced. Keeping the entry for `FLAP_WINDOW_MS` is safe, because no all-clear comes sooner.
  */
-function isEntryUnexpired(entry: LogEntry, log: MessageLog, nowMs: number): boolean {
+function isEntryUnexpired(entry: SentMessage, log: MessageLog, nowMs: number): boolean {
   const { subject, topic, atMs } = entry;
   // The entry of an all-clear never expires. A node can return much later with the problem still open in its journal,
   // and learns from this entry that the all-clear has been sent.
@@ -282,7 +280,7 @@ function isEntryUnexpired(entry: LogEntry, log: MessageLog, nowMs: number): bool
     : problem.phase !== "over";
 }
 
-function isFollowedByAllClear({ subject, atMs }: LogEntry, { sent }: MessageLog): boolean {
+function isFollowedByAllClear({ subject, atMs }: SentMessage, { sent }: MessageLog): boolean {
   return (findLogEntry(sent, subject, "all-clear")?.atMs ?? -Infinity) > atMs;
 }
 
@@ -290,7 +288,7 @@ function isFollowedByAllClear({ subject, atMs }: LogEntry, { sent }: MessageLog)
  * Whether the message of an unconfirmed attempt still has to be resent. The result is false if some node has delivered
  * the message since. It is also false for an all-clear whose subject has failed again.
  */
-function stillNeedsDelivery(entry: LogEntry, { sent, problems }: MessageLog): boolean {
+function stillNeedsDelivery(entry: SentMessage, { sent, problems }: MessageLog): boolean {
   const { subject, topic, atMs } = entry;
   if (topic !== "all-clear") return findLogEntry(sent, subject, topic) === undefined;
   // Keep the entry of an unconfirmed all-clear even if this node has no problem for its subject. The peers that have
@@ -299,6 +297,6 @@ function stillNeedsDelivery(entry: LogEntry, { sent, problems }: MessageLog): bo
 }
 
 /** Whether the entry is an all-clear whose subject has failed again since. */
-function isOvertakenAllClear({ subject, topic, atMs }: LogEntry, problems: readonly TrackedProblem[]): boolean {
+function isOvertakenAllClear({ subject, topic, atMs }: SentMessage, problems: readonly TrackedProblem[]): boolean {
   return topic === "all-clear" && problems.some((each) => each.subject === subject && each.lastSeenMs >= atMs);
 }

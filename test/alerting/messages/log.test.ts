@@ -65,7 +65,7 @@ test("an early warning is sent after 10 minutes, and then once a day, however of
 
 test("a warning that got no answer waits for its repetition, but does not hold up another", () => {
   const nowMs = 20 * MINUTE;
-  const attempt = { subject: deadLink.subject, topic: "warning", atMs: nowMs, serial: 1 } as const;
+  const attempt = { subject: deadLink.subject, topic: "warning", atMs: nowMs } as const;
   const log = recordUnconfirmed(emptyMessageLog, [attempt], nowMs);
   const isDue = (...warnings: readonly Warning[]) => {
     const message = dueMessage("warning", { view: healthy, log, warnings, peerProblems: [], sending: [], nowMs });
