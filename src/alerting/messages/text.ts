@@ -258,6 +258,7 @@ function problemDetailSentences(
 ): readonly string[] {
   const { self, quorum } = view;
   if (view.isDownSinceReset === true) return [`${self.name} ${DOWN_SINCE_RESET_TEXT}`, otherNodesSentence(view)];
+  if (view.isStoppedCleanly === true) return cleanStopSentence([self]);
   if (quorum === undefined || kind === "not-answering")
     return [
       `corosync does not answer on ${self.name}, which may be fenced.`,

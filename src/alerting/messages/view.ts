@@ -11,7 +11,7 @@ import { nodeLabels } from "../rules/labels.ts";
 import type { TrackedProblem, ProblemKind, Ring } from "../../api/messages.ts";
 import type { Instant } from "../../instant.ts";
 import { totemTimeoutsOrDefaults } from "../../state/cmap/cluster-config.ts";
-import { isDownSinceReset } from "../../state/health/down-reason.ts";
+import { downReasonOf, isDownSinceReset } from "../../state/health/down-reason.ts";
 import { forcedVotesText } from "../../state/health/quorum-findings.ts";
 import { sidesText } from "../../state/health/split-brain.ts";
 import type { Change } from "../../state/quorum/change.ts";
@@ -89,6 +89,8 @@ export interface ClusterView {
   readonly corosyncFailures?: number;
   /** Whether corosync has not been started since a reset of this host. */
   readonly isDownSinceReset?: boolean;
+  /** Whether corosync is down on this node after a clean stop. */
+  readonly isStoppedCleanly?: boolean;
   /** The nodes that did not answer when this node asked, after its reset, whether the cluster works there. */
   readonly unanswered?: readonly ClusterViewNode[];
   /** A text that describes the forced votes. It is undefined unless this partition has quorum only because of them. */
@@ -161,6 +163,7 @@ export function buildClusterView(sources: ClusterViewSources): ClusterView | und
     isJoining: isJoining(sources),
     ring: currentRing(state),
     isDownSinceReset: isDownSinceReset(state),
+    isStoppedCleanly: downReasonOf(state).code === "stopped",
     unanswered: sources.peersAfterReset.unansweredIds.map(nodeOf),
     forcedVotes: forced && isQuorumForced(sources) ? forcedVotesText(forced, state.config) : undefined,
     splitBrainSides: splitBrainSides && sidesText(splitBrainSides, (nodeId) => nodeOf(nodeId).name),

@@ -3,7 +3,8 @@
 import type { Change } from "../../state/quorum/change.ts";
 import type { Instant } from "../../instant.ts";
 import { areVotesOutdated, type CurrentQuorum, lastExit } from "../../state/quorum/current.ts";
-import { isDownSinceReset } from "../../state/health/down-reason.ts";
+import { downReasonOf, isDownSinceReset } from "../../state/health/down-reason.ts";
+import { downHeadlines } from "../../state/health/down-text.ts";
 import { findingsAboutQuorum, nonMemberNames, quorumSummaryText } from "../../state/health/explain.ts";
 import type { Severity } from "../../state/health/finding.ts";
 import { hasFlag } from "../../state/quorum/flags.ts";
@@ -197,9 +198,7 @@ function describeQuorumLoss(
       ...corosyncFlappingSentences(corosyncFailures),
     ].join(" ");
   }
-  if (quorum === undefined) {
-    return `${self} lost quorum, and now corosync does not answer.`;
-  }
+  if (quorum === undefined) return `${self} lost quorum. ${statusSentence(state, quorum)}`;
   if (phase.kind === "firing" && areVotesOutdated(state)) return `${self} has lost quorum.`;
   const absent = nonMemberNames(quorum);
   // After a short loss, quorum can be back by the time Alertmanager sends its first notification. The text therefore
@@ -218,12 +217,12 @@ function describeQuorumLoss(
   ].join(" ");
 }
 
-function describeStuckMembership(_alert: Alert, { self }: DescriptionNames, { quorum }: AlertFacts): string {
+function describeStuckMembership(_alert: Alert, { self }: DescriptionNames, { state, quorum }: AlertFacts): string {
   if (quorum === undefined) {
-    return `${self}: cluster membership was stuck, and now corosync does not answer.`;
+    return `${self}: cluster membership was stuck. ${statusSentence(state, quorum)}`;
   }
   if (quorum.blockedSince === undefined) {
-    return `${self}: cluster membership is no longer stuck. ${statusSentence(quorum)}`;
+    return `${self}: cluster membership is no longer stuck. ${statusSentence(state, quorum)}`;
   }
   return `${self}: cluster membership has been stuck since ${dateText(quorum.blockedSince.realtimeMs)} UTC. Cluster services are blocked even if corosync reports quorum, and nodes may be reset.`;
 }
@@ -240,15 +239,16 @@ export function describeReset(boot: Change, lostAtMs: number | undefined, { stat
   return [...sentences, cause].join(" ");
 }
 
-function describeVanishedPeers(alert: Alert, names: DescriptionNames, { state, quorum }: AlertFacts): string {
-  if (isRecoveringOrResolved(alert)) return describeReturnedPeers(alert, names, quorum);
+function describeVanishedPeers(alert: Alert, names: DescriptionNames, facts: AlertFacts): string {
+  if (isRecoveringOrResolved(alert)) return describeReturnedPeers(alert, names, facts);
+  const { state, quorum } = facts;
   const stopped = peersStillAway(alert)
     .filter(({ nodeId }) => alert.stoppedIds?.includes(nodeId))
     .map(({ nodeName }) => nodeName);
   const sentences = [
     `${names.self} lost contact with ${names.peers} at ${dateText(alert.beganAt.realtimeMs)} UTC, and got no notice of a clean stop.`,
     ...(stopped.length > 0 ? [`Back since, and then stopped cleanly: ${nodeListText(stopped, state)}.`] : []),
-    statusSentence(quorum),
+    statusSentence(state, quorum),
   ];
   if (stopped.length === 0 && quorum !== undefined && hasFlag(quorum.flags, "two_node")) {
     sentences.push(TWO_NODE_TEXT, FENCING_CHECK_ADVICE);
@@ -256,12 +256,13 @@ function describeVanishedPeers(alert: Alert, names: DescriptionNames, { state, q
   return sentences.join(" ");
 }
 
-function describeAbsentPeers(alert: Alert, names: DescriptionNames, { quorum }: AlertFacts): string {
-  if (isRecoveringOrResolved(alert)) return describeReturnedPeers(alert, names, quorum);
-  return `${names.self} has not seen ${names.peers} since ${dateText(alert.beganAt.realtimeMs)} UTC or earlier. ${statusSentence(quorum)}`;
+function describeAbsentPeers(alert: Alert, names: DescriptionNames, facts: AlertFacts): string {
+  if (isRecoveringOrResolved(alert)) return describeReturnedPeers(alert, names, facts);
+  const { state, quorum } = facts;
+  return `${names.self} has not seen ${names.peers} since ${dateText(alert.beganAt.realtimeMs)} UTC or earlier. ${statusSentence(state, quorum)}`;
 }
 
-function describeReturnedPeers(alert: Alert, names: DescriptionNames, quorum: CurrentQuorum | undefined): string {
+function describeReturnedPeers(alert: Alert, names: DescriptionNames, { state, quorum }: AlertFacts): string {
   // The ID of a removed node may be listed again, for a node that has not started yet or for another machine.
   const isRemoved = namedPeers(alert).some((peer) =>
     quorum?.nodes.every(({ nodeId, name, isMember }) => !isMember || nodeId !== peer.nodeId || name !== peer.nodeName),
@@ -269,23 +270,25 @@ function describeReturnedPeers(alert: Alert, names: DescriptionNames, quorum: Cu
   const news = isRemoved
     ? `is no longer waiting for ${names.peers}: the node list has changed`
     : `sees ${names.peers} again`;
-  return `${names.self} ${news}. ${statusSentence(quorum)}`;
+  return `${names.self} ${news}. ${statusSentence(state, quorum)}`;
 }
 
 function describeQdevice(alert: Alert, { self }: DescriptionNames, { state, quorum }: AlertFacts): string {
   if (isRecoveringOrResolved(alert)) {
     const news = clusterHasQdevice(state) ? "is voting again" : "was removed";
-    return `${self}: the quorum device ${news}. ${statusSentence(quorum)}`;
+    return `${self}: the quorum device ${news}. ${statusSentence(state, quorum)}`;
   }
   const names = (quorum ? memberIdsWithoutQdeviceVote(quorum) : []).map((nodeId) => nodeName(state.config, nodeId));
   const members = nodeListText(names, state);
-  return `${self}: the quorum device has not voted${members && ` for ${members}`} since ${dateText(alert.beganAt.realtimeMs)} UTC or earlier. ${statusSentence(quorum)}`;
+  return `${self}: the quorum device has not voted${members && ` for ${members}`} since ${dateText(alert.beganAt.realtimeMs)} UTC or earlier. ${statusSentence(state, quorum)}`;
 }
 
 function isRecoveringOrResolved({ phase }: Alert): boolean {
   return phase.kind === "recovering" || phase.kind === "resolved";
 }
 
-function statusSentence(quorum: CurrentQuorum | undefined): string {
-  return `Status: ${quorum ? quorumSummaryText(quorum) : "corosync does not answer"}.`;
+function statusSentence(state: State, quorum: CurrentQuorum | undefined): string {
+  if (quorum !== undefined) return `Status: ${quorumSummaryText(quorum)}.`;
+  const { code } = downReasonOf(state);
+  return `Status: ${code === "stopped" ? "corosync was stopped cleanly" : downHeadlines[code]}.`;
 }

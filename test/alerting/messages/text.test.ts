@@ -13,6 +13,7 @@ import { flagBits } from "../../../src/state/quorum/flags.ts";
 import type { State } from "../../../src/state/quorum/state.ts";
 import { at, cmap, connected, nodelist, poll, quorum, restarted, run } from "../../helpers/events.ts";
 import { working } from "../delivery/views.ts";
+import { scriptedNode } from "../rules/scripted-node.ts";
 
 const lost: TrackedProblem = {
   subject: "node/1",
@@ -59,6 +60,19 @@ test("a message about a loss states no votes from before it, if corosync is slow
   assert.match(messageIn(state), /It cannot reach node2 and node3, has too few votes, and may be fenced/);
   assert.match(messageIn(run([nodelist(1_600, [1])], state).state), /, has too few votes, /);
   assert.match(messageIn(run([poll(2_000, [1])], state).state), /, has 1 of 3 votes, and may be fenced/);
+});
+
+test("a message that is still due after a clean stop of corosync says so, and not that the node may be fenced", () => {
+  const node = scriptedNode();
+  node.cutTo([1]);
+  node.setCorosync("stopped");
+  node.play([{ kind: "exited", at: node.now(), hasLeftSharedMemory: false }]);
+  node.wait(40);
+  const observed = { state: node.state(), quorum: undefined, now: node.now(), changes: [], externalLabels: {} };
+  const peers = { splitBrainSides: undefined, peersAfterReset: noPeersAfterReset };
+  const view = buildClusterView({ ...node.evaluation(), ...observed, ...peers }) ?? assert.fail();
+  const problem = { ...lost, kind: (view.symptoms[0] ?? assert.fail("no message is due")).kind };
+  assert.match(problemText(problem, [problem], view).body, /^node1 was stopped cleanly\.\n/);
 });
 
 test("the all-clear has one sentence about a node whose ID has changed during the incident", () => {

@@ -88,7 +88,7 @@ test("the text of a page says whether corosync has crashed, hangs, was stopped a
   for (const [condition, expected] of [
     ["crashed", /corosync has crashed\..* fenced\.$/],
     ["frozen", /: corosync does not answer\./],
-    ["stopped", /lost quorum, and now corosync does not answer/],
+    ["stopped", /lost quorum\. Status: corosync was stopped cleanly\.$/],
   ] as const) {
     const node = scriptedNode();
     node.cutTo([1]);
@@ -99,14 +99,21 @@ test("the text of a page says whether corosync has crashed, hangs, was stopped a
   assert.match(corosyncFlappingSentences(3).join(), /3 times in a row/);
 });
 
+test("an alert about another node says that corosync was stopped cleanly here, and not that it does not answer", () => {
+  const node = scriptedNode({ flags: flagBits.two_node });
+  node.cutTo([1, 2]);
+  stopCleanly(node);
+  assert.match(node.description(VANISHED), /Status: corosync was stopped cleanly\.$/);
+});
+
 test("the alert for stuck membership names the start of the sync, and says 'no longer stuck' only while corosync answers", () => {
   const node = scriptedNode();
   node.wait(4);
   node.hangInSync();
   node.wait(20);
   assert.match(node.description(STUCK), /stuck since \S+ 08:00:04 UTC/);
-  node.setCorosync("stopped");
-  assert.match(node.description(STUCK), /now corosync does not answer/);
+  stopCleanly(node);
+  assert.match(node.description(STUCK), /was stuck\. Status: corosync was stopped cleanly\.$/);
   node.startCorosync(ALL);
   assert.match(node.description(STUCK), /no longer stuck\. Status: quorate/);
 });
@@ -164,3 +171,8 @@ test("an alert says what a finding is, and leaves its steps to a command, becaus
   assert.match(description, /bound to the loopback address.* Run "votequorum-exporter doctor"/);
   assert.doesNotMatch(description, /restart/);
 });
+
+function stopCleanly(node: ReturnType<typeof scriptedNode>): void {
+  node.setCorosync("stopped");
+  node.play([{ kind: "exited", at: node.now(), hasLeftSharedMemory: false }]);
+}
