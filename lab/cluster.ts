@@ -70,7 +70,7 @@ export async function startCluster(options: ClusterOptions): Promise<Cluster> {
     network.hubAddressIn(options.qnetdNetwork ?? "management"),
   );
   const hosts = nodes.map(({ address, name }) => `${address} ${name}.lab.test ${name}\n`);
-  // corosync 2 encrypts by default, and so do the versions after 3.1.10.
+  // corosync 2 encrypts by default, and so does corosync since 3.2.0.
   const authkey = randomBytes(256);
   for (const node of nodes) {
     await writeFile(node.configFile, conf);
