@@ -51,8 +51,9 @@ export function witnessedChange(before: State, after: State): VotesChange | unde
 }
 
 /**
- * The change that was made while corosync was stopped or had not joined, if the later state reveals one. It counts, but
- * is no event of the journal, because `why` would take its time for that of the change.
+ * Returns a change of expected votes that was made while corosync on this node was stopped or had not joined yet. Such
+ * a change raises the counter, but gets no event in the journal. The event would have the time at which this node
+ * noticed the change, and `why` would report that as the time at which it was made.
  */
 export function missedChange(before: State, after: State): VotesChange | undefined {
   const { settledExpectedVotes: from } = before.known;

@@ -44,7 +44,8 @@ export function trackMembershipChange(
   const begun = isDeliveryBlocked(next) ? { since: at, blockedMs: 0, ...round } : undefined;
   // A change may have ended at any point of a long gap, as while corosync hung, so what follows is another.
   if (change === undefined || unobservedMs >= longestPauseMs(before)) return begun;
-  // The failed attempts of a node without quorum say nothing about the membership that it has now joined.
+  // This node has just gained quorum, and its sync has ended. The time in which it tried in vain to join must not count
+  // against the new membership, which could otherwise be reported as stuck. So the count starts again.
   if (before.known.quorate === false && next.known.quorate === true && next.sync === "ended") return begun;
   if (isDeliveryBlocked(before)) {
     if (change.settledMs === 0) return { ...change, blockedMs: change.blockedMs + watchedMs };
