@@ -1,5 +1,5 @@
-// Debian's package starts every host as node1 of a cluster "debian". That node alone is no cluster whose end pages, but a
-// real cluster can have the same names.
+// Debian's package starts every host as node1 of a cluster "debian", and some packages give that node no name, so that
+// its label is "1". That node alone is no cluster whose end pages, but a real cluster can have the same names.
 // @needs prometheus
 import { test } from "node:test";
 import { type Alerts, expecting, finding, firedUntil, type Node, play, sees } from "./nodes.ts";
@@ -37,6 +37,7 @@ function stopped(report: Report): Report {
 }
 
 const newHost = member("debian", "node1", { nodes: 1 });
+const namelessHost = member("debian", "1", { nodes: 1 });
 /** Only a host that has kept its journal knows that it was in another cluster. */
 const reinstalled = { ...newHost, metrics: { ...newHost.metrics, [finding("default-cluster")]: 1 } };
 
@@ -89,7 +90,7 @@ for (const files of [[MINIMAL_RULES], WITHOUT_PUSH_RULES, WITH_PUSH_RULES]) {
 
   test(`${rules}: the end of a default cluster pages nobody, with or without a journal, however long it lasts`, () => {
     // The default cluster runs for an hour. After its end, the rules look back for up to a day.
-    const hosts = [newHost, reinstalled].flatMap((host, index) => [
+    const hosts = [newHost, reinstalled, namelessHost].flatMap((host, index) => [
       ...target(`joins${index}`, [15, host], [2, stopped(host)], [400, shop]),
       ...target(`returns${index}`, [2, shop], [15, host], [2, stopped(host)], [400, shop]),
       ...target(`stays-stopped${index}`, [2, shop], [15, host], [400, stopped(host)]),
@@ -104,6 +105,7 @@ for (const files of [[MINIMAL_RULES], WITHOUT_PUSH_RULES, WITH_PUSH_RULES]) {
     const others = [
       [],
       target("new", [20, newHost]),
+      target("new", [20, namelessHost]),
       target("node3", [2, member("debian", "node3")], [18, reinstalled]),
       target("node3", [2, member("debian", "node3")], [2, newHost], [16, stopped(newHost)]),
     ];
@@ -111,6 +113,15 @@ for (const files of [[MINIMAL_RULES], WITHOUT_PUSH_RULES, WITH_PUSH_RULES]) {
       const nodes = [...dying("node1", "node2"), ...other];
       for (const setup of [nodes, racked(nodes)]) play(setup, pagesInTime, { files, ...MINUTES });
     }
+  });
+
+  test(`${rules}: a real cluster "debian" whose nodes have no names pages when it dies, and not before`, () => {
+    for (const otherId of ["2", "11"]) {
+      play([...dying("1", otherId), ...target("new", [20, namelessHost])], pagesInTime, { files, ...MINUTES });
+    }
+    const [first, second] = [member("debian", "1", { nodes: 2 }), member("debian", "2", { nodes: 2 })];
+    const nodes = [...target("a", [20, first], [10, "off"]), ...target("b", [2, second], [28, "off"])];
+    play(nodes, [pagedUntil("10m", []), pagingAt("13m", PAGE)], { files, ...MINUTES });
   });
 
   test(`${rules}: a real cluster "debian" pages with a relabelled instance, also if all nodes get the same`, () => {
@@ -144,8 +155,10 @@ for (const files of [[MINIMAL_RULES], WITHOUT_PUSH_RULES, WITH_PUSH_RULES]) {
 
   test(`${rules}: new hosts that stop together beside a real cluster "debian" page nobody`, () => {
     const real = ["node1", "node2", "node3"].flatMap((name) => target(name, [24, member("debian", name)]));
-    const hosts = ["a", "b"].flatMap((name) => target(name, [8, newHost], [16, stopped(newHost)]));
-    play([...real, ...hosts], [pagedUntil("11m", [])], { files, ...MINUTES });
+    for (const host of [newHost, namelessHost]) {
+      const hosts = ["a", "b"].flatMap((name) => target(name, [8, host], [16, stopped(host)]));
+      play([...real, ...hosts], [pagedUntil("11m", [])], { files, ...MINUTES });
+    }
   });
 
   test(`${rules}: if only node1 of a real cluster "debian" is scraped, its other members raise a ticket`, () => {
