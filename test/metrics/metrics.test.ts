@@ -7,7 +7,18 @@ import type { MetricsSources } from "../../src/metrics/section.ts";
 import { CMAP_INTERVAL_MS } from "../../src/state/cmap/cmap-stats.ts";
 import { flagBits } from "../../src/state/quorum/flags.ts";
 import type { State } from "../../src/state/quorum/state.ts";
-import { cmap, config, connected, disconnected, FRESH_MS, healthy, membership, poll, run } from "../helpers/events.ts";
+import {
+  cmap,
+  config,
+  connected,
+  disconnected,
+  FRESH_MS,
+  healthy,
+  membership,
+  poll,
+  quorum,
+  run,
+} from "../helpers/events.ts";
 import { needs } from "../helpers/needs.ts";
 import { metricsOf } from "../helpers/metrics-of.ts";
 
@@ -23,6 +34,26 @@ test("a scrape shows quorum, with the names of the cluster and the node", async 
   const node = 'cluster_name="prod",node_name="node1"';
   assert.match(text, new RegExp(`^votequorum_quorate\\{${node}\\} 1$`, "m"));
   assert.match(text, /^votequorum_node_state\{peer_name="node3",peer_id="3",state="member",.*\} 1$/m);
+});
+
+test("through a restart of corosync with another file, a scrape has both old names or both new ones", async () => {
+  const node7 = { nodeId: 7, name: "web7", votes: 1, addresses: [] };
+  const read = { ...cmap(2000), config: { ...config([], "shop"), nodes: [node7], ownNodeId: 7 } };
+  const answer = [
+    connected(2000, "boot/2"),
+    quorum(2000, true),
+    poll(2000, [7], { nodeId: 7, flags: flagBits.quorate }),
+  ];
+  const [oldNames, newNames] = ['cluster_name="prod",node_name="node1"', 'cluster_name="shop",node_name="web7"'];
+  const stopped = run([disconnected(1500)], named).state;
+  for (const [events, expected] of [
+    [answer, `votequorum_quorate{${oldNames}} 1`],
+    [[read], `votequorum_up{${newNames}} 0`],
+    [[...answer, read], `votequorum_quorate{${newNames}} 1`],
+  ] as const) {
+    const lines = (await scrape(run(events, stopped).state, 2000)).split("\n");
+    assert.ok(lines.includes(expected), `No line is ${expected}`);
+  }
 });
 
 test("a scrape never shows quorum, votes or members while corosync is frozen or gone", async () => {

@@ -131,11 +131,13 @@ export function buildClusterView(sources: ClusterViewSources): ClusterView | und
   const clusterName = nodeLabels(state, sources.externalLabels)?.["cluster_name"];
   const ownId = state.infos[0]?.nodeId ?? state.config?.ownNodeId;
   if (ownId === undefined || clusterName === undefined) return undefined;
+  // Until cmap shows the file of a restarted corosync, the cluster has its old name, so this node keeps its old name too.
+  const ownName = displayName(state.config, state.config?.ownNodeId ?? ownId);
   const confirmedIds = confirmedMemberIds(sources);
   const nodeOf = (nodeId: number): ClusterViewNode => ({
     nodeId,
     subject: subjectOfNode(nodeId),
-    name: displayName(state.config, nodeId),
+    name: nodeId === ownId ? ownName : displayName(state.config, nodeId),
     isMember: nodeId === ownId || confirmedIds.includes(nodeId),
   });
   const listed = quorum?.nodes ?? state.config?.nodes ?? [];

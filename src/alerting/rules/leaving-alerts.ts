@@ -13,7 +13,7 @@ export function evaluateLeavingAlerts(before: AlertEvaluation, leaving: Leaving,
     const alerts = before.alerts.filter(({ life }) => life !== undefined && life === facts.state.life);
     return { evaluation: { ...fresh, alerts, routes: before.routes }, resolved: [] };
   }
-  const asMember = { ...facts, state: { ...facts.state, config: leaving.config, infos: [] } };
+  const asMember = { ...facts, state: { ...facts.state, config: leaving.config } };
   const updated = before.alerts.map((alert): Alert => {
     const next = isFinal ? endAlert(alert, facts) : holdAlert(alert, facts);
     // A "resolved" that is still to be delivered must describe the cluster as it was when the alert ended.

@@ -45,9 +45,14 @@ interface ClusterAndNodeName {
   readonly nodeName: string;
 }
 
-/** Names of this cluster and node. "" until corosync was read once. Kept while corosync is unavailable. */
+/**
+ * Names of this cluster and node. "" until corosync was read once. Kept while corosync is unavailable.
+ *
+ * After a restart of corosync, votequorum and cmap do not answer at the same moment. So the node ID comes from the same
+ * configuration as the cluster name, or the two could name a node that has never existed.
+ */
 export function ownClusterAndNodeName({ config, infos }: State): ClusterAndNodeName {
-  const ownNodeId = infos[0]?.nodeId ?? config?.ownNodeId;
+  const ownNodeId = config === undefined ? infos[0]?.nodeId : config.ownNodeId;
   return {
     clusterName: config?.clusterName ?? "",
     nodeName: ownNodeId === undefined ? "" : nodeName(config, ownNodeId),

@@ -33,6 +33,8 @@ export interface ConfiguredNode extends Disposable {
   readonly pager: () => Pager;
   /** A new corosync process starts. By default, all its nodes are members. */
   readonly start: (next: ClusterConfig, members?: readonly number[]) => Promise<void>;
+  /** From now on, only votequorum answers. */
+  readonly silenceCmap: () => void;
   readonly reload: (next: ClusterConfig) => Promise<void>;
   /** These are the members from now on. The others have vanished, or were stopped cleanly. */
   readonly form: (members: readonly number[], others?: "vanished" | "stopped") => Promise<void>;
@@ -80,6 +82,7 @@ export async function startConfiguredNode(first: ClusterConfig): Promise<Configu
   let corosync: "running" | "stop" | "crash" = "stop";
   let hasConf = true;
   let isTokenLost = false;
+  let isCmapSilent = false;
   let [boots, lives, processes] = [0, 0, 0];
   let exporter = startExporter({});
 
@@ -168,7 +171,8 @@ export async function startConfiguredNode(first: ClusterConfig): Promise<Configu
     ];
   }
 
-  const read = (): CorosyncEvent => ({ kind: "cmap", at: now(), config: running, stats: undefined });
+  const read = (): CorosyncEvent =>
+    isCmapSilent ? { kind: "cmap-timeout", at: now() } : { kind: "cmap", at: now(), config: running, stats: undefined };
 
   /** Each event is a batch of its own, so that the pager also sees the states between them. */
   async function play(...events: readonly CorosyncEvent[]): Promise<void> {
@@ -195,6 +199,9 @@ export async function startConfiguredNode(first: ClusterConfig): Promise<Configu
       [running, members, corosync, hasConf] = [next, nodeIds, "running", true];
       lives += 1;
       return connect();
+    },
+    silenceCmap() {
+      isCmapSilent = true;
     },
     reload(next) {
       running = next;

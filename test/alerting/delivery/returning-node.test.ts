@@ -226,6 +226,18 @@ for (const [what, next] of [
   });
 }
 
+test("a node that restarts in another cluster while cmap does not answer pages at once, under its last names", async () => {
+  using node = await startConfiguredNode(shop);
+  await node.end("stop");
+  node.silenceCmap();
+  await node.start(clusterOf("lab", { 7: "x", 8: "y", 9: "z" }, "z"));
+  await node.wait(10);
+  await node.form([9]);
+  await node.wait(2);
+  assert.deepEqual(pages(node.openInAlertmanager()), [PAGE]);
+  assert.deepEqual(titles(node), ["shop: c has lost quorum"]);
+});
+
 test("a clone resolves no alert of its original, and pages under its own name", async () => {
   using node = await startPagedNode();
   await node.reset();
