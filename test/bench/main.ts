@@ -24,7 +24,7 @@ import { measureWhy } from "./why.ts";
 const PAGE = "docs/reference/performance.md";
 
 /** Earlier minutes are not typical, because V8 optimizes code that runs once a second only after many minutes. */
-const USUAL_MINUTES = "15-30";
+const USUAL_MINUTES = "15-20";
 
 const { values: flags, positionals: names } = parseArgs({
   options: { compare: { type: "string" }, minutes: { type: "string" }, output: { type: "string" } },

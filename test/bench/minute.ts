@@ -6,7 +6,6 @@ import { buffer } from "node:stream/consumers";
 import { setTimeout as sleep } from "node:timers/promises";
 import { type ClusterNode, startCluster } from "../../lab/cluster.ts";
 import { type ExporterOptions, startExporter } from "../../lab/exporter.ts";
-import type { LaunchOptions } from "../../lab/launcher.ts";
 import { requestsPerSecond } from "../../lab/usage.ts";
 import { secure, SECURED_FLAG } from "../helpers/secure.ts";
 import {
@@ -21,11 +20,6 @@ import {
 } from "./measure.ts";
 import { startUsualReceivers } from "./receivers.ts";
 import { startHaClusterExporter, type Target } from "./targets.ts";
-
-interface Contender {
-  readonly name: string;
-  readonly start: (node: ClusterNode, access: ExporterOptions, flags: readonly string[]) => Promise<Target>;
-}
 
 /** What is measured, in minutes since the start of the exporters. */
 export interface Window {
@@ -52,12 +46,16 @@ interface Setup {
   readonly isSecured?: boolean;
   /** Whether this exporter has ntfy, an Alertmanager and a heartbeat. */
   readonly hasReceivers?: boolean;
+  readonly flags?: readonly string[];
+  /** The start.sh of another version, which then takes the place of this exporter. */
+  readonly launcher?: string;
 }
 
 /** Times are in milliseconds a minute. */
 interface Costs {
   readonly ownMs: number;
   readonly childrenMs: number;
+  /** What corosync uses on this node beyond what it uses on a node without an exporter. */
   readonly corosyncMs: number;
   readonly wakeUps: number;
   readonly requestsPerSecond: number;
@@ -66,9 +64,16 @@ interface Costs {
   readonly residentMiB: number;
 }
 
+/** The costs of both exporters in one cluster. */
+interface Comparison {
+  readonly theirs: Costs;
+  readonly ours: Costs;
+}
+
 const SCRAPE_INTERVAL_MS = 15_000;
-/** corosync is measured without its exporter for this share of the window. */
-const UNWATCHED_SHARE = 0.2;
+const WHOLE_INTERVAL: Slot = { offsetMs: 0, lengthMs: SCRAPE_INTERVAL_MS };
+/** One node has ha_cluster_exporter, one has this exporter, and one has corosync alone. */
+const ROLES = 3;
 const TIMER_SLACK_MS = 100;
 const MINUTE_MS = 60_000;
 
@@ -87,38 +92,40 @@ const HEAD = [
 ];
 
 /** These clusters leave the host almost idle, so they run side by side. */
-export async function measureSmallClusters(options: MinuteOptions): Promise<Section> {
-  const { from, to } = options.window;
+export async function measureSmallClusters({ window, otherLauncher }: MinuteOptions): Promise<Section> {
   const setups = [
     { name: "plain", nodes: 3 },
     { name: "receivers", nodes: 3, hasReceivers: true },
     { name: "TLS", nodes: 3, isSecured: true },
-  ];
+    { name: "`--no-collector.cmap`", nodes: 3, flags: ["--no-collector.cmap"] },
+  ].flatMap((setup) => withOtherVersion(setup, otherLauncher));
+  const rows = await Promise.all(
+    setups.map((setup, index) => measureRotations(setup, window, partOf(WHOLE_INTERVAL, index, setups.length))),
+  );
   return {
     title: "A minute",
-    text: `The total is the CPU time of a quiet minute in the exporter and its child processes, plus what they cause in corosync; 600 ms are 1% of a core. It is the mean of minutes ${from} to ${to} after the start, with 3 nodes, default timeouts and a scrape every 15 s. The receivers are ntfy, a heartbeat and an Alertmanager. Resident memory, which \`top\` shows, includes the shared code of Node.js. The ratios depend on the processor.\n\n\`--no-collector.cmap\` keeps quorum, votes, their counters and the pages about them. It gives up the metrics and findings about links and the token, the [early warnings](../alerting/alerts.md#early-warnings), and the detection of a lost token. So the exporter cannot tell a node that failed from one that was stopped, and reports it only after 10 minutes.`,
+    text: `The total is the CPU time of a quiet minute in the exporter and its child processes, plus what they cause in corosync; 600 ms are 1% of a core. It is the mean of minutes ${window.from} to ${window.to} after the start, with 3 nodes, default timeouts and a scrape every 15 s. Each exporter has a node of its own, and the third node shows what corosync uses alone in the same minutes. Each setup runs on three clusters, so that every node has every role once. The receivers are ntfy, a heartbeat and an Alertmanager. Resident memory, which \`top\` shows, includes the shared code of Node.js. The ratios depend on the processor.\n\n\`--no-collector.cmap\` keeps quorum, votes, their counters and the pages about them. It gives up the metrics and findings about links and the token, the [early warnings](../alerting/alerts.md#early-warnings), and the detection of a lost token. So the exporter cannot tell a node that failed from one that was stopped, and reports it only after 10 minutes.`,
     details:
-      "The three clusters have one link and run side by side. Each exporter has a node of its own, and no two are scraped at once. ntfy and the heartbeat use HTTPS. With TLS, all exporters also have a password. corosync's time is what all its threads use more than after the exporter has ended, or 0 if that is lost in the noise. Requests count on lasting connections only.",
-    table: await measureSideBySide(setups, options),
+      "All clusters have one link and run side by side, and no two exporters are scraped at once. ntfy and the heartbeat use HTTPS. With TLS, both exporters also have a password. corosync's time is that of all its threads. Requests count on lasting connections only.",
+    table: [HEAD, ...rows.flat()],
   };
 }
 
-/** It runs alone, because 32 daemons of corosync would disturb the measurement of other clusters. */
-export async function measureLargeCluster(options: MinuteOptions): Promise<Section> {
-  const { from, to } = options.window;
+/** One cluster runs at a time, because 32 daemons of corosync would disturb the measurement of another. */
+export async function measureLargeCluster({ window, otherLauncher }: MinuteOptions): Promise<Section> {
+  const table: Row[] = [HEAD];
+  for (const setup of withOtherVersion({ name: "plain", nodes: 32 }, otherLauncher)) {
+    table.push(...rowsOf(setup, [await measureCluster(setup, 0, window, WHOLE_INTERVAL)]));
+  }
   return {
     title: "A minute with 32 nodes",
-    text: `The mean of minutes ${from} to ${to} in a cluster with two links.`,
-    table: await measureSideBySide([{ name: "plain", nodes: 32 }], options),
+    text: `The mean of minutes ${window.from} to ${window.to} in a cluster with two links.`,
+    table,
   };
 }
 
-async function measureSideBySide(setups: readonly Setup[], options: MinuteOptions): Promise<readonly Row[]> {
-  const whole = { offsetMs: 0, lengthMs: SCRAPE_INTERVAL_MS };
-  const rows = await Promise.all(
-    setups.map((setup, index) => measureCluster(setup, options, partOf(whole, index, setups.length))),
-  );
-  return [HEAD, ...rows.flat()];
+function withOtherVersion(setup: Setup, launcher: string | undefined): readonly Setup[] {
+  return launcher === undefined ? [setup] : [setup, { ...setup, name: `${setup.name}, other version`, launcher }];
 }
 
 function partOf(slot: Slot, index: number, parts: number): Slot {
@@ -126,67 +133,67 @@ function partOf(slot: Slot, index: number, parts: number): Slot {
   return { offsetMs: slot.offsetMs + index * lengthMs, lengthMs };
 }
 
-function contendersWith(launcher: string | undefined): readonly Contender[] {
-  return [
-    { name: "ha_cluster_exporter", start: startHaClusterExporter },
-    exporter("this exporter", {}),
-    // Each contender needs a node, and the small cluster has three.
-    launcher === undefined
-      ? exporter("`--no-collector.cmap`", {}, ["--no-collector.cmap"])
-      : exporter("other version", { launcher }),
-  ];
+/**
+ * corosync's CPU time differs between the nodes, because one of them holds the token of an idle ring. That cancels out
+ * if each node has each role once. A restarted exporter would have to warm up again, so each rotation has its own cluster.
+ */
+async function measureRotations(setup: Setup, window: Window, slot: Slot): Promise<readonly Row[]> {
+  const comparisons = Array.from({ length: ROLES }, (_, rotation) =>
+    measureCluster(setup, rotation, window, partOf(slot, rotation, ROLES)),
+  );
+  return rowsOf(setup, await Promise.all(comparisons));
 }
 
-function exporter(name: string, options: LaunchOptions, ownFlags: readonly string[] = []): Contender {
-  // Under systemd it also reports that it is alive. Nothing has to listen for that work to be done.
-  const env = { NOTIFY_SOCKET: "/run/notify" };
-  return {
+function rowsOf(setup: Setup, comparisons: readonly Comparison[]): readonly Row[] {
+  const mean = (side: keyof Comparison, cost: keyof Costs) =>
+    comparisons.reduce((sum, each) => sum + each[side][cost], 0) / comparisons.length;
+  const exporterMs = (side: keyof Comparison) => mean(side, "ownMs") + mean(side, "childrenMs");
+  const totalMs = (side: keyof Comparison) => exporterMs(side) + mean(side, "corosyncMs");
+  const row = (name: string, side: keyof Comparison): Row => [
+    setup.name,
     name,
-    start: (node, access, flags) =>
-      startExporter(node, [...ownFlags, ...flags], { ...options, ...access, env: { ...access.env, ...env } }),
-  };
+    totalMs(side),
+    totalMs(side) / totalMs("theirs"),
+    exporterMs(side),
+    mean(side, "corosyncMs"),
+    Math.round(mean(side, "wakeUps")),
+    mean(side, "requestsPerSecond"),
+    mean(side, "scrapeMs"),
+    mean(side, "privateMiB"),
+    mean(side, "residentMiB"),
+  ];
+  return [row("ha_cluster_exporter", "theirs"), row("this exporter", "ours")];
 }
 
-/** Totals are relative to the first contender. */
-async function measureCluster(
-  { name: setupName, nodes, isSecured = false, hasReceivers = false }: Setup,
-  { window, otherLauncher }: MinuteOptions,
-  slot: Slot,
-): Promise<readonly Row[]> {
-  const contenders = contendersWith(otherLauncher);
+async function measureCluster(setup: Setup, rotation: number, window: Window, slot: Slot): Promise<Comparison> {
+  const { nodes, isSecured = false, hasReceivers = false, launcher } = setup;
+  // Clusters that start together would hold up each other's nodes.
+  await sleep(2 * slot.offsetMs);
   await using cluster = await startCluster({ nodes, twoRings: nodes > 3, timers: "default" });
   using receivers = hasReceivers ? await startUsualReceivers(cluster) : undefined;
-  const access = { ...(isSecured && (await secure(cluster))), env: receivers?.env ?? {} };
-  const flags = [...(isSecured ? [SECURED_FLAG] : []), ...(receivers?.flags ?? [])];
-  const measured = await Promise.all(
-    contenders.map(async ({ name, start }, index) => {
-      // Node 1 last, because it is the one that holds the token of an idle ring.
-      const node = cluster.node(nodes - index);
-      const target = await start(node, access, flags);
-      const costs = await measureNode(node, target, access, window, partOf(slot, index, contenders.length));
-      const totalMs = costs.ownMs + costs.childrenMs + costs.corosyncMs;
-      return { name, totalMs, ...costs };
-    }),
-  );
-  if (receivers?.heartbeats() === 0) throw new Error("No heartbeat has arrived, so the receivers were not in use");
-  return measured.map((each) => [
-    setupName,
-    each.name,
-    each.totalMs,
-    each.totalMs / (measured[0]?.totalMs ?? NaN),
-    each.ownMs + each.childrenMs,
-    each.corosyncMs,
-    Math.round(each.wakeUps),
-    each.requestsPerSecond,
-    each.scrapeMs,
-    each.privateMiB,
-    each.residentMiB,
+  const access = isSecured ? await secure(cluster) : {};
+  const flags = [...(setup.flags ?? []), ...(isSecured ? [SECURED_FLAG] : []), ...(receivers?.flags ?? [])];
+  // Under systemd it also reports that it is alive. Nothing has to listen for that work to be done.
+  const env = { ...receivers?.env, NOTIFY_SOCKET: "/run/notify" };
+  const options = { ...access, env, ...(launcher !== undefined && { launcher }) };
+
+  const nodeWithRole = (role: number) => cluster.node(nodes - ((role + rotation) % ROLES));
+  const [theirNode, ourNode, bareNode] = [nodeWithRole(0), nodeWithRole(1), nodeWithRole(2)];
+  const theirTarget = await startHaClusterExporter(theirNode, access);
+  const ourTarget = await startExporter(ourNode, flags, options);
+  const [theirs, ours] = await Promise.all([
+    measureNode(theirNode, bareNode, theirTarget, access, window, partOf(slot, 0, 2)),
+    measureNode(ourNode, bareNode, ourTarget, access, window, partOf(slot, 1, 2)),
   ]);
+  if (receivers?.heartbeats() === 0) throw new Error("No heartbeat has arrived, so the receivers were not in use");
+  // The end of this cluster would disturb those that have started later, and are still being measured.
+  await sleep(3 * SCRAPE_INTERVAL_MS - 2 * slot.offsetMs);
+  return { theirs, ours };
 }
 
-/** Ends the target. */
 async function measureNode(
   node: ClusterNode,
+  bareNode: ClusterNode,
   { service, url }: Target,
   access: ExporterOptions,
   { from, to }: Window,
@@ -201,24 +208,18 @@ async function measureNode(
   const own = perMinute(() => processMs(service));
   const wakeUps = perMinute(() => countWakeUps(service));
   const children = perMinute(() => childrenMs(service));
-  const watched = perMinute(() => processMs(node.corosync));
+  const corosync = perMinute(() => processMs(node.corosync) - processMs(bareNode.corosync));
   const times = await scrapeLikePrometheus(url, access, to - from, slot);
-  const watchedMs = watched();
-  const costs = {
+  return {
     ownMs: own(),
     wakeUps: wakeUps(),
     childrenMs: children(),
+    corosyncMs: corosync(),
     requestsPerSecond: requests,
     scrapeMs: quantile(times, 0.5),
     privateMiB: privateMiB(service),
     residentMiB: residentMiB(service),
   };
-  await service.stop();
-
-  const unwatched = perMinute(() => processMs(node.corosync));
-  await sleep(UNWATCHED_SHARE * (to - from) * MINUTE_MS);
-  // corosync's own time varies by more than a few requests cost, and no exporter saves it any.
-  return { ...costs, corosyncMs: Math.max(0, watchedMs - unwatched()) };
 }
 
 /** Returns a function that tells how much `counter` has risen per minute since now. */
