@@ -86,7 +86,7 @@ export type ChangePayload =
     }
   /** The settings in force from now on. Recorded at the first read after a start, and when they change. */
   | ({ readonly kind: "totem-configured" } & TotemSettings)
-  /** The corosync to which the exporter connected at `since` is another node, or belongs to another cluster. */
+  /** The corosync that the exporter first reached at `since` is another node, or belongs to another cluster. */
   | {
       readonly kind: "identity-changed";
       readonly previous: ClusterIdentity;

@@ -36,7 +36,9 @@ export function configChanges(before: State, after: State, at: Instant): readonl
   const identities = changedIdentity(before.config, after.config);
   if (identities === undefined) return [...addedNodes(before, after, at), ...editedSettings(before, after, at)];
   const isFromJournal = before.configAt === undefined;
-  return [{ kind: "identity-changed", ...identities, isFromJournal, at, since: after.connectedAt }];
+  // cmap can show a restarted corosync before votequorum is connected again. The last connection was then to the old one.
+  const since = after.connection.kind === "disconnected" ? at : after.connectedAt;
+  return [{ kind: "identity-changed", ...identities, isFromJournal, at, since }];
 }
 
 function changedIdentity(

@@ -39,6 +39,19 @@ test("events from under another cluster name or node ID are left out of the node
   }
 });
 
+test("the events of the earlier cluster are left out even if cmap shows the new one before votequorum is connected", () => {
+  const { changes } = run([
+    ...[connected(10_000), ...membership(10_000, [1, 2, 3]), { ...cmap(10_100), config: debian }],
+    ...[...membership(11_000, [1]), disconnected(12_000)],
+    ...[{ ...cmap(19_900), config: prod }, connected(20_000, "boot/2"), ...membership(20_000, [1, 2, 3])],
+    ...membership(21_000, [1]),
+  ]);
+  const losses = eventsOfCurrentIdentity(changes.map(toJournalEvent), undefined)
+    .filter(({ kind }) => kind === "quorum-lost")
+    .map(({ monotonicSeconds }) => monotonicSeconds);
+  assert.deepEqual(losses, [21]);
+});
+
 test("a renamed node keeps its events and counters", () => {
   const nodes = prod.nodes.map((node) => ({ ...node, name: `new-${node.name}` }));
   const { state, secondsOf } = runWith(prod, { ...prod, nodes });
