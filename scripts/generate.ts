@@ -57,7 +57,7 @@ function metricsPage(): string {
 
 # Metrics
 
-All metrics have the labels \`cluster_name\` and \`node_name\` of the node that reports them. Metrics about each node as seen from there also have \`peer_name\` and \`peer_id\`. Each node includes itself. Just after a start, a scrape waits up to 2 s for these names, unless the journal has already supplied them.
+All metrics have the labels \`cluster_name\` and \`node_name\` of the node that reports them. Metrics about each node as seen from there also have \`peer_name\` and \`peer_id\`. Each node includes itself. Just after a start, a scrape waits up to 2 s for these names, unless the journal has already supplied them. If corosync restarts with other names, both labels change together, as soon as the exporter has read the new configuration.
 
 Stale values are never served. Quorum, votes and membership are absent unless corosync confirmed them within the poll interval plus the timeout, 3 s by default. Values from cmap, such as links and configuration, are read every 5 s and can be up to 8 s old. On a node with more than 16 links, their traffic and quality can be up to 23 s old.
 
