@@ -12,15 +12,15 @@ import type { Fault } from "./fault.ts";
 import { groupSimultaneous } from "./repeats.ts";
 
 interface ResetEvidence {
-  /** Whether every host was already without the token at its last journal write before the reset. */
+  /** Whether every host was already without the token or without quorum at its last journal write. */
   readonly wereAllBlocked: boolean;
 }
 
 const resetRules: RuleTable<ResetEvidence> = {
   rules: [
     {
-      // In a blocked cluster, the watchdogs of all nodes run out at the same time. That explains the simultaneous
-      // resets without a power failure.
+      // If nodes are blocked or lose quorum together, their watchdogs run out at the same time. That explains the
+      // simultaneous resets without a power failure.
       name: "reset-together-while-blocked",
       when: ({ wereAllBlocked }) => wereAllBlocked,
       cause: "reset",
@@ -62,10 +62,12 @@ function wentDownTogether(a: Downtime, b: Downtime, { separations }: Timeline): 
     .some(({ nodes, startMs, reports }) => nodes.includes(b.node) && startMs > fromMs && reports.length === 1);
 }
 
-function simultaneousResetFault(group: Group<DowntimeWithEvidence>, { stalls }: Timeline): Fault {
+function simultaneousResetFault(group: Group<DowntimeWithEvidence>, { stalls, quorumLosses }: Timeline): Fault {
   const extent = mergeFaultExtents(group);
-  const wereAllBlocked = extent.downtimes.every(({ node, startMs }) =>
-    stalls.of(node, startMs - RECORDING_LAG_MS, startMs).some(({ isTokenLost }) => isTokenLost),
+  const wereAllBlocked = extent.downtimes.every(
+    ({ node, startMs }) =>
+      stalls.of(node, startMs - RECORDING_LAG_MS, startMs).some(({ isTokenLost }) => isTokenLost) ||
+      quorumLosses.of(node, startMs, startMs).length > 0,
   );
   // Date the common failure by the latest time at which any of the hosts was still known to be running.
   const startMs = Math.max(
