@@ -65,6 +65,8 @@ interface MutableLossPeriod extends LossPeriod {
   token: TokenStateBeforeDrop;
   foundBy?: readonly NodeId[] | undefined;
   isContinued?: boolean;
+  /** The latest restart after which a node found that the loss went on. */
+  confirmedMs?: number;
 }
 
 interface MutableLossHistory extends LossHistory {
@@ -88,13 +90,13 @@ export function createLossTracker(startsOf: (node: NodeId) => readonly number[])
 
   /**
    * Estimates the end of a loss whose end was not recorded. A restart can hide the end, because a restarted node has no
-   * earlier state to compare with. So this takes each node's first restart after the loss began, and returns the latest
-   * of these times. Returns undefined if none of the loss's nodes has restarted.
+   * earlier state to compare with. So this takes each node's first restart after the loss was last seen, and returns the
+   * latest of these times. Returns undefined if none of the loss's nodes has restarted.
    */
-  function hiddenEnd({ nodes, startMs }: LossPeriod): number | undefined {
+  function hiddenEnd({ nodes, startMs, confirmedMs = startMs }: MutableLossPeriod): number | undefined {
     const endMs = maxOf(nodes, (node) => {
       const starts = startsOf(node);
-      return starts[starts.findLastIndex((ms) => ms <= startMs) + 1] ?? 0;
+      return starts[starts.findLastIndex((ms) => ms <= confirmedMs) + 1] ?? 0;
     });
     return endMs > startMs ? endMs : undefined;
   }
@@ -157,8 +159,10 @@ export function createLossTracker(startsOf: (node: NodeId) => readonly number[])
     settle(isLost, node, peer) {
       const { nodes, losses } = historyOf(node, peer);
       const last = losses.at(-1);
-      if (isLost) addSinceStart({ nodes, losses }, node, Infinity);
-      else if (last?.endMs === Infinity) last.endMs = hiddenEnd(last) ?? Infinity;
+      if (last?.endMs !== Infinity) {
+        if (isLost) addSinceStart({ nodes, losses }, node, Infinity);
+      } else if (isLost) last.confirmedMs = Math.max(last.startMs, lastStart(node));
+      else last.endMs = hiddenEnd(last) ?? Infinity;
     },
   };
 }
