@@ -28,6 +28,17 @@ export function durationText(ms: number): string {
   return `${Math.round(hours / 24)} days`;
 }
 
+/** A duration that has two units from 3 minutes on: "95 s", "12 min 5 s", "3 h 29 min", "7 days 0 h". */
+export function exactDurationText(ms: number): string {
+  const seconds = Math.round(ms / 1_000);
+  const minutes = Math.round(ms / 60_000);
+  const hours = Math.round(ms / 3_600_000);
+  if (seconds < 180) return durationText(ms);
+  if (seconds < 3_600) return `${Math.floor(seconds / 60)} min ${seconds % 60} s`;
+  if (minutes < 72 * 60) return `${Math.floor(minutes / 60)} h ${minutes % 60} min`;
+  return `${Math.floor(hours / 24)} days ${hours % 24} h`;
+}
+
 /** Escapes control characters and line breaks as \uXXXX. One line of JSON still parses to the same value afterwards. */
 export function printable(text: string): string {
   return text.replace(/[\p{Cc}\p{Cf}\p{Cs}\p{Zl}\p{Zp}]/gu, (character) =>

@@ -9,9 +9,9 @@ import { play, recordsOf, reportOf } from "./simulated-cluster.ts";
 
 test("each figure, time and claim about a generated incident is true, and stays as it is once that is over", () => {
   fc.assert(
-    fc.property(histories, ({ size, steps }) => {
-      const errors = generatedErrors(size, steps);
-      if (errors.length > 0) assert.fail([...errors, reportOf(recordsOf(play(size, steps)))].join("\n"));
+    fc.property(histories, ({ size, steps, isTwoNode }) => {
+      const errors = generatedErrors(size, steps, isTwoNode);
+      if (errors.length > 0) assert.fail([...errors, reportOf(recordsOf(play(size, steps, isTwoNode)))].join("\n"));
     }),
     { seed: Number(process.env["SEED"] ?? 1), numRuns: Number(process.env["CASES"] ?? 1000) },
   );

@@ -36,6 +36,16 @@ test("the documented example of a switch that is back except for one port matche
   assertExample("why-one-port", text);
 });
 
+test("the documented example of a node that stays off after a power failure matches the output of why", async () => {
+  const { journals } = play(3, [
+    [0, "reset", [1, 2, 3]],
+    [55, "start", [1, 2]],
+  ]);
+  const standIns = Object.values(journals).map((lines) => ({ events: recorded(lines), totem: totemOf(3) }));
+  const { text } = await why(standIns, { names: ["node1", "node2", "node3"] });
+  assertExample("why-node-off", text);
+});
+
 test("the example in src/why/README.md matches the output of why --debug", async () => {
   const recording = readRecording(new URL("recorded/chains/power-with-clock-ahead.jsonl", import.meta.url));
   assertExample("why-debug", await replay(recording, ["--debug"]));

@@ -47,6 +47,7 @@ test("a node that does not answer, or a gap in its journal, does not count as be
     const cluster = recordsOf({ nodeIds: ALL, journals: { n1, n2, ...others } });
     assert.deepEqual(outagesOf(cluster), [null]);
     assert.doesNotMatch(reportOf(cluster), /no node|kept/i);
+    assert.match(prose(reportOf(cluster)), /n1 and n2 had no quorum for 5 s; no data from n3/);
   }
 });
 
@@ -101,7 +102,7 @@ test("each wait and each forcing of quorum is told with its own time", () => {
     [...text.join().matchAll(/(\S+) Quorum was restored/g)].map(([, time]) => time),
     ["12:01:50", "12:03:11", "12:04:57", "12:06:26"],
   );
-  assert.match(text.join(), /12:04:12 UTC n1 was without quorum for 45 s/);
+  assert.match(text.join(), /12:04:12 n1 was without quorum for 45 s/);
 });
 
 test("why NODE leads with the loss of quorum of a node that was rebooted while it was still out", () => {
@@ -167,7 +168,7 @@ test("the text stays short if a node is reset again and again while it has no qu
 
 test("after a power failure, the answer is about that, and not about the node that was found missing afterwards", () => {
   const text = prose(reportOf(played([0, "reset", ALL], [30, "start", [1, 2]])));
-  assert.match(text, /^\S+ \S+ UTC corosync was down on n1 and n2;.* Other incidents .* n3 was found missing/);
+  assert.match(text, /^\S+ \S+ UTC n1 and n2 had no quorum for 37 s; no data from n3 .* n3 was found missing/);
 });
 
 test("a note says that a reinstalled node has no record of an earlier outage", () => {

@@ -49,15 +49,21 @@ test("nodes that boot while the switch is still dead are reported as without quo
   );
   assert.match(
     prose(said(3, ...deadSwitch(ALL), [300, "heal", ALL])),
-    /12:03:51 All nodes were without quorum for up to 5 min after corosync started again, and then regained it\.$/,
+    /12:03:51 All nodes were without quorum for up to 5 min 0 s after corosync started again, and then regained it\.$/,
   );
 });
 
 test("a reset for lack of quorum is told after the loss, however long the watchdog takes", () => {
   const afterSeconds = (seconds: number) =>
     prose(said(3, [0, "shut down", [1, 2]], [seconds, "reset", [3]], [30, "start", ALL]));
-  assert.match(afterSeconds(55), /12:01:40 n3 lost quorum for up to 60 s, until it went down\. 12:02:30 n3 went down/);
-  assert.match(afterSeconds(75), /12:01:40 n3 lost quorum for up to 80 s, until it went down\. 12:02:50 n3 went down/);
+  assert.match(
+    afterSeconds(55),
+    /12:01:40 n3 lost quorum for up to 60 s, until it went down\..* 12:02:30 n3 went down/,
+  );
+  assert.match(
+    afterSeconds(75),
+    /12:01:40 n3 lost quorum for up to 80 s, until it went down\..* 12:02:50 n3 went down/,
+  );
 });
 
 test("if the switch is back for all ports but one, only that node is said to be still without quorum", () => {
@@ -79,7 +85,7 @@ test("a loss of quorum ends when corosync stops, although the node has quorum ag
   const { n2 = [], n3 = [] } = journals;
   assert.match(
     reportOf(recordsOf({ nodeIds: ALL, journals: { n2, n3 } })),
-    /^ {2}n3 lost quorum \(until corosync stopped there\)$/m,
+    /^ {2}n2 and n3 had no quorum for 5 min 0 s; no data from n1$.* n3 lost quorum, until corosync stopped there/ms,
   );
 });
 
@@ -131,7 +137,7 @@ test("nothing is claimed about the time in which the journal of a node has a gap
 test("nothing is claimed about a node whose journal is missing", () => {
   const { n1 = [], n2 = [] } = play(3, [...deadSwitch(ALL), [1, "heal", ALL]]).journals;
   const text = prose(reportOf(recordsOf({ nodeIds: ALL, journals: { n1, n2 } })));
-  assert.match(text, /UTC n1 and n2 lost quorum for up to 63 s/);
+  assert.match(text, /UTC n1 and n2 had no quorum for 125 s; no data from n3.* n1 and n2 lost quorum for up to 63 s/);
   assert.doesNotMatch(text, /all nodes/i);
 });
 
@@ -201,7 +207,7 @@ test("a survivor that is restarted twice while it waits for its peer has both wa
   ]);
   assert.match(
     prose(reportOf(clusterOf({ n1, n2: null }, totemOf(3), true))),
-    /UTC n1 was without quorum for (up to )?73 s after corosync started(?! \(until)/,
+    /UTC n1 had no quorum for 75 s; no data from n2 /,
   );
 });
 
@@ -245,7 +251,7 @@ test("a restart or a cold start is told only if it takes longer than usual", () 
 test("a wait that is older than the journal is told from when the exporter saw it, without a cause", () => {
   const n1: Lines = [
     [100, "exporter-started"],
-    [101, "observation-started", { quorate: false, members: [1] }],
+    [101, "observation-started", { since: 100, quorate: false, members: [1] }],
     [401, "node-joined", { nodeName: "n2" }],
     [401, "quorum-gained"],
   ];

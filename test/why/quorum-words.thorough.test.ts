@@ -66,3 +66,7 @@ test("a pause that stops the clock excuses a wrong duration only on its own node
   }
   assert.deepEqual([isAccepted(70, 1), isAccepted(70, 2), isAccepted(110, 1)], [true, false, false]);
 });
+
+test("a journal that began while its clock was five hours ahead is not said to begin in the future", async () => {
+  assert.doesNotMatch(await replay(readRecording(new URL("chains/stop-during-cut.jsonl", folder))), /begins at/);
+});

@@ -125,7 +125,10 @@ test("the headline describes each kind of impact, omits a duration of zero, and 
         quorumLost: [3],
         losses: [lossOf(loss)],
         outages: [],
+        mayHaveMoreOutages: false,
         outageMs: 0,
+        possibleOutages: [],
+        unrecorded: [],
         configured: [1, 3],
         lostMs: 9000,
         maxLostMs: 9000,
@@ -139,9 +142,9 @@ test("the headline describes each kind of impact, omits a duration of zero, and 
   const lost = { kind: "quorum-lost", awaited: [] } as const;
   assert.equal(said(lost, { losses: [lossOf({ ...loss, leastMs: 0, mostMs: 0 })] }), "n3 lost quorum");
   assert.equal(said(lost, { losses: [lossOf({ ...loss, leastMs: 4000 })] }), "n3 lost quorum for up to 9 s");
-  const outage = { nodes: [1], startMs: 0, endMs: 9000 };
+  const outage = { nodes: [1], startMs: 0, endMs: 9000, withoutData: [], isClusterWide: true, isWhole: true };
   assert.equal(said(lost, { outages: [outage], outageMs: 9000 }), "No node had quorum for 9 s");
-  assert.equal(said(lost, { outages: [outage], outageMs: undefined }), "No node had quorum for at least 9 s");
+  assert.equal(said(lost, { outages: [outage], mayHaveMoreOutages: true }), "No node had quorum for at least 9 s");
   assert.equal(
     said(lost, { losses: [loss, { ...loss, nodes: [1] }].map(lossOf), blockedMs: 7000 }),
     "All nodes lost quorum for up to 9 s; the cluster was also blocked for 7 s",
@@ -154,7 +157,7 @@ test("the headline describes each kind of impact, omits a duration of zero, and 
     said({ kind: "split-brain", sides: [[1, 2], [3]], lengthMs: 5_000, reset: [] }),
     "Split brain: n1 and n2 were separated from n3, and both sides had quorum for 5 s",
   );
-  assert.match(said({ kind: "all-down", isOngoing: false }, { losses: [] }), /^All nodes were down/);
+  assert.match(said({ kind: "all-down", lengthMs: 9000 }, { losses: [] }), /^All nodes were down/);
   assert.equal(said({ kind: "quorum-kept" }, { endMs: Infinity }), "Quorum was kept (not everything is back yet)");
   assert.match(said({ kind: "unknown", down: [3] }), /^corosync was down on n3; .* unknown$/);
   assert.equal(said({ kind: "unknown", down: [] }), "No node recorded a loss of quorum");

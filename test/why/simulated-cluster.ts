@@ -1,4 +1,4 @@
-// A cluster with majority quorum, on which faults and repairs are played. It yields the journals, and what really
+// A cluster with majority quorum or with two_node, on which faults and repairs are played. It yields the journals, and what really
 // happened. Its votes follow a recording of corosync 3.1.7: a node that joins a quorate partition adopts its expected
 // votes without an event, they rise to the number of members, and a reload or a start restores those of the node list.
 import { reportLines } from "../../src/commands/why-report.ts";
@@ -8,6 +8,7 @@ import type { ClusterRecords } from "../../src/why/records.ts";
 import { clusterOf, ended, type Lines, shortName, totemOf } from "../helpers/journals.ts";
 import { COLD_START_MS, type TrueLoss } from "../robustness/chains/quorum-words.ts";
 import type { View } from "../robustness/chains/recording.ts";
+import { overlap, type Span } from "../robustness/chains/views.ts";
 
 export const faultActions = ["cut", "reset", "shut down", "stop", "crash"] as const;
 /**
@@ -17,7 +18,18 @@ export const faultActions = ["cut", "reset", "shut down", "stop", "crash"] as co
  * list is changed only while the nodes that stay work together.
  */
 export const adminActions = ["heal", "start", "restart", "reboot", "force", "reload", "add", "remove"] as const;
-type Action = (typeof faultActions)[number] | (typeof adminActions)[number];
+/**
+ * `restart exporter` leaves a gap of 2 s. `boot without exporter` is like `start`, but the exporter stays stopped until
+ * `start exporter` or the next boot. `delete journal` restarts the exporter without its journal, or replaces the disk of
+ * a host that is off.
+ */
+export const exporterActions = [
+  "restart exporter",
+  "boot without exporter",
+  "start exporter",
+  "delete journal",
+] as const;
+type Action = (typeof faultActions | typeof adminActions | typeof exporterActions)[number];
 type SimpleAction = Exclude<Action, "restart" | "reboot">;
 export type Step<Kind = Action> = readonly [afterSeconds: number, action: Kind, nodeIds: readonly number[]];
 
@@ -25,7 +37,10 @@ export type Step<Kind = Action> = readonly [afterSeconds: number, action: Kind, 
 export interface Played {
   /** The nodes that are configured in the end. */
   readonly nodeIds: readonly number[];
+  readonly isTwoNode: boolean;
   readonly journals: Readonly<Record<string, Lines>>;
+  /** The times in which a host ran, and which its journal does not cover. */
+  readonly gaps: readonly TimedGap[];
   /** Only those of the nodes that have a journal. */
   readonly losses: readonly TimedLoss[];
   /** What an independent listener on each node would have seen. */
@@ -40,9 +55,24 @@ export interface TimedLoss extends TrueLoss {
   readonly kind: string;
 }
 
+export interface TimedGap extends Span {
+  readonly nodeId: number;
+  /** Set if the exporter started late after a boot: the end of the journal before that boot, and what it then found. */
+  readonly lateStart?: { readonly sinceMs: number; readonly hasQuorum: boolean };
+}
+
 interface SimulatedNode {
   readonly id: number;
-  readonly lines: Lines[number][];
+  lines: Lines[number][];
+  /** Set while the host runs without its exporter. The journal keeps only `keptLines`, and then records `boot`. */
+  unwatched?: {
+    readonly from: number;
+    readonly keptLines: number;
+    readonly boot: { readonly since: number; readonly wasStopped: boolean };
+    readonly lastPollAt: number;
+  };
+  /** Set if the exporter will find no journal when it starts. */
+  hasNewDisk?: boolean;
   isCut: boolean;
   peers: readonly number[];
   expectedVotes: number;
@@ -59,9 +89,11 @@ export const DETECTION_SECONDS = 7;
 export const SAVE_INTERVAL_SECONDS = 10;
 /** What a start may take while the cluster runs: the token timeout and 10 s. */
 const START_SECONDS = 13;
+const EXPORTER_RESTART_SECONDS = 2;
 
 const isClean = (action: Action) => action === "stop" || action === "shut down" || action === "remove";
-const isAnswering = ({ down }: SimulatedNode) => down?.action !== "reset" && down?.action !== "shut down";
+const isOn = ({ down }: SimulatedNode) => down?.action !== "reset" && down?.action !== "shut down";
+const isAnswering = (node: SimulatedNode) => isOn(node) && node.unwatched === undefined;
 const hasQuorum = ({ down, loss }: SimulatedNode) => down === undefined && loss === undefined;
 
 function nodeWithQuorum(id: number, members: readonly number[], at: number): SimulatedNode {
@@ -79,12 +111,13 @@ function nodeWithQuorum(id: number, members: readonly number[], at: number): Sim
   };
 }
 
-export function play(size: number, steps: readonly Step[]): Played {
+export function play(size: number, steps: readonly Step[], isTwoNode = false): Played {
   const ids = Array.from({ length: size }, (_, index) => index + 1);
   const nodes = ids.map((id) => nodeWithQuorum(id, ids, 0));
   const losses: (() => TimedLoss)[] = [];
   const views: View[] = [];
   const done: Played["done"][number][] = [];
+  const gaps: TimedGap[] = [];
   let nextId = size + 1;
   const partitionOf = (node: SimulatedNode) =>
     nodes.filter((peer) => peer === node || (!peer.down && !peer.isCut && !node.isCut));
@@ -108,8 +141,13 @@ export function play(size: number, steps: readonly Step[]): Played {
       const wasRunning = nodes
         .filter(isAnswering)
         .some(({ quorate }) => quorate.some(({ from, until }) => from < before && before < until));
-      const usualMs = hasLost || wasRunning ? START_SECONDS * 1000 : COLD_START_MS;
-      const mustBeTold = loss.action === "start" ? seconds * 1000 - unobservedMs > usualMs : !isPlanned;
+      const isPastKnown = !gaps.some(
+        (gap) => gap.fromMs <= before * 1000 && (gap.fromMs === 0 || before * 1000 < gap.untilMs),
+      );
+      const usualMs = isPastKnown && (hasLost || wasRunning) ? START_SECONDS * 1000 : COLD_START_MS;
+      const span = { fromMs: loss.at * 1000, untilMs: at * 1000 };
+      const hasGap = gaps.some((gap) => gap.nodeId === node.id && overlap(gap, span));
+      const mustBeTold = !hasGap && (loss.action === "start" ? seconds * 1000 - unobservedMs > usualMs : !isPlanned);
       const kind = [loss.action === "start", action === "reset", action === undefined, at === Infinity].join();
       return {
         nodeId: node.id,
@@ -130,22 +168,70 @@ export function play(size: number, steps: readonly Step[]): Played {
     if (last?.until === Infinity) last.until = at;
   }
 
-  function start(node: SimulatedNode, down: NonNullable<SimulatedNode["down"]>, at: number): void {
-    const { lines } = node;
+  function start(node: SimulatedNode, down: NonNullable<SimulatedNode["down"]>, at: number, isWatched: boolean): void {
     const isReset = down.action === "reset";
     // A reset loses the time since the journal was last saved.
-    const savedAt = Math.max(lines.at(-1)?.[0] ?? 0, down.at - (down.at % SAVE_INTERVAL_SECONDS));
-    if (!isAnswering(node)) {
-      const since = isReset ? savedAt : down.at + 1;
-      lines.push([at, "host-booted", { since, wasStopped: !isReset }], [at, "exporter-started", { since }]);
+    const savedAt = Math.max(node.lines.at(-1)?.[0] ?? 0, down.at - (down.at % SAVE_INTERVAL_SECONDS));
+    const isBoot = !isOn(node);
+    if (isBoot) {
+      const boot = { since: isReset ? savedAt : down.at + 1, wasStopped: !isReset };
+      node.unwatched ??= {
+        from: at,
+        keptLines: node.lines.length,
+        boot,
+        lastPollAt: (isReset ? savedAt : down.at) - 0.5,
+      };
     }
-    if (!isReset) lines.push([at, "corosync-back"]);
-    // The gap begins at the last poll.
-    const since = (isReset ? savedAt : down.at) - 0.5;
-    lines.push([at, "observation-started", { since, quorate: false, members: [node.id] }]);
     node.loss = { at, action: "start" };
     node.expectedVotes = nodes.length;
     delete node.down;
+    if (!isBoot) recordConnection(node, down.at - 0.5, at, true);
+    else if (isWatched) startExporter(node, at);
+  }
+
+  /** @param since the last poll, at which the gap in the journal begins */
+  function recordConnection(node: SimulatedNode, since: number, at: number, wasLost: boolean): void {
+    const { id, lines, down, loss, peers } = node;
+    if (down) {
+      if (!wasLost) lines.push([at, "corosync-lost", { ...ended, call: "votequorum_initialize" }]);
+      return;
+    }
+    if (wasLost) lines.push([at, "corosync-back"]);
+    lines.push([at, "observation-started", { since, quorate: !loss, members: [id, ...peers] }]);
+  }
+
+  function startExporter(node: SimulatedNode, at: number): void {
+    if (node.unwatched === undefined) return;
+    const { from, keptLines, boot, lastPollAt } = node.unwatched;
+    delete node.unwatched;
+    if (node.hasNewDisk) {
+      startWithoutJournal(node, at);
+      return;
+    }
+    node.lines.length = keptLines;
+    node.lines.push([at, "host-booted", boot], [at, "exporter-started", { since: boot.since }]);
+    recordConnection(node, lastPollAt, at, boot.wasStopped);
+    if (from < at)
+      gaps.push({
+        nodeId: node.id,
+        fromMs: from * 1000,
+        untilMs: at * 1000,
+        lateStart: { sinceMs: boot.since * 1000, hasQuorum: hasQuorum(node) },
+      });
+  }
+
+  function startWithoutJournal(node: SimulatedNode, at: number): void {
+    node.lines = [[at, "exporter-started"]];
+    recordConnection(node, at, at, false);
+    gaps.push({ nodeId: node.id, fromMs: 0, untilMs: at * 1000 });
+    node.hasNewDisk = false;
+  }
+
+  function restartExporter(node: SimulatedNode, at: number): void {
+    const since = at - EXPORTER_RESTART_SECONDS;
+    node.lines.push([at, "exporter-started", { since }]);
+    if (!node.down) recordConnection(node, since, at, false);
+    gaps.push({ nodeId: node.id, fromMs: since * 1000, untilMs: at * 1000 });
   }
 
   function stop(node: SimulatedNode, action: Action, at: number): void {
@@ -181,19 +267,36 @@ export function play(size: number, steps: readonly Step[]): Played {
       case "heal":
         for (const node of chosen) node.isCut = action === "cut";
         return chosen;
-      case "start": {
+      case "start":
+      case "boot without exporter": {
         const stopped = chosen.filter(({ down }) => down);
-        for (const node of stopped) if (node.down) start(node, node.down, at);
+        for (const node of stopped) if (node.down) start(node, node.down, at, action === "start");
         return stopped;
       }
+      case "start exporter": {
+        const unwatched = chosen.filter((node) => isOn(node) && !isAnswering(node));
+        for (const node of unwatched) startExporter(node, at);
+        return unwatched;
+      }
+      case "restart exporter":
+        for (const node of chosen.filter(isAnswering)) restartExporter(node, at);
+        return chosen.filter(isAnswering);
+      case "delete journal":
+        for (const node of chosen) {
+          if (isAnswering(node)) startWithoutJournal(node, at);
+          else node.hasNewDisk = true;
+        }
+        return chosen;
       case "force":
       case "reload": {
-        const members = running.slice(0, action === "force" && nodes.some(hasQuorum) ? 0 : 1).flatMap(partitionOf);
+        const members = running
+          .slice(0, action === "force" && (isTwoNode || nodes.some(hasQuorum)) ? 0 : 1)
+          .flatMap(partitionOf);
         for (const node of members) setExpectedVotes(node, action === "force" ? members.length : nodes.length, at);
         return members;
       }
       case "add": {
-        if (!workTogether(nodes)) return [];
+        if (isTwoNode || !workTogether(nodes)) return [];
         changeNodeList("added", nextId, nodes.length + 1, at);
         nodes.push(nodeWithQuorum(nextId, [...nodes.map(({ id }) => id), nextId], at));
         nextId += 1;
@@ -228,7 +331,8 @@ export function play(size: number, steps: readonly Step[]): Played {
       const expectedVotes = votes[index] ?? 0;
       if (expectedVotes > node.expectedVotes) setExpectedVotes(node, expectedVotes, at);
       node.expectedVotes = expectedVotes;
-      setQuorum(node, members.length > expectedVotes / 2, action, at);
+      // two_node implies wait_for_all, so a node that starts needs the other once.
+      setQuorum(node, members.length > expectedVotes / 2 || (isTwoNode && hasQuorum(node)), action, at);
       listen(node, at);
     }
   }
@@ -261,11 +365,23 @@ export function play(size: number, steps: readonly Step[]): Played {
   const answering = nodes.filter(isAnswering);
   return {
     nodeIds: nodes.map(({ id }) => id),
+    isTwoNode,
+    gaps,
     journals: Object.fromEntries(answering.map(({ id, lines }) => [shortName(id), lines])),
-    losses: losses.map((loss) => loss()).filter(({ nodeId }) => answering.some(({ id }) => id === nodeId)),
+    losses: losses
+      .flatMap((loss) => withRecordedPart(loss(), gaps))
+      .filter(({ nodeId }) => answering.some(({ id }) => id === nodeId)),
     views,
     done,
   };
+}
+
+/** If a loss begins in a gap, the journal has only the part after that gap. */
+function withRecordedPart(loss: TimedLoss, gaps: readonly TimedGap[]): readonly TimedLoss[] {
+  const { nodeId, fromMs, lengthMs } = loss;
+  const seenMs = gaps.findLast((gap) => gap.nodeId === nodeId && gap.fromMs <= fromMs && fromMs < gap.untilMs)?.untilMs;
+  if (seenMs === undefined) return [loss];
+  return seenMs < fromMs + lengthMs ? [{ ...loss, fromMs: seenMs, lengthMs: fromMs + lengthMs - seenMs }] : [];
 }
 
 /** @param failedAt when the token stopped, unless the nodes that leave have announced it */
@@ -294,9 +410,13 @@ function simpleSteps([afterSeconds, action, nodeIds]: Step): readonly Step<Simpl
 }
 
 /** A node without a journal does not answer. */
-export function recordsOf({ nodeIds, journals }: Pick<Played, "nodeIds" | "journals">): ClusterRecords {
+export function recordsOf({
+  nodeIds,
+  journals,
+  isTwoNode,
+}: Pick<Played, "nodeIds" | "journals"> & Partial<Played>): ClusterRecords {
   const names = nodeIds.map(shortName);
-  return clusterOf(Object.fromEntries(names.map((name) => [name, journals[name] ?? null])), totemOf(3));
+  return clusterOf(Object.fromEntries(names.map((name) => [name, journals[name] ?? null])), totemOf(3), isTwoNode);
 }
 
 /** What `why` prints about the incidents in these journals. */

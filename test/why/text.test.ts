@@ -76,7 +76,8 @@ test("the headline says that quorum moved if the quorum device switches sides, w
 
 test("quorum is not reported as moved if the device's vote returns and the other node's journal cannot be read", () => {
   const n2 = merged(gone("n1"), losesVote(100), gainsVote(130));
-  assert.match(headlines({ n1: null, n2 }).join(), /^n2 lost quorum for 30 s/);
+  const [incident = assert.fail()] = findIncidents({ ...clusterOf({ n1: null, n2 }, totemOf(3)), hasQdevice: true });
+  assert.match(explainIncident(incident, shortName).headline, /^n2 lost quorum for 30 s/);
 });
 
 test("if corosync has exited on every node, the headline says that all nodes are still down", () => {

@@ -7,10 +7,11 @@ import type { State } from "../../state/quorum/state.ts";
 import { MAX_EVENTS_FOR_STATUS_PAGE, incidentsInLocalJournal } from "../../why/own-journal.ts";
 import { isAnalyzedEvent } from "../../why/events.ts";
 import { sortByStart } from "../../why/periods.ts";
+import { quorumNoteText } from "../../why/text/note.ts";
 import type { ExplainedFault, ExplainedIncident } from "../../why/text/text.ts";
 import { type Html, html } from "./html.ts";
 import { yieldToEventLoop, inYieldingBatches } from "./steps.ts";
-import { timeOfDayText, renderTimeWithAge, renderTime } from "./time.ts";
+import { timeOfDayText, renderTimeWithAge, renderTime, utcDateTimeText } from "./time.ts";
 
 const MAX_INCIDENTS = 8;
 /** This many of the newest incidents are shown even if they are only about links or the token. */
@@ -78,7 +79,7 @@ function renderIncident(
 ): Html {
   const shown = faults.slice(0, MAX_FAULTS_PER_INCIDENT);
   const omitted = faults.length - shown.length;
-  const notes = quorumNotes.map((note) => ({ startMs: note.startMs, message: `${note.summary}.` }));
+  const notes = quorumNotes.map((note) => ({ startMs: note.startMs, message: quorumNoteText(note, utcDateTimeText) }));
   const steps = [...new Set(shown.flatMap(({ nextSteps }) => nextSteps))];
   const happened = [...new Set(shown.map(({ summary }) => summary))].slice(0, MAX_SUMMARIES_PER_TITLE).join(". ");
   // If quorum was not affected, use the cause as the title, because the headlines of such incidents are nearly identical.

@@ -2,7 +2,7 @@
 import { nodesOf } from "../periods.ts";
 import type { NodeId } from "../records.ts";
 import { runStateOf } from "../timeline/lookups.ts";
-import type { LossPeriod } from "../timeline/losses.ts";
+import { type LossPeriod, wasStartRecorded } from "../timeline/losses.ts";
 import type { Timeline } from "../timeline/timeline.ts";
 import type { KnownFaults } from "./consequences.ts";
 import { createFaultWithCause } from "./decide.ts";
@@ -11,7 +11,7 @@ import type { Fault } from "./fault.ts";
 
 interface MissingNode {
   readonly node: NodeId;
-  /** Of the ongoing losses of contact that involve `node`, the one that began last. */
+  /** Of the ongoing losses of contact that involve `node` and that no fault explains, the one that began last. */
   readonly loss: LossPeriod;
 }
 
@@ -50,7 +50,10 @@ function findUnexplainedAbsence(node: NodeId, { faults, timeline }: KnownFaults)
   const missedBy = nodesOf(losses);
   const isSeen = answering.some((other) => !missedBy.includes(other) && runStateOf(timeline, other, nowMs) === "ran");
   const isAlone = (other: NodeId) => faults.of(other, nowMs, nowMs).some(({ cause }) => cause === "alone");
-  const loss = losses.at(-1);
+  // A node that was cut off itself has dropped all others, which says nothing about them.
+  const isExplained = (loss: LossPeriod) =>
+    wasStartRecorded(loss) && loss.nodes.some((other) => faults.of(other, nowMs, nowMs).length > 0);
+  const loss = losses.findLast((each) => !isExplained(each));
   return loss === undefined || isSeen || missedBy.some(isAlone) ? undefined : { node, loss };
 }
 

@@ -23,7 +23,7 @@ import {
 } from "../periods.ts";
 import type { NodeId } from "../records.ts";
 import { type ReportedLoss, reportedLossOf } from "../timeline/inquorate.ts";
-import { hadQuorum, undatedPausesIn, withoutLaterNodes } from "../timeline/lookups.ts";
+import { hadQuorum, rejoinSeenByPeers, undatedPausesIn, withoutLaterNodes } from "../timeline/lookups.ts";
 import { wasStartRecorded, wasStartRecordedBy, type LossPeriod } from "../timeline/losses.ts";
 import type { Outage } from "../timeline/outages.ts";
 import {
@@ -263,7 +263,8 @@ function findAllNodesDownPeriods(timeline: Timeline): readonly Downtime[] {
     const down = downtimes
       .during(atMs, atMs)
       .filter((each) => nodes.includes(each.node) && isDown(each) && certainlyDownSinceMs(each) <= atMs)
-      .filter(({ kind, endMs }) => kind !== "ended" || endMs > atMs + EXPORTER_RECONNECT_DELAY_MS);
+      .filter(({ kind, endMs }) => kind !== "ended" || endMs > atMs + EXPORTER_RECONNECT_DELAY_MS)
+      .filter((each) => (rejoinSeenByPeers(timeline, each)?.startMs ?? Infinity) > atMs);
     if (nodesOf(down).length < nodes.length) return [];
     return { ...downtime, endMs: minOf(down, ({ endMs }) => endMs) };
   });

@@ -1,8 +1,17 @@
 // Decides which faults are one incident.
-import type { Group } from "../../groups.ts";
+import { type Group, groupBy } from "../../groups.ts";
 import type { KnownFaults } from "../causes/consequences.ts";
 import { canBeNetworkFailure, type Fault } from "../causes/fault.ts";
-import { groupByTime, indexPeriods, latestEndMs, nodesOf, periodLengthMs } from "../periods.ts";
+import {
+  earliestStartMs,
+  groupByTime,
+  indexPeriods,
+  latestEndMs,
+  nodesOf,
+  periodLengthMs,
+  sortByStart,
+} from "../periods.ts";
+import { wasStartRecorded } from "../timeline/losses.ts";
 import { CROSS_NODE_SKEW_MS, MOMENT_MS } from "../tolerances.ts";
 import type { FaultEffects } from "./effects.ts";
 
@@ -18,9 +27,24 @@ export function groupFaults({ faults, timeline }: KnownFaults, effectsOf: Effect
   // long, widen the gap to keep such faults in one incident.
   const gapAt = (atMs: number) => Math.max(INCIDENT_GAP_MS, timeline.timersAt(atMs).detectionMs + CROSS_NODE_SKEW_MS);
   const observed = faults.all.filter((fault) => !isUnobservedDeparture(fault));
+  const incidents = joinWhileWithoutQuorum(joinBlocksWithRepairs(groupByTime(observed, gapAt)), effectsOf);
+  const outages = indexPeriods(
+    incidents
+      .flatMap((group) => effectsOf(group).outages.map((outage) => ({ ...outage, group })))
+      .filter(({ shown }) => shown && (shown.isClusterWide || shown.nodes.length > 1)),
+  );
+  // A node that stays off after a power failure is first missed by a node that boots during that outage.
+  const missingAfter = groupBy(faults.all.filter(isUnobservedDeparture), (fault) => {
+    const losses = fault.nodes.flatMap((node) => timeline.contactLosses.of(node, Infinity, Infinity));
+    const missedMs = earliestStartMs([fault, ...losses.filter((loss) => !wasStartRecorded(loss))]);
+    return outages.during(missedMs - CROSS_NODE_SKEW_MS, missedMs).at(-1)?.group;
+  });
   return [
-    ...joinWhileWithoutQuorum(joinBlocksWithRepairs(groupByTime(observed, gapAt)), effectsOf),
-    ...groupByTime(faults.all.filter(isUnobservedDeparture), gapAt),
+    ...incidents.map((group): Group<Fault> => {
+      const [first, ...others] = group;
+      return [first, ...sortByStart([...others, ...(missingAfter.get(group) ?? [])])];
+    }),
+    ...groupByTime(missingAfter.get(undefined) ?? [], gapAt),
   ];
 }
 
@@ -38,7 +62,10 @@ function joinWhileWithoutQuorum(groups: readonly Group<Fault>[], effectsOf: Effe
     const [fromMs, untilMs] = [group[0].startMs - MOMENT_MS, group[0].startMs];
     const nodes = nodesOf(group);
     const own = nodes.flatMap((node) => losses.of(node, fromMs, untilMs));
-    const earlier = [...outages.during(fromMs, untilMs), ...(nodesOf(own).length === nodes.length ? own : [])]
+    // A node that starts during an outage and stays out is found to be cut off only when the others have met.
+    const lossMs = Math.min(untilMs, earliestStartMs(effectsOf(group).quorumLosses));
+    const during = [...outages.during(fromMs, untilMs), ...outages.during(lossMs, lossMs)];
+    const earlier = [...during, ...(nodesOf(own).length === nodes.length ? own : [])]
       .map((period) => incidentOf.get(period.group))
       .find((incident) => incident !== undefined);
     earlier?.push(...group);
@@ -70,7 +97,7 @@ function joinBlocksWithRepairs(groups: readonly Group<Fault>[]): readonly Group<
 /**
  * Whether the fault is about a node that was found missing, and that nobody saw leave. Such a fault starts when another
  * node started and noticed the absence, although the missing node may have been off for days. Because its real start is
- * unknown, the fault shares an incident only with other faults of this kind.
+ * unknown, the fault joins no incident just because it began at about the same time.
  */
 export function isUnobservedDeparture({ cause, uncertainty }: Fault): boolean {
   return cause === "vanished" && uncertainty === "found-late";

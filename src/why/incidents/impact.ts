@@ -1,8 +1,9 @@
 // Chooses the worst effect of an incident for its headline.
 import { groupBy } from "../../groups.ts";
-import { earliestStartMs, latestEndMs, periodLengthMs, maxOf, nodesOf, type Period } from "../periods.ts";
+import { earliestStartMs, periodLengthMs, maxOf, nodesOf, type Period } from "../periods.ts";
 import type { NodeId } from "../records.ts";
 import { configuredNodesAt, withoutLaterNodes } from "../timeline/lookups.ts";
+import { isCertain } from "../timeline/outages.ts";
 import type { Timeline } from "../timeline/timeline.ts";
 import type { FaultEffects } from "./effects.ts";
 
@@ -15,7 +16,8 @@ export type Impact =
       /** The nodes whose reset ended the split brain. */
       readonly reset: readonly NodeId[];
     }
-  | { readonly kind: "all-down"; readonly isOngoing: boolean }
+  /** `lengthMs` is the longest time in which corosync ran on no node, or Infinity if that goes on. */
+  | { readonly kind: "all-down"; readonly lengthMs: number }
   | { readonly kind: "quorum-moved"; readonly from: readonly NodeId[]; readonly to: readonly NodeId[] }
   | {
       readonly kind: "quorum-lost";
@@ -47,12 +49,12 @@ export function worstImpact(effects: FaultEffects, isKept: boolean, timeline: Ti
       reset: [...new Set(splitBrains.flatMap(({ reset }) => reset))],
     };
   }
-  if (isAllDown) return { kind: "all-down", isOngoing: latestEndMs(blackouts) === Infinity };
+  if (isAllDown) return { kind: "all-down", lengthMs: maxOf(blackouts, periodLengthMs) };
   if (moves[0]) {
     const { from } = moves[0];
     return { kind: "quorum-moved", from, to: nodesOf(moves).filter((node) => !from.includes(node)) };
   }
-  if (quorumLosses.length > 0 || outages.some(({ isCertain }) => isCertain))
+  if (quorumLosses.length > 0 || outages.some(isCertain))
     return { kind: "quorum-lost", awaited: awaitedNodes(quorumLosses, timeline) };
   if (isKept) return { kind: "quorum-kept" };
   return { kind: "unknown", down };

@@ -19,15 +19,18 @@ import type { ClusterRecords, NodeId } from "../records.ts";
 import { buildTimeline } from "../timeline/build.ts";
 import { possibleDurationRange, type ReportedLoss } from "../timeline/inquorate.ts";
 import { configuredNodesAt } from "../timeline/lookups.ts";
-import { findOutages, type Outage } from "../timeline/outages.ts";
+import { findOutages, isCertain, type Outage, type ShownOutage } from "../timeline/outages.ts";
 import type { Timeline } from "../timeline/timeline.ts";
-import { QUORUM_LAG_MS } from "../tolerances.ts";
+import { CROSS_NODE_SKEW_MS, MOMENT_MS, QUORUM_LAG_MS } from "../tolerances.ts";
 import { type FaultEffects, indexEffectsByFault } from "./effects.ts";
 import { groupFaults } from "./grouping.ts";
 import { type Impact, worstImpact } from "./impact.ts";
 
 export interface Incident {
-  /** When a node or the whole cluster was first without quorum, or else when the first fault began. */
+  /**
+   * When a node or the whole cluster was first without quorum. If that never happened, or only after a split brain, when
+   * the first fault began.
+   */
   readonly startMs: number;
   /** The end, or Infinity while the incident is ongoing. */
   readonly endMs: number;
@@ -35,12 +38,18 @@ export interface Incident {
   readonly impact: Impact;
   readonly quorumLost: readonly NodeId[];
   readonly losses: readonly ReportedLoss[];
-  /** The times in which certainly no node had quorum, oldest first. Each belongs to the incident that began it. */
-  readonly outages: readonly Period[];
-  /** Their total length. Infinity if one goes on, and undefined if the journals leave open whether there were more. */
+  /** The times in which the cluster was down, oldest first. Each belongs to the incident that began it. */
+  readonly outages: readonly ShownOutage[];
+  /** Whether the journals leave open that the cluster was down at other times too. */
+  readonly mayHaveMoreOutages: boolean;
+  /** The total length of the `outages` if every journal shows them, and there were no more. Infinity if one goes on. */
   readonly outageMs: number | undefined;
+  /** The other times in which no journal shows quorum. The nodes without data were enough to have kept it. */
+  readonly possibleOutages: readonly ShownOutage[];
   /** The nodes that were configured at `startMs`. */
   readonly configured: readonly NodeId[];
+  /** For each of them whose journal is newer than the incident, the time before that journal begins. */
+  readonly unrecorded: readonly Period[];
   /** The longest of the `losses`, without the time in which corosync did not run. Infinity if one is ongoing. */
   readonly lostMs: number;
   /**
@@ -78,7 +87,8 @@ function createIncident(
 ): Incident {
   const { quorumLosses, stalls } = effects;
   const inquorate = quorumLosses.flatMap(({ parts }) => parts);
-  const outages = sortByStart(effects.outages.filter(({ isCertain }) => isCertain));
+  const shown = sortByStart(effects.outages.flatMap((outage) => outage.shown ?? []));
+  const outages = shown.filter(({ isClusterWide }) => isClusterWide);
   // Quorum was kept only if some node had it whenever another lacked it. If no node recorded a loss, the moments at
   // which the faults were noticed count instead.
   const timesToCover =
@@ -90,14 +100,23 @@ function createIncident(
     ...effects.outages,
     ...timesToCover.flatMap(({ startMs, endMs }) => allOutages.during(startMs, endMs)),
   ];
-  const isKept = meanwhile.length === 0;
   const longestMs = (limit: "leastMs" | "mostMs") =>
     Math.max(
       0,
       maxOf(quorumLosses, ({ parts }) => sumOf(parts, (part) => possibleDurationRange(part, timeline)[limit])),
     );
-  const withoutQuorum = [...inquorate, ...outages];
-  const startMs = earliestStartMs(withoutQuorum.length > 0 ? withoutQuorum : faults);
+  const withoutQuorumMs = earliestStartMs([...inquorate, ...outages]);
+  const quorumLost = nodesOf(quorumLosses);
+  // A loss that begins and ends in one reading of corosync has no length, and so leaves no outage.
+  const isMomentOfAll =
+    quorumLost.length > 0 &&
+    longestMs("mostMs") < MOMENT_MS &&
+    configuredNodesAt(timeline, withoutQuorumMs).every((node) => quorumLost.includes(node));
+  const isKept = meanwhile.length === 0 && !isMomentOfAll;
+  const impact = worstImpact(effects, isKept, timeline);
+  const splitMs = impact.kind === "split-brain" ? earliestStartMs(effects.splitBrains) : Infinity;
+  const startMs = withoutQuorumMs < splitMs ? withoutQuorumMs : earliestStartMs(faults);
+  const configured = configuredNodesAt(timeline, startMs);
   return {
     startMs,
     endMs: Math.max(
@@ -105,12 +124,17 @@ function createIncident(
       maxOf(faults, (fault) => faultEndMs(fault, timeline)),
     ),
     faults,
-    impact: worstImpact(effects, isKept, timeline),
-    quorumLost: nodesOf(quorumLosses),
+    impact,
+    quorumLost,
     losses: quorumLosses,
     outages,
-    outageMs: meanwhile.every(({ isCertain }) => isCertain) ? sumOf(outages, periodLengthMs) : undefined,
-    configured: [...new Set(configuredNodesAt(timeline, startMs))],
+    mayHaveMoreOutages: !meanwhile.every(({ shown }) => shown?.isClusterWide && shown.isWhole),
+    outageMs: meanwhile.every(isCertain) ? sumOf(outages, periodLengthMs) : undefined,
+    possibleOutages: shown.filter(({ isClusterWide }) => !isClusterWide),
+    configured,
+    unrecorded: configured
+      .flatMap((node) => timeline.gaps.of(node, 0, 0))
+      .filter(({ isUnwatched, endMs }) => isUnwatched && endMs > startMs + CROSS_NODE_SKEW_MS),
     lostMs: longestMs("leastMs"),
     maxLostMs: longestMs("mostMs"),
     isKept,

@@ -1,6 +1,6 @@
 // Selects the incidents that match the time and nodes that the user asked about, and the one to explain in full.
 import type { Fault } from "../causes/fault.ts";
-import { nodesOf, type Period, sortByStart } from "../periods.ts";
+import { latestEndMs, nodesOf, type Period, sortByStart } from "../periods.ts";
 import type { NodeId, NodeNameLookup } from "../records.ts";
 import { isUnobservedDeparture } from "./grouping.ts";
 import type { Incident } from "./incidents.ts";
@@ -30,11 +30,12 @@ export function selectIncidents(
 }
 
 function involvedNodes(incident: Incident): readonly NodeId[] {
-  const { faults, quorumLost } = incident;
+  const { faults, quorumLost, outages } = incident;
   const edited = faults
     .flatMap(({ configChanges }) => configChanges)
     .flatMap(({ edit }) => ("nodeId" in edit ? edit.nodeId : []));
-  return [...quorumLost, ...faults.flatMap((fault) => affectedNodes(fault, incident)), ...edited];
+  const inOutage = outages.flatMap(({ nodes, withoutData }) => [...nodes, ...withoutData]);
+  return [...quorumLost, ...inOutage, ...faults.flatMap((fault) => affectedNodes(fault, incident)), ...edited];
 }
 
 /** A fault with the cause `alone` names the node that remained, although it may be the others that failed. */
@@ -62,7 +63,7 @@ export function mainIncident(selected: readonly Incident[], { sinceMs, nodes }: 
   return (
     latestAbsence(selected, nodes) ??
     selected.findLast(isImpactOngoing) ??
-    // After a power failure, a node that stays off is found missing when the others boot.
+    // A node that is only found missing may have been off for days.
     important.findLast(({ faults }) => !faults.every(isUnobservedDeparture)) ??
     important.at(-1) ??
     selected.at(-1)
@@ -85,20 +86,22 @@ function latestAbsence(incidents: readonly Incident[], asked: readonly NodeId[])
       .filter(keepsNodesOut)
       .flatMap((each) => [{ ...each, nodes: affectedNodes(each, incident) }, ...each.boots]),
   ).at(-1);
-  return (loss && (!fault || fault.startMs < loss.endMs) ? loss : fault)?.incident;
+  const absence = loss && (!fault || fault.startMs < loss.endMs) ? loss : fault;
+  // A node without data has no record of its part in an outage.
+  const outage = ofAsked(({ outages }) => outages.map((each) => ({ ...each, nodes: each.withoutData }))).at(-1);
+  return (outage && (!absence || absence.endMs <= outage.startMs) ? outage : absence)?.incident;
 }
 
 function keepsNodesOut({ cause, separations, downtimes }: Fault): boolean {
   return separations.length > 0 || downtimes.length > 0 || cause === "vanished" || cause === "alone";
 }
 
-export function isImpactOngoing({ impact, lostMs, outageMs, blockedMs }: Incident): boolean {
-  if (outageMs === Infinity) return true;
+export function isImpactOngoing({ impact, lostMs, outages, blockedMs }: Incident): boolean {
+  if (latestEndMs(outages) === Infinity) return true;
   switch (impact.kind) {
     case "split-brain":
-      return impact.lengthMs === Infinity;
     case "all-down":
-      return impact.isOngoing;
+      return impact.lengthMs === Infinity;
     case "quorum-lost":
     case "quorum-kept":
       return Math.max(lostMs, blockedMs) === Infinity;
@@ -108,7 +111,8 @@ export function isImpactOngoing({ impact, lostMs, outageMs, blockedMs }: Inciden
   }
 }
 
-export function affectsQuorum({ impact, blockedMs }: Incident): boolean {
+export function affectsQuorum({ impact, outages, blockedMs }: Incident): boolean {
+  if (outages.length > 0) return true;
   switch (impact.kind) {
     case "split-brain":
     case "all-down":

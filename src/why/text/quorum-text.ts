@@ -1,47 +1,30 @@
-// Says when the cluster and each node were without quorum: the worst of it for the headline, and each time in a note.
+// Says when each node was without quorum: the worst of it for the headline, and each time in a note.
 import { type Group, groupBy } from "../../groups.ts";
-import { abbreviatedListText, durationText, listText } from "../../text.ts";
+import { abbreviatedListText, exactDurationText, listText } from "../../text.ts";
 import type { Incident } from "../incidents/incidents.ts";
-import { maxOf, minOf, nodesOf, periodLengthMs, sortByStart, sumOf } from "../periods.ts";
+import { maxOf, minOf, nodesOf, sortByStart, sumOf } from "../periods.ts";
 import type { NodeId, NodeNameLookup } from "../records.ts";
 import type { InquoratePeriod } from "../timeline/inquorate.ts";
 import { CROSS_NODE_SKEW_MS, MOMENT_MS } from "../tolerances.ts";
+import { durationSuffix, ONGOING_SUFFIX, type QuorumNote, seriesSuffix } from "./note.ts";
+import { headlineOutage, MAX_NAMES_BESIDE_MISSING_DATA, namesOrCount, outageNotes } from "./outage-text.ts";
 import { findSeries, groupAlikeSeries } from "./series.ts";
-
-/** A sentence about a time without quorum. It has no full stop. */
-export interface QuorumNote {
-  readonly startMs: number;
-  readonly summary: string;
-  /** Whether the note only adds details to a duration that the headline gives. */
-  readonly isInHeadline: boolean;
-}
 
 /** The parts of one node's loss, between which corosync did not run. */
 type Loss = readonly InquoratePeriod[];
 
-export const ONGOING_SUFFIX = " (still going on)";
 /** A headline names this many nodes, and counts the others. */
 const MAX_HEADLINE_NAMES = 5;
-
-/** Returns a text such as "No node had quorum for 5 s", or "" if the incident has no outage to tell. */
-export function headlineOutageText(incident: Incident): string {
-  const { outages, outageMs, impact } = incident;
-  if (impact.kind === "all-down" && impact.isOngoing) return "";
-  if (outageMs === Infinity) return `No node has quorum${ONGOING_SUFFIX}`;
-  const totalMs = sumOf(outages, periodLengthMs);
-  // An outage of less than a moment is told only if there is nothing else to say.
-  const isOnlyEffect = impact.kind === "quorum-lost" && incident.losses.length === 0;
-  if (totalMs < MOMENT_MS && !isOnlyEffect) return "";
-  const duration = durationSuffix(totalMs, outageMs === undefined ? "at least " : "");
-  return `No node had quorum${duration}${outages.length > 1 ? " in total" : ""}`;
-}
 
 /** Returns a text such as "node3 lost quorum for 60 s", or "" if the outage says as much. */
 export function headlineLossText(incident: Incident, nameOf: NodeNameLookup): string {
   const periods = lossesInHeadline(incident).flatMap(joinParts);
   const [first] = periods;
   if (first === undefined) return "";
-  const names = (nodes: readonly NodeId[]) => abbreviatedListText(nodes.map(nameOf), MAX_HEADLINE_NAMES);
+  const names = (nodes: readonly NodeId[]) =>
+    lacksData(incident)
+      ? namesOrCount(nodes, MAX_NAMES_BESIDE_MISSING_DATA, nameOf)
+      : abbreviatedListText(nodes.map(nameOf), MAX_HEADLINE_NAMES);
   const nodes = nodesOf(periods);
   const areAll = areAllNodes(nodes, incident);
   const who = areAll && !incident.isKept ? "All nodes" : names(nodes);
@@ -62,41 +45,46 @@ export function headlineLossText(incident: Incident, nameOf: NodeNameLookup): st
   return subject + lengthSuffix(periods, isRepeated) + (areWaits ? " after corosync started" : "") + until;
 }
 
-/** Returns a note for each time without quorum, oldest first, or none if the headline says as much. */
+/** Without an outage before it, the longest loss alone would read as if all other nodes had kept quorum. */
+export function shorterLossesClause(incident: Incident, nameOf: NodeNameLookup): string {
+  const named = nodesOf(lossesInHeadline(incident).flat());
+  if (named.length === 0 || headlineOutage(incident)) return "";
+  const others = nodesOf(notedPeriods(incident)).filter((node) => !named.includes(node));
+  return others.length > 0 ? `, and ${namesOrCount(others, MAX_HEADLINE_NAMES, nameOf)} for a shorter time` : "";
+}
+
+/** Returns a note for each time without quorum, oldest first. A loss has none if the headline says as much. */
 export function quorumNotes(incident: Incident, nameOf: NodeNameLookup): readonly QuorumNote[] {
   const inHeadline = new Set(lossesInHeadline(incident).flat());
-  const areNamed = (nodes: readonly NodeId[]) => nodes.length <= MAX_HEADLINE_NAMES || areAllNodes(nodes, incident);
-  const periods = toldLosses(incident)
-    .flat()
-    .filter(({ mostMs }) => mostMs >= MOMENT_MS);
+  const maxNames = lacksData(incident) ? MAX_NAMES_BESIDE_MISSING_DATA : MAX_HEADLINE_NAMES;
+  const areNamed = (nodes: readonly NodeId[]) => nodes.length <= maxNames || areAllNodes(nodes, incident);
+  const periods = notedPeriods(incident);
   const ofNodes = [...groupBy(periods, ({ nodes, begin, end }) => `${nodes.join()} ${begin} ${end}`).values()];
   const lossNotes = groupAlikeSeries(ofNodes.flatMap(findSeries)).map((group) => ({
     startMs: group[0][0].startMs,
     summary: lossNoteText(group, incident, nameOf),
     isInHeadline: areNamed(nodesOf(group.flat())) && group.flat().every((period) => inHeadline.has(period)),
   }));
-  const outageNotes = findSeries(incident.outages.filter((outage) => periodLengthMs(outage) >= MOMENT_MS)).map(
-    (series) => ({
-      startMs: series[0].startMs,
-      summary: outageNoteText(series.map(periodLengthMs)),
-      isInHeadline: true,
-    }),
-  );
   // The headline stands below the time of the incident, and gives neither another time nor a count.
-  const unlessInHeadline = (notes: readonly QuorumNote[], count: number) =>
-    notes.length === 1 &&
-    count === 1 &&
-    notes.every((note) => note.isInHeadline && note.startMs < incident.startMs + MOMENT_MS)
-      ? []
-      : notes;
-  return sortByStart([
-    ...unlessInHeadline(lossNotes, periods.length / nodesOf(periods).length),
-    ...unlessInHeadline(outageNotes, incident.outages.length),
-  ]);
+  const isToldByHeadline =
+    lossNotes.length === 1 &&
+    periods.length === nodesOf(periods).length &&
+    lossNotes.every((note) => note.isInHeadline && note.startMs < incident.startMs + MOMENT_MS);
+  return sortByStart([...(isToldByHeadline ? [] : lossNotes), ...outageNotes(incident, nameOf)]);
+}
+
+function lacksData(incident: Incident): boolean {
+  return (headlineOutage(incident)?.withoutData.length ?? 0) > 0;
+}
+
+function notedPeriods(incident: Incident): readonly InquoratePeriod[] {
+  return toldLosses(incident)
+    .flat()
+    .filter(({ mostMs }) => mostMs >= MOMENT_MS);
 }
 
 /** Leaves out the moment without quorum that the last nodes have when the whole cluster is stopped. */
-export function toldLosses({ impact, losses }: Incident): readonly Loss[] {
+function toldLosses({ impact, losses }: Incident): readonly Loss[] {
   const isPlanned = ({ begin, isPartOfShutdown }: InquoratePeriod) =>
     impact.kind === "all-down" && begin === "loss" && isPartOfShutdown;
   return losses.map(({ parts }) => parts.filter((part) => !isPlanned(part))).filter((parts) => parts.length > 0);
@@ -107,12 +95,12 @@ function lossesInHeadline(incident: Incident): readonly Loss[] {
   if (incident.impact.kind !== "quorum-lost") return [];
   const losses = toldLosses(incident);
   const ongoing = losses.filter((parts) => parts.at(-1)?.end === "ongoing");
-  if (ongoing.length > 0)
-    return incident.outageMs === Infinity && areAllNodes(nodesOf(ongoing.flat()), incident) ? [] : ongoing;
+  const { totalMs: outageMs = 0, nodes = [] } = headlineOutage(incident) ?? {};
+  const waiting = nodesOf(ongoing.flat());
+  if (waiting.length > 0) return outageMs === Infinity && nodes.every((node) => waiting.includes(node)) ? [] : ongoing;
   const lengthMs = (parts: Loss) => sumOf(parts, ({ leastMs }) => leastMs);
   const longestMs = maxOf(losses, lengthMs);
-  const outageMs = sumOf(incident.outages, periodLengthMs);
-  if (outageMs >= MOMENT_MS && longestMs < outageMs + CROSS_NODE_SKEW_MS) return [];
+  if (outageMs > 0 && longestMs < outageMs + CROSS_NODE_SKEW_MS) return [];
   return losses.filter((parts) => lengthMs(parts) > longestMs - CROSS_NODE_SKEW_MS);
 }
 
@@ -122,12 +110,6 @@ function joinParts(parts: Loss): readonly InquoratePeriod[] {
   if (first === undefined || last === undefined) return [];
   const [leastMs, mostMs] = [sumOf(parts, (part) => part.leastMs), sumOf(parts, (part) => part.mostMs)];
   return [{ ...first, endMs: last.endMs, end: last.end, leastMs, mostMs }];
-}
-
-function outageNoteText(lengthsMs: readonly number[]): string {
-  const longestMs = maxOf(lengthsMs, (ms) => ms);
-  if (longestMs === Infinity) return `No node has quorum${ONGOING_SUFFIX}`;
-  return `No node had quorum${seriesSuffix(lengthsMs.length, durationSuffix(longestMs, lengthsMs.length > 1 ? "up to " : ""))}`;
 }
 
 /** @param group one series for each node */
@@ -157,10 +139,6 @@ function lossNoteText(group: Group<Group<InquoratePeriod>>, incident: Incident, 
   return `${who} ${what[begin]}, ${endText(end, nodes)}`;
 }
 
-function seriesSuffix(times: number, duration: string): string {
-  return times > 1 ? ` ${times} times,${duration} at a time` : duration;
-}
-
 function verbsFor(nodes: readonly NodeId[]): Readonly<Record<"is" | "has" | "was" | "waits", string>> {
   if (nodes.length > 1) return { is: "are", has: "have", was: "were", waits: "wait" };
   return { is: "is", has: "has", was: "was", waits: "waits" };
@@ -187,13 +165,6 @@ function lengthSuffix(periods: readonly InquoratePeriod[], isRepeated = false): 
   const leastMs = minOf(periods, (period) => period.leastMs);
   const mostMs = maxOf(periods, (period) => period.mostMs);
   if (mostMs === Infinity) return durationSuffix(leastMs, "at least ");
-  const isExact = periods.length === 1 && !isRepeated && durationText(leastMs) === durationText(mostMs);
+  const isExact = periods.length === 1 && !isRepeated && exactDurationText(leastMs) === exactDurationText(mostMs);
   return durationSuffix(mostMs, isExact ? "" : "up to ");
-}
-
-export function durationSuffix(ms: number, qualifier = ""): string {
-  // A duration of zero is not a real measurement, so omit it. Events that the exporter read from corosync together get
-  // the same timestamp, however far apart they happened.
-  if (ms < 1) return "";
-  return ms === Infinity ? ONGOING_SUFFIX : ` for ${qualifier}${durationText(ms)}`;
 }

@@ -3,9 +3,9 @@ import type { ClockPause } from "../clocks/pauses.ts";
 import { originalNodeId } from "../former-nodes.ts";
 import { involvesAllNodes, latestEndMs, nodesOf, type Period } from "../periods.ts";
 import type { NodeId } from "../records.ts";
-import { CMAP_LAG_MS, QUORUM_LAG_MS } from "../tolerances.ts";
+import { CMAP_LAG_MS, QUORUM_LAG_MS, RECORDING_LAG_MS } from "../tolerances.ts";
 import type { LossPeriod } from "./losses.ts";
-import type { Downtime, Timeline } from "./timeline.ts";
+import type { Downtime, Join, Timeline } from "./timeline.ts";
 
 type RunState =
   /** The node's journal covers all of the time that was asked about, and shows that corosync ran throughout. */
@@ -39,18 +39,21 @@ export function nodeIdsAt(timeline: Timeline, atMs: number): readonly NodeId[] {
 export function configuredNodesAt(timeline: Timeline, atMs: number): readonly NodeId[] {
   const { configChanges, expectedVotes, nodeLists } = timeline;
   const removals = configChanges.all.filter(({ edit }) => edit.subject === "node" && edit.action === "removed");
-  const removedLater = removals.filter(({ startMs }) => startMs > atMs).flatMap(({ edit }) => edit.nodeId ?? []);
+  const idsOf = (changes: typeof removals) => changes.flatMap(({ edit }) => edit.nodeId ?? []).map(originalNodeId);
+  const removedLater = idsOf(removals.filter(({ startMs }) => startMs > atMs));
   // A host that boots with a shorter list records no removal. Old journals have none either, only falling votes.
   const lastDecreaseMs = latestEndMs(expectedVotes.during(-Infinity, atMs).filter(({ isDecrease }) => isDecrease));
-  const removedIds = new Set(removals.map(({ edit }) => edit.nodeId));
+  const removedIds = new Set(idsOf(removals));
   const mayBeRemoved = ({ nodes, startMs }: Period) =>
     startMs <= lastDecreaseMs || nodes.some((node) => removedIds.has(originalNodeId(node)));
-  const stillListed = nodesOf(nodeLists.listed.during(atMs, atMs).filter((listing) => !mayBeRemoved(listing)));
+  const listings = nodeLists.listed.during(atMs, atMs);
+  const stillListed = nodesOf(listings.filter((listing) => !mayBeRemoved(listing))).map(originalNodeId);
+  const present = withoutLaterNodes(timeline, [...timeline.nodeIds, ...removedLater], atMs);
   // A list has each ID only once, so a former node is not configured beside the one that has its ID now.
-  return [
-    ...withoutLaterNodes(timeline, [...timeline.nodeIds, ...removedLater], atMs),
-    ...stillListed.map(originalNodeId),
-  ];
+  const former = nodesOf(listings).filter(
+    (node) => removedLater.includes(originalNodeId(node)) && !present.includes(originalNodeId(node)),
+  );
+  return [...new Set([...present, ...stillListed, ...former])].sort((a, b) => a - b);
 }
 
 /** Whether corosync ran on a node, by that node's own journal. */
@@ -81,6 +84,11 @@ export function downtimesAndGaps(
   untilMs = fromMs,
 ): readonly Period[] {
   return [...downtimes.of(node, fromMs, untilMs), ...gaps.of(node, fromMs, untilMs)];
+}
+
+/** The first join during a node's downtime. It shows that corosync ran again before the node's exporter saw that. */
+export function rejoinSeenByPeers({ joins }: Timeline, { node, startMs, endMs }: Downtime): Join | undefined {
+  return joins.of(node, startMs + RECORDING_LAG_MS, endMs)[0];
 }
 
 /** The shutdown of the host that began with this exit of corosync, if any. */

@@ -11,7 +11,15 @@ import type { ClusterRecords, CurrentNodeView, NodeId } from "../records.ts";
 import { RECORDING_LAG_MS, CROSS_NODE_SKEW_MS } from "../tolerances.ts";
 import { type LossHistory, type LossTracker, type TokenStateBeforeDrop, createLossTracker } from "./losses.ts";
 import type { NodeListHistory } from "./node-lists.ts";
-import type { ConfigChange, NetworkDegradation, Downtime, Gap, TokenStall, ExpectedVotesChange } from "./timeline.ts";
+import type {
+  ConfigChange,
+  NetworkDegradation,
+  Downtime,
+  Gap,
+  Join,
+  TokenStall,
+  ExpectedVotesChange,
+} from "./timeline.ts";
 
 interface Observations {
   readonly downtimes: readonly Downtime[];
@@ -21,6 +29,7 @@ interface Observations {
   readonly expectedVotes: readonly ExpectedVotesChange[];
   readonly configChanges: readonly ConfigChange[];
   readonly qdeviceRemovals: readonly Period[];
+  readonly joins: readonly Join[];
   readonly quorumSightings: readonly Period[];
   readonly splitBrainSightings: readonly Period[];
   readonly contactLosses: readonly LossHistory[];
@@ -58,6 +67,8 @@ interface NodeScanState {
   recordsRings?: boolean;
   /** The latest entry in which another node recorded that this node joined. */
   lastJoin?: JournalEntry;
+  /** The downtime of the latest boot, and when its kernel started. */
+  boot?: { readonly downtime: Period & { mayHaveRunSinceMs?: number }; readonly bootedMs: number };
   /** The latest hang or pause. */
   freeze?: Downtime;
   /** Set from the removal of the quorum device until one is added. */
@@ -72,6 +83,7 @@ interface JournalScanState {
   readonly expectedVotes: ExpectedVotesChange[];
   readonly configChanges: ConfigChange[];
   readonly qdeviceRemovals: Period[];
+  readonly joins: Join[];
   readonly quorumSightings: Period[];
   readonly splitBrainSightings: Period[];
   readonly linksEvictedUntil: Map<NodeId, number>;
@@ -110,6 +122,8 @@ const PAUSE_REPORT_LAG_MS = 500;
 const CATCH_UP_AFTER_FREEZE_MS = 2 * CROSS_NODE_SKEW_MS;
 /** corosync can stop answering while it exits. A hang that ends in an exit within this time is therefore discarded. */
 const UNRESPONSIVE_AT_EXIT_MS = 3_000;
+/** An exporter that starts later than this after the kernel was not started with the host's services. */
+const MAX_BOOT_MS = 300_000;
 
 export function periodsFromEvents(
   { entries, clockPauses, timersAt }: MergedJournals,
@@ -128,6 +142,7 @@ export function periodsFromEvents(
     expectedVotes: [],
     configChanges: [],
     qdeviceRemovals: [],
+    joins: [],
     quorumSightings: [],
     splitBrainSightings: [],
     linksEvictedUntil: new Map(),
@@ -176,6 +191,7 @@ export function periodsFromEvents(
     expectedVotes,
     configChanges,
     qdeviceRemovals,
+    joins: reading.joins,
     quorumSightings: reading.quorumSightings,
     splitBrainSightings: reading.splitBrainSightings,
     linksEvictedUntil: reading.linksEvictedUntil,
@@ -221,7 +237,11 @@ function applyJournalEntry(reading: JournalScanState, entry: JournalEntry): void
       if (event.ringId === undefined && sinceMs === undefined) prolongStall(reading, entry);
       break;
     case "node-joined":
-      if (sinceMs === undefined) reading.node(event.nodeId).lastJoin = entry;
+      if (sinceMs === undefined) {
+        reading.node(event.nodeId).lastJoin = entry;
+        const isWitnessNew = atMs < (node.starts.at(-1) ?? 0) + CROSS_NODE_SKEW_MS;
+        reading.joins.push({ nodes: [event.nodeId], startMs: atMs, endMs: atMs, isWitnessNew });
+      }
       reading.contact.end(entry, event.nodeId);
       break;
     case "node-added":
@@ -287,6 +307,9 @@ function applyJournalEntry(reading: JournalScanState, entry: JournalEntry): void
       break;
     case "observation-started":
       handleObservationStarted(reading, entry, event.quorate, event.members);
+      // If corosync started after the exporter, the exporter has had to wait, or the event has a ring ID.
+      if (node.boot && atMs < node.boot.downtime.endMs + RECORDING_LAG_MS && event.quorate && !("ringId" in event))
+        node.boot.downtime.mayHaveRunSinceMs = node.boot.bootedMs;
       break;
     case "token-late":
       reading.stalls.push(stallFromLateTokens(entry, event.gapSeconds, event.count));
@@ -459,12 +482,21 @@ function addBoot(reading: JournalScanState, entry: JournalEntry, wasStopped: boo
   const wasDown = node.silence !== undefined && node.silence !== node.freeze;
   delete node.freeze;
   const stop = wasDown ? "shut-down" : "rebooted";
-  reading.downtimes.push({
+  const bootedMs = Math.max(period.startMs, kernelStartMs(entry));
+  const downtime: Downtime = {
     ...period,
     node: by,
     kind: wasStopped ? stop : "reset",
     isUndated: entry.isUndated === true,
-  });
+    ...(bootedMs > period.startMs && atMs > bootedMs + MAX_BOOT_MS && { mayHaveRunSinceMs: bootedMs }),
+  };
+  reading.downtimes.push(downtime);
+  node.boot = { downtime, bootedMs };
+}
+
+/** Returns -Infinity for an old journal, which lacks the monotonic time. */
+function kernelStartMs({ atMs, event }: JournalEntry): number {
+  return atMs - (event.monotonicSeconds ?? Infinity) * 1000;
 }
 
 /**
@@ -474,12 +506,12 @@ function addBoot(reading: JournalScanState, entry: JournalEntry, wasStopped: boo
  * The latest join may also come from the new boot, in which corosync can start before the exporter. A join therefore
  * counts only if it precedes the new boot, or if the peer has since lost the node, a link to it, or the token.
  */
-function lastJoinSeenByPeersMs(reading: JournalScanState, { by: node, atMs, event }: JournalEntry): number {
+function lastJoinSeenByPeersMs(reading: JournalScanState, boot: JournalEntry): number {
+  const node = boot.by;
   const { lastJoin } = reading.node(node);
   if (lastJoin === undefined) return 0;
   const { by: witness, atMs: joinedMs } = lastJoin;
-  const bootedMs = atMs - (event.monotonicSeconds ?? Infinity) * 1000;
-  if (joinedMs < bootedMs) return joinedMs;
+  if (joinedMs < kernelStartMs(boot)) return joinedMs;
   const isLostAgain =
     reading.contact.lostSince(witness, node) !== undefined ||
     reading.node(witness).stall !== undefined ||

@@ -54,6 +54,7 @@ export interface Timeline {
   readonly contactLosses: PeriodIndex<LossPeriod>;
   /** The losses of contact whose beginning one of the two nodes recorded, by dropping the other. */
   readonly separations: PeriodIndex<NodePairSeparation>;
+  readonly joins: PeriodIndex<Join>;
   /** Returns the node's losses of contact that ended after `afterMs`, sorted by `endMs`. */
   readonly reunionsOf: (node: NodeId, afterMs: number) => Iterable<LossPeriod>;
   readonly linkFailures: PeriodIndex<LinkFailure>;
@@ -82,6 +83,8 @@ export interface Downtime extends Period {
   readonly isUndated?: boolean;
   /** For the kind `ended`, whether corosync crashed, judging by its PID file. Undefined if that could not be told. */
   readonly hasCrashed?: boolean | undefined;
+  /** For a boot after which the exporter started late, the earliest time at which corosync can have started. */
+  readonly mayHaveRunSinceMs?: number;
 }
 
 export type DowntimeKind =
@@ -105,6 +108,12 @@ export type DowntimeKind =
 export interface Gap extends Period {
   /** Whether the exporter did not run or was refused, and so could not even have noticed a start of corosync. */
   readonly isUnwatched?: boolean;
+}
+
+/** The moment at which another node saw a node join. */
+export interface Join extends Period {
+  /** Whether the other node had only just started. The node that joined may then have been running for a long time. */
+  readonly isWitnessNew: boolean;
 }
 
 /** One node dropped another from its membership, or each dropped the other. */

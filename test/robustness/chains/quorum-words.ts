@@ -28,7 +28,7 @@ export interface LossStatement {
   /** How many losses in a row each node had. */
   readonly times: number;
   readonly nodeIds: readonly number[];
-  /** Whether the list of nodes ends with "and 3 more". */
+  /** Whether the list of nodes ends with "and 3 more", or is only a count. */
   readonly isAbbreviated: boolean;
   /** Infinity for "still going on", and undefined if no duration is given. */
   readonly lengthMs: number | undefined;
@@ -40,15 +40,15 @@ export interface LossStatement {
 /** No rule pages for a shorter wait, which the first nodes of a cold start may therefore have without a word. */
 export const COLD_START_MS = 60_000;
 
-export const MS_BY_UNIT: Readonly<Record<string, number>> = {
+const MS_BY_UNIT: Readonly<Record<string, number>> = {
   ms: 1,
   s: 1_000,
   min: 60_000,
   h: 3_600_000,
   days: 86_400_000,
 };
-const NAMES = String.raw`(?:[a-z]+\d+(?:, | and )?)+(?:\d+ more)?`;
-const DURATION = String.raw`(?<qualifier>up to |at least )?(?<amount>\d+) (?<unit>ms|s|min|h|days)\b`;
+const NAMES = String.raw`(?:(?:[a-z]+\d+(?:, | and )?)+(?:\d+ more)?|\d+ nodes)`;
+const DURATION = String.raw`(?<qualifier>up to |at least )?(?<amount>\d+) (?<unit>ms|s|min|h|days)\b(?: (?<rest>\d+) (?<restUnit>s|min|h)\b)?`;
 const LENGTH = String.raw`(?: (?<times>\d+) times,)?(?: for ${DURATION}| \((?<ongoing>still going on)\))?`;
 const LOSS = new RegExp(
   String.raw`(?<who>All nodes(?: except ${NAMES})?|${NAMES}) (?:lost|(?:has|have) (?:had no|been without)|(?:is|are|was|were) without) quorum(?! for an unknown)` +
@@ -56,7 +56,13 @@ const LOSS = new RegExp(
     String.raw`(?: after corosync started(?: again)?| at a time)*(?<note>, (?:until|and then|and no end))?`,
   "g",
 );
-export const OUTAGE = new RegExp(`No node ha[ds] quorum${LENGTH}`, "g");
+export const OUTAGE = new RegExp(
+  String.raw`(?:No node ha[ds]|(?<who>${NAMES}) (?:had|has|have) no) quorum${LENGTH}` +
+    String.raw`(?: in total| at a time)?(?:; no data from (?<withoutData>${NAMES}))?`,
+  "g",
+);
+/** A headline names the nodes with shorter losses in these words. */
+export const SHORTER_LOSSES = new RegExp(`, and (?<who>${NAMES}) for a shorter time`, "g");
 export const SPLIT_BRAIN = new RegExp(`sides had quorum${LENGTH}`, "g");
 export const BLOCK = new RegExp(`blocked${LENGTH}`, "g");
 
@@ -137,21 +143,30 @@ function subjectsOf({ scope }: LossStatement, losses: readonly TrueLoss[]): read
   });
 }
 
+export function idsIn(names: string): readonly number[] {
+  return [...names.matchAll(/[a-z](\d+)/g)].map(([, id]) => Number(id));
+}
+
+/** Reads the duration from a match of one of the patterns in this file. */
+export function durationOf({
+  groups = {},
+}: RegExpMatchArray): Pick<LossStatement, "lengthMs" | "qualifier" | "roundingMs"> {
+  const { qualifier, amount, unit = "", rest = 0, restUnit = unit, ongoing } = groups;
+  const [unitMs = 0, restUnitMs = 0] = [MS_BY_UNIT[unit], MS_BY_UNIT[restUnit]];
+  const lengthMs = amount === undefined ? undefined : Number(amount) * unitMs + Number(rest) * restUnitMs;
+  return { lengthMs: ongoing === undefined ? lengthMs : Infinity, qualifier, roundingMs: restUnitMs / 2 };
+}
+
 export function lossStatements(text: string, all: readonly number[]): readonly LossStatement[] {
-  const idsIn = (names: string) => [...names.matchAll(/[a-z](\d+)/g)].map(([, id]) => Number(id));
-  return [...proseOf(text).matchAll(LOSS)].map(({ 0: words, groups = {} }): LossStatement => {
-    const { who = "", qualifier, amount, unit = "", ongoing, note, times = 1 } = groups;
-    const unitMs = MS_BY_UNIT[unit] ?? 0;
-    const lengthMs = amount === undefined ? undefined : Number(amount) * unitMs;
+  return [...proseOf(text).matchAll(LOSS)].map((match): LossStatement => {
+    const { who = "", note, times = 1 } = match.groups ?? {};
     return {
-      words,
+      words: match[0],
       scope: note === undefined ? "whole" : "part",
       times: Number(times),
       nodeIds: who.startsWith("All") ? all.filter((id) => !idsIn(who).includes(id)) : idsIn(who),
-      isAbbreviated: who.endsWith("more"),
-      lengthMs: ongoing === undefined ? lengthMs : Infinity,
-      qualifier,
-      roundingMs: unitMs / 2,
+      isAbbreviated: /\d (more|nodes)$/.test(who),
+      ...durationOf(match),
     };
   });
 }
