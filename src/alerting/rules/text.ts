@@ -192,7 +192,8 @@ function describeQuorumLoss(
     // A PID file without a socket normally means a crash, but a corosync that starts or stops briefly looks the same.
     const exit = lastExit(state);
     const hasCrashed = exit === undefined ? corosyncFailures !== 0 : exit.hasCrashed === true;
-    const failure = hasCrashed && state.connection.kind !== "timeout" ? "has crashed" : "does not answer";
+    const undecided = downReasonOf(state).code === "exited" ? "has exited" : "does not answer";
+    const failure = hasCrashed && state.connection.kind !== "timeout" ? "has crashed" : undecided;
     return [
       `${self}: corosync ${failure}. Its services are blocked, and it may be fenced.`,
       ...corosyncFlappingSentences(corosyncFailures),

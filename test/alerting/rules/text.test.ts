@@ -99,6 +99,14 @@ test("the text of a page says whether corosync has crashed, hangs, was stopped a
   assert.match(corosyncFlappingSentences(3).join(), /3 times in a row/);
 });
 
+test("a page that is sent while corosync is still exiting says that it has exited, as status does", () => {
+  const node = scriptedNode();
+  node.cutTo([1]);
+  // A corosync that stops closes its connections before it removes its PID file, which looks the same as a crash.
+  node.setCorosync("crashed");
+  assert.match(node.description(LOSS), /: corosync has exited\./);
+});
+
 test("an alert about another node says that corosync was stopped cleanly here, and not that it does not answer", () => {
   const node = scriptedNode({ flags: flagBits.two_node });
   node.cutTo([1, 2]);
