@@ -95,7 +95,7 @@ const examples: Readonly<Record<string, Example>> = {
       [70, "reset", [1]],
       [30, "start", [1]],
     ],
-    headline: /^n1 has no quorum \(still going on\); no data from n2$/,
+    headline: /^n1 has no quorum \(still going on\); no data from n2\. n1 waits for n2$/,
   },
   "the fencing of one node of a two_node pair is no outage while the exporter of the other is down": {
     size: 2,
@@ -210,29 +210,52 @@ test("a note says that a node without data has been removed", () => {
     [0, "restart", upTo(4)],
     [600, "remove", upTo(4)],
   ];
-  assert.match(prose(reportOf(recordsOf(play(4, steps)))), /Note n4 has been removed from the cluster/);
+  assert.match(prose(reportOf(recordsOf(play(4, steps)))), /Note n4 was removed from the cluster later/);
 });
 
-test("an outage names the node that was a member then, and not the one that has its ID now", () => {
+test("an outage names the node that stayed off after it, also once that is removed and another has its ID", () => {
   const { n1 = [], n2 = [] } = play(3, [
-    [0, "stop", upTo(3)],
-    [15, "start", upTo(3)],
-    [600, "remove", upTo(3)],
+    [0, "reset", upTo(3)],
+    [23, "start", [1, 2]],
   ]).journals;
-  const newNode = { nodeName: "new3", nodeId: 3 };
+  // Neither of the others has seen n3 leave, so only its removal has its name.
+  const removal: Lines = [
+    [900, "config-changed", { since: 899, subject: "node", action: "removed", name: "n3", nodeId: 3 }],
+  ];
+  const newNode = { nodeName: "new3" };
   const addition: Lines = [
     [2000, "node-added", { ...newNode, isMember: false }],
     [2010, "node-joined", newNode],
   ];
   const n3: Lines = [
     [2010, "exporter-started"],
-    [2011, "observation-started", { quorate: true, members: upTo(3) }],
+    [2011, "observation-started", { since: 2010, quorate: true, members: upTo(3) }],
   ];
-  const cluster = recordsOf({ nodeIds: upTo(3), journals: { n1: merged(n1, addition), n2: merged(n2, addition), n3 } });
-  const names = ["n1", "n2", "new3"].map((name, index) => ({ nodeId: index + 1, name }));
-  const [stop = assert.fail()] = findIncidents(cluster);
-  const { headline, outageMs } = incidentDocument(stop, createNodeNameLookup(names, cluster));
-  assert.deepEqual([headline, outageMs], ["n1 and n2 had no quorum for 15 s; no data from n3", null]);
+  const removed = { n1: merged(n1, removal), n2: merged(n2, removal) };
+  const replaced = { n1: merged(removed.n1, addition), n2: merged(removed.n2, addition), n3 };
+  for (const [journals, names] of [
+    [removed, ["n1", "n2"]],
+    [replaced, ["n1", "n2", "new3"]],
+  ] as const) {
+    const cluster = recordsOf({ nodeIds: upTo(names.length), journals });
+    const nameOf = createNodeNameLookup(
+      names.map((name, index) => ({ nodeId: index + 1, name })),
+      cluster,
+    );
+    const { headline, outageMs, impact } = incidentDocument(findIncidents(cluster)[0] ?? assert.fail(), nameOf);
+    assert.deepEqual(
+      [headline, outageMs, impact],
+      ["n1 and n2 had no quorum for 30 s; no data from n3", null, "quorum-lost"],
+    );
+  }
+});
+
+test("a removal stays the cause of a stop after another node has got the same ID", () => {
+  const { n1 = [], n2 = [] } = play(3, [[0, "remove", upTo(3)]]).journals;
+  const addition: Lines = [[2000, "node-added", { nodeName: "new3", isMember: false }]];
+  const journals = { n1: merged(n1, addition), n2: merged(n2, addition) };
+  const [{ faults } = assert.fail()] = documentsOf(recordsOf({ nodeIds: upTo(3), journals }));
+  assert.match(faults[0]?.message ?? "", /left, and was removed from corosync\.conf/);
 });
 
 test("if the exporters start long after a power failure, the outage is known only until the hosts booted", () => {

@@ -38,7 +38,7 @@ test("all nodes were down even if another was added afterwards, but not if it wa
 
 test("a node that was removed afterwards may have run while the others were down", () => {
   assert.equal(impactOf({ n1: down, n2: down }), "all-down");
-  assert.equal(impactOf({ n1: [...down, ...removed], n2: [...down, ...removed] }), "unknown");
+  assert.equal(impactOf({ n1: [...down, ...removed], n2: [...down, ...removed] }), "quorum-lost");
 });
 
 test("if two nodes fail together and one is removed, the incident ends when the other is back", () => {
@@ -57,7 +57,7 @@ const observing = (seconds: number, ...members: readonly number[]): Lines => [
 
 test("a node that starts with a list of only itself does not take its own downtime for that of all nodes", () => {
   const lines = merged(observing(10, 1, 2), down, observing(160, 1));
-  assert.equal(impactOf({ n1: lines }), "unknown");
+  assert.equal(impactOf({ n1: lines }), "quorum-lost");
   assert.equal(impactOf({ n1: merged(observing(10, 1), down) }), "all-down");
 });
 

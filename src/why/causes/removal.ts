@@ -22,11 +22,12 @@ export function seemRemoved(extent: FaultExtent, timeline: Timeline): boolean {
 export function recordedRemovals(extent: FaultExtent, { configChanges }: Timeline): readonly ConfigChange[] {
   const { startMs, noticedMs, separations } = extent;
   const nodeIds = extent.nodes.map(originalNodeId);
+  const removedId = ({ nodeId = 0 }: ConfigChange["edit"]) => originalNodeId(nodeId);
   const delayMs = tokenStateBeforeDrops(separations) === "kept" ? ADMIN_STEP_GAP_MS : RECORDING_LAG_MS;
   const removals = configChanges
     .during(startMs - RECORDING_LAG_MS, noticedMs + delayMs)
-    .filter(({ edit }) => edit.subject === "node" && edit.action === "removed" && nodeIds.includes(edit.nodeId ?? 0));
-  return nodeIds.every((nodeId) => removals.some(({ edit }) => edit.nodeId === nodeId)) ? removals : [];
+    .filter(({ edit }) => edit.subject === "node" && edit.action === "removed" && nodeIds.includes(removedId(edit)));
+  return nodeIds.every((nodeId) => removals.some(({ edit }) => removedId(edit) === nodeId)) ? removals : [];
 }
 
 /**

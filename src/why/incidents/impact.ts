@@ -3,7 +3,6 @@ import { groupBy } from "../../groups.ts";
 import { earliestStartMs, periodLengthMs, maxOf, nodesOf, type Period } from "../periods.ts";
 import type { NodeId } from "../records.ts";
 import { configuredNodesAt, withoutLaterNodes } from "../timeline/lookups.ts";
-import { isCertain } from "../timeline/outages.ts";
 import type { Timeline } from "../timeline/timeline.ts";
 import type { FaultEffects } from "./effects.ts";
 
@@ -54,7 +53,7 @@ export function worstImpact(effects: FaultEffects, isKept: boolean, timeline: Ti
     const { from } = moves[0];
     return { kind: "quorum-moved", from, to: nodesOf(moves).filter((node) => !from.includes(node)) };
   }
-  if (quorumLosses.length > 0 || outages.some(isCertain))
+  if (quorumLosses.length > 0 || outages.some(({ shown }) => shown?.isClusterWide))
     return { kind: "quorum-lost", awaited: awaitedNodes(quorumLosses, timeline) };
   if (isKept) return { kind: "quorum-kept" };
   return { kind: "unknown", down };

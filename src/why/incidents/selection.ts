@@ -111,8 +111,7 @@ export function isImpactOngoing({ impact, lostMs, outages, blockedMs }: Incident
   }
 }
 
-export function affectsQuorum({ impact, outages, blockedMs }: Incident): boolean {
-  if (outages.length > 0) return true;
+export function affectsQuorum({ impact, blockedMs }: Incident): boolean {
   switch (impact.kind) {
     case "split-brain":
     case "all-down":

@@ -60,7 +60,6 @@ function impactText(incident: Incident, outage: HeadlineOutage | undefined, name
         ? `The cluster was blocked${blockedDurationSuffix(incident)}, but kept quorum`
         : "Quorum was kept";
     case "unknown":
-      if (outage) return "";
       return impact.down.length > 0
         ? `corosync was down on ${names(impact.down)}; the state of the other nodes is unknown`
         : "No node recorded a loss of quorum";

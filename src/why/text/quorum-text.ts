@@ -19,12 +19,18 @@ const MAX_HEADLINE_NAMES = 5;
 /** Returns a text such as "node3 lost quorum for 60 s", or "" if the outage says as much. */
 export function headlineLossText(incident: Incident, nameOf: NodeNameLookup): string {
   const periods = lossesInHeadline(incident).flatMap(joinParts);
-  const [first] = periods;
-  if (first === undefined) return "";
   const names = (nodes: readonly NodeId[]) =>
     lacksData(incident)
       ? namesOrCount(nodes, MAX_NAMES_BESIDE_MISSING_DATA, nameOf)
       : abbreviatedListText(nodes.map(nameOf), MAX_HEADLINE_NAMES);
+  const awaited = incident.impact.kind === "quorum-lost" ? incident.impact.awaited : [];
+  const [first] = periods;
+  if (first === undefined) {
+    const waiting = nodesOf(notedPeriods(incident).filter(({ begin, end }) => begin === "start" && end === "ongoing"));
+    return waiting.length > 0 && awaited.length > 0
+      ? `${names(waiting)} ${verbsFor(waiting).waits} for ${names(awaited)}`
+      : "";
+  }
   const nodes = nodesOf(periods);
   const areAll = areAllNodes(nodes, incident);
   const who = areAll && !incident.isKept ? "All nodes" : names(nodes);
@@ -33,7 +39,6 @@ export function headlineLossText(incident: Incident, nameOf: NodeNameLookup): st
   const areWaits = periods.every(({ begin }) => begin === "start");
   if (first.end === "ongoing") {
     if (!areWaits) return `${who} ${areLosses ? "lost" : `${is} without`} quorum${ONGOING_SUFFIX}`;
-    const awaited = incident.impact.kind === "quorum-lost" ? incident.impact.awaited : [];
     const wait = awaited.length > 0 ? `, and ${waits} for ${names(awaited)}` : "";
     return `${who} ${has} had no quorum since corosync started${wait}${ONGOING_SUFFIX}`;
   }

@@ -39,21 +39,19 @@ export function nodeIdsAt(timeline: Timeline, atMs: number): readonly NodeId[] {
 export function configuredNodesAt(timeline: Timeline, atMs: number): readonly NodeId[] {
   const { configChanges, expectedVotes, nodeLists } = timeline;
   const removals = configChanges.all.filter(({ edit }) => edit.subject === "node" && edit.action === "removed");
-  const idsOf = (changes: typeof removals) => changes.flatMap(({ edit }) => edit.nodeId ?? []).map(originalNodeId);
-  const removedLater = idsOf(removals.filter(({ startMs }) => startMs > atMs));
+  const removedLater = removals.filter(({ startMs }) => startMs > atMs).flatMap(({ edit }) => edit.nodeId ?? []);
   // A host that boots with a shorter list records no removal. Old journals have none either, only falling votes.
   const lastDecreaseMs = latestEndMs(expectedVotes.during(-Infinity, atMs).filter(({ isDecrease }) => isDecrease));
-  const removedIds = new Set(idsOf(removals));
+  const removedIds = new Set(removals.flatMap(({ edit }) => edit.nodeId ?? []).map(originalNodeId));
   const mayBeRemoved = ({ nodes, startMs }: Period) =>
     startMs <= lastDecreaseMs || nodes.some((node) => removedIds.has(originalNodeId(node)));
-  const listings = nodeLists.listed.during(atMs, atMs);
-  const stillListed = nodesOf(listings.filter((listing) => !mayBeRemoved(listing))).map(originalNodeId);
-  const present = withoutLaterNodes(timeline, [...timeline.nodeIds, ...removedLater], atMs);
+  const stillListed = nodesOf(nodeLists.listed.during(atMs, atMs).filter((listing) => !mayBeRemoved(listing)));
   // A list has each ID only once, so a former node is not configured beside the one that has its ID now.
-  const former = nodesOf(listings).filter(
-    (node) => removedLater.includes(originalNodeId(node)) && !present.includes(originalNodeId(node)),
-  );
-  return [...new Set([...present, ...stillListed, ...former])].sort((a, b) => a - b);
+  const nodes = [
+    ...withoutLaterNodes(timeline, [...timeline.nodeIds, ...removedLater], atMs),
+    ...stillListed.map(originalNodeId),
+  ];
+  return [...new Set(nodes)].sort((a, b) => a - b);
 }
 
 /** Whether corosync ran on a node, by that node's own journal. */
