@@ -85,29 +85,27 @@ export function hasGap(id: number, span: Span, { gaps }: Played): boolean {
 
 /**
  * Whether corosync ran on a node at this time without leaving any trace. No running exporter saw it join, and its own
- * started late, and did not find the quorum that it had then. That looks like a host that has taken long to boot.
+ * started late, and found no quorum, or one that it may have got by a later start or join. That looks like a host that has taken long to boot.
  */
 export function ranUnseen(span: Span, played: Played): boolean {
   const { gaps, views, journals } = played;
+  const isWitness = (id: number, atMs: number) =>
+    shortName(id) in journals && !hasGap(id, { fromMs: atMs, untilMs: atMs }, played);
   const wasSeen = (gap: TimedGap) =>
     views.some(
-      ({ nodeId, atMs, members }) =>
-        members?.includes(gap.nodeId) &&
-        atMs === gap.fromMs &&
-        shortName(nodeId) in journals &&
-        !hasGap(nodeId, { fromMs: atMs, untilMs: atMs }, played),
+      ({ nodeId, atMs, members }) => members?.includes(gap.nodeId) && atMs === gap.fromMs && isWitness(nodeId, atMs),
     );
   const hasEnded = (gap: TimedGap) =>
     spansOf(played, gap.nodeId, ({ quorate }) => quorate === undefined).some((down) => overlap(down, gap, -1));
-  const wasForced = (gap: TimedGap) =>
-    played.done.some(
-      ({ action, nodeId, atMs }) =>
-        action === "force" && nodeId === gap.nodeId && atMs > gap.fromMs && atMs < gap.untilMs,
+  const wasMetLater = (gap: TimedGap) =>
+    views.some(
+      ({ nodeId, atMs, members }) =>
+        members?.includes(gap.nodeId) && atMs > gap.fromMs && atMs < gap.untilMs && isWitness(nodeId, atMs),
     );
   return gaps.some(
     (gap) =>
       gap.lateStart &&
-      (!gap.lateStart.hasQuorum || hasEnded(gap) || wasForced(gap)) &&
+      (!gap.lateStart.hasQuorum || hasEnded(gap) || wasMetLater(gap)) &&
       overlap(gap, span) &&
       !wasSeen(gap),
   );

@@ -131,6 +131,18 @@ const examples: Readonly<Record<string, Example>> = {
     ],
     headline: /^No node had quorum for 10 min 32 s/,
   },
+  "an outage that goes on leads, also if a later incident is not over either": {
+    size: 2,
+    isTwoNode: true,
+    steps: [
+      [5, "cut", [2]],
+      [90, "reboot", [2]],
+      [5, "reboot", [2]],
+      [90, "reset", [1, 2]],
+      [45, "start", [1, 2]],
+    ],
+    headline: /^No node has quorum \(still going on\)/,
+  },
   "an outage of hours has two units": {
     size: 3,
     steps: [

@@ -15,7 +15,7 @@ export const faultActions = ["cut", "reset", "shut down", "stop", "crash"] as co
  * `start` boots a host that was reset or shut down, and starts corosync. `restart` is a stop and a start after 1 s, and
  * `reboot` a shutdown and a start after 20 s. `force` and `reload` are run on the first of the nodes that runs. `add` and
  * `remove` concern the highest node ID. As the runbooks demand, quorum is forced only if no node has it, and the node
- * list is changed only while the nodes that stay work together.
+ * list is changed only while the nodes that stay work together, with their exporters.
  */
 export const adminActions = ["heal", "start", "restart", "reboot", "force", "reload", "add", "remove"] as const;
 /**
@@ -261,7 +261,8 @@ export function play(size: number, steps: readonly Step[], isTwoNode = false): P
   /** Returns the nodes on which the step had an effect. */
   function apply(action: SimpleAction, chosen: readonly SimulatedNode[], at: number): readonly SimulatedNode[] {
     const running = chosen.filter(({ down }) => !down);
-    const workTogether = (some: readonly SimulatedNode[]) => some.every((node) => hasQuorum(node) && !node.isCut);
+    const workTogether = (some: readonly SimulatedNode[]) =>
+      some.every((node) => hasQuorum(node) && !node.isCut && isAnswering(node));
     switch (action) {
       case "cut":
       case "heal":

@@ -46,8 +46,8 @@ function affectedNodes({ cause, nodes, separations }: Fault, { configured }: Inc
 
 /**
  * Picks the incident to explain in full. If nodes were asked about, that is the one in which they were last out.
- * Otherwise the first choice is the latest incident whose impact is ongoing, the second is the latest important
- * one, and the third is the latest of all.
+ * Otherwise the first choice is an outage that goes on or the latest incident whose impact does, the second is the
+ * latest important one, and the third is the latest of all.
  *
  * The first choice requires an ongoing impact, and not just an ongoing fault. Otherwise the incident of a node that
  * stays off, such as a spare, would be picked over later incidents for days.
@@ -62,6 +62,7 @@ export function mainIncident(selected: readonly Incident[], { sinceMs, nodes }: 
   );
   return (
     latestAbsence(selected, nodes) ??
+    selected.find(hasOngoingOutage) ??
     selected.findLast(isImpactOngoing) ??
     // A node that is only found missing may have been off for days.
     important.findLast(({ faults }) => !faults.every(isUnobservedDeparture)) ??
@@ -96,8 +97,13 @@ function keepsNodesOut({ cause, separations, downtimes }: Fault): boolean {
   return separations.length > 0 || downtimes.length > 0 || cause === "vanished" || cause === "alone";
 }
 
-export function isImpactOngoing({ impact, lostMs, outages, blockedMs }: Incident): boolean {
-  if (latestEndMs(outages) === Infinity) return true;
+function hasOngoingOutage({ outages }: Incident): boolean {
+  return latestEndMs(outages) === Infinity;
+}
+
+export function isImpactOngoing(incident: Incident): boolean {
+  const { impact, lostMs, blockedMs } = incident;
+  if (hasOngoingOutage(incident)) return true;
   switch (impact.kind) {
     case "split-brain":
     case "all-down":

@@ -54,8 +54,8 @@ export function outageNotes(incident: Incident, nameOf: NodeNameLookup): readonl
   const outages = [...incident.outages, ...toldPossibleOutages(incident)].filter(
     (outage) => periodLengthMs(outage) >= MOMENT_MS,
   );
-  const alike = groupBy(outages, ({ withoutData, isClusterWide, isWhole }) =>
-    [withoutData, isClusterWide, isWhole].join(),
+  const alike = groupBy(outages, ({ nodes, withoutData, isClusterWide, isWhole }) =>
+    [nodes, withoutData, isClusterWide, isWhole].join(" "),
   );
   return [...alike.values()].flatMap(findSeries).map((series) => {
     const [{ startMs, isWhole, withoutData }] = series;
