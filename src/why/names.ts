@@ -18,12 +18,7 @@ export function createNodeLabelLookup(configured: readonly NodeWithName[], clust
   for (const { journal } of renumberReplacedNodes(cluster).records.values()) {
     for (const event of journal) {
       if ("nodeName" in event && isAnalyzedEvent(event)) labels.set(event.nodeId, event.nodeName);
-      if (
-        event.kind === "config-changed" &&
-        event.subject === "node" &&
-        event.nodeId !== undefined &&
-        event.name !== undefined
-      )
+      if (event.kind === "config-changed" && event.subject === "node" && event.nodeId !== undefined)
         labels.set(event.nodeId, event.name);
     }
   }
