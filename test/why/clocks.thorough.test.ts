@@ -242,8 +242,8 @@ test("an exit of corosync at an unknown time does not lead to a report that all 
   const n2 = merged(begins("n1"), down(159, 398), meets(400, "n1"));
   const incidents = incidentsOf(n1, n2, { wall: stopping, monotonic: stopping });
   assert.deepEqual(
-    incidents.map(({ impact }) => impact),
-    ["unknown"],
+    incidents.map(({ impact, outageMs, headline }) => [impact, outageMs, headline]),
+    [["quorum-lost", null, "n1 had no quorum for 40 s; no data from n2; the cluster was also blocked for 7 s"]],
   );
 });
 
