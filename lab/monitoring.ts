@@ -14,12 +14,15 @@ import { until } from "./until.ts";
 /** The paths are relative to alerts/. */
 const RULE_FILES = { minimal: "minimal/votequorum.rules.yml", full: "votequorum.rules.yml" };
 
-export interface Monitoring {
+export interface Alerting {
   readonly webhook: Webhook;
   readonly alertmanagers: readonly Server[];
-  readonly prometheus: Prometheus;
   /** Make an exporter send its alerts to the Alertmanagers. */
   readonly flags: readonly string[];
+}
+
+export interface Monitoring extends Alerting {
+  readonly prometheus: Prometheus;
 }
 
 export interface Server {
@@ -46,13 +49,14 @@ export async function startMonitoring(
   count = 2,
   rules: keyof typeof RULE_FILES = "full",
 ): Promise<Monitoring> {
-  const { hub, hubAddress, hostAddress, nodes } = cluster;
-  const shipped = (name: string) => {
-    const file = new URL(`../alerts/${name}`, import.meta.url);
-    return shorten(readFileSync(file, "utf8"), speed);
-  };
+  return addPrometheus(cluster, await startAlerting(cluster, speed, count), speed, rules);
+}
+
+/** Starts a cluster of Alertmanagers with the shipped routes, and the webhook that they notify. */
+export async function startAlerting(cluster: Cluster, speed = 1, count = 2): Promise<Alerting> {
+  const { hubAddress, hostAddress } = cluster;
   const webhook = await startWebhook(hostAddress);
-  const routes = shipped("alertmanager.example.yml").replaceAll("http://127.0.0.1:5001/", webhook.url);
+  const routes = shipped("alertmanager.example.yml", speed).replaceAll("http://127.0.0.1:5001/", webhook.url);
   const ports = [9093, 9094, 9095].slice(0, count);
   const peers = ports.map((port) => `${hubAddress}:1${port}`);
   const alertmanagers = await Promise.all(
@@ -66,8 +70,22 @@ export async function startMonitoring(
       ]),
     ),
   );
-  await writeFile(hub.path("/run/rules.yml"), shipped(RULE_FILES[rules]));
+  for (const { url } of alertmanagers) await untilSettled(url, count);
+  const flags = alertmanagers.map(({ url }) => `--alertmanager.url=${url}`);
+  return { webhook, alertmanagers, flags };
+}
+
+/** Starts a Prometheus that scrapes the nodes, and evaluates the shipped rules. */
+export async function addPrometheus(
+  cluster: Cluster,
+  alerting: Alerting,
+  speed = 1,
+  rules: keyof typeof RULE_FILES = "full",
+): Promise<Monitoring> {
+  const { hub, nodes } = cluster;
+  await writeFile(hub.path("/run/rules.yml"), shipped(RULE_FILES[rules], speed));
   const interval = `${Math.max(1, 15 / speed)}s`;
+  const alertmanagers = alerting.alertmanagers.map(({ url }) => new URL(url).host);
   const prometheus = await startPrometheus(
     cluster,
     {
@@ -76,13 +94,11 @@ export async function startMonitoring(
       scrape_configs: [
         { job_name: "corosync", static_configs: [{ targets: nodes.map(({ address }) => `${address}:10064`) }] },
       ],
-      alerting: { alertmanagers: [{ static_configs: [{ targets: ports.map((port) => `${hubAddress}:${port}`) }] }] },
+      alerting: { alertmanagers: [{ static_configs: [{ targets: alertmanagers }] }] },
     },
     [`--rules.alert.resend-delay=${60_000 / speed}ms`],
   );
-  for (const { url } of alertmanagers) await untilSettled(url, count);
-  const flags = alertmanagers.map(({ url }) => `--alertmanager.url=${url}`);
-  return { webhook, alertmanagers, prometheus, flags };
+  return { ...alerting, prometheus };
 }
 
 /** Until then it holds back notifications, so the next in line would repeat the first. */
@@ -93,6 +109,10 @@ async function untilSettled(url: string, peers: number): Promise<void> {
     };
     return cluster.status === "ready" && cluster.peers.length === peers;
   });
+}
+
+function shipped(name: string, speed: number): string {
+  return shorten(readFileSync(new URL(`../alerts/${name}`, import.meta.url), "utf8"), speed);
 }
 
 function shorten(text: string, speed: number): string {

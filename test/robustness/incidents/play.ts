@@ -2,7 +2,7 @@
 import { setTimeout as sleep } from "node:timers/promises";
 import { type Cluster, type ClusterOptions, startCluster } from "../../../lab/cluster.ts";
 import { startExporters, untilBootIsRecorded } from "../../../lab/exporter.ts";
-import { startMonitoring, type Webhook } from "../../../lab/monitoring.ts";
+import { addPrometheus, startAlerting, type Webhook } from "../../../lab/monitoring.ts";
 import { until } from "../../../lab/until.ts";
 import { startRecorder } from "../../helpers/recorder.ts";
 import { DEFAULT_NODES, EXPORTER_CONF, type Incident } from "./incidents.ts";
@@ -63,11 +63,13 @@ async function withPrometheus(
   chosen: readonly ChosenSetup[],
 ): Promise<Outcome> {
   const { alertmanagers, steps } = incident;
-  const monitoring = await startMonitoring(cluster, speed, alertmanagers);
+  const alerting = await startAlerting(cluster, speed, alertmanagers);
   const setups = await Promise.all(chosen.map((setup, index) => startSetup(cluster, setup, index)));
-  const flags = [...monitoring.flags, `--config.file=${EXPORTER_CONF}`, ...(await configureNodes(cluster, setups))];
+  const flags = [...alerting.flags, `--config.file=${EXPORTER_CONF}`, ...(await configureNodes(cluster, setups))];
   for (const node of cluster.nodes) await node.writeFile(EXPORTER_CONF, "external_labels: {}");
   const exporters = await startExporters(cluster, flags);
+  // With shortened rules, exporters that start slowly on a busy host would be reported as never scraped.
+  const monitoring = await addPrometheus(cluster, alerting, speed);
   for (const { startAgent } of setups) cluster.nodes.forEach(startAgent);
   await until("Prometheus has scraped all nodes", async () => {
     const up = await monitoring.prometheus.query("votequorum_up == 1");
