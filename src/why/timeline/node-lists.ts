@@ -51,8 +51,7 @@ export function findNodeListHistory(entries: readonly JournalEntry[]): NodeListH
     } else if (event.kind === "config-changed" && event.action === "removed" && event.nodeId !== undefined) {
       const peer = peerOf(event.nodeId);
       endListing(event.nodeId, peer, atMs);
-      // If this ID was never seen before, the removed node is a former one, which has been renumbered.
-      if (peer.listedUntilMs !== undefined) peer.listedUntilMs = sinceMs;
+      peer.listedUntilMs = sinceMs;
     }
   }
   for (const peers of peersByJournal.values()) {
